@@ -18,11 +18,15 @@ SIZE_LIMIT = 64 * 2**20
 
 @dataclass(frozen=True, slots=True)
 class Rendered:
-    """The manifests of a stack, before its inventory is added. ``content`` holds every value: it stays here."""
+    """The manifests of a stack, before its inventory is added. ``content`` holds every value: it stays here.
+
+    ``empty_files`` names the files of a plain directory that hold no object, from the root of the repo.
+    """
 
     content: bytes = field(repr=False)
     manifests: tuple[Manifest, ...]
     notes: tuple[str, ...] = ()
+    empty_files: tuple[str, ...] = ()
 
 
 def from_directory(directory: Path, root: Path, *, recursive: bool) -> Rendered:
@@ -37,7 +41,10 @@ def from_directory(directory: Path, root: Path, *, recursive: bool) -> Rendered:
         shown = (directory / name).relative_to(root).as_posix()
         data = _read(directory / name, shown, root, room)
         room -= len(data)
+        before = len(collected.manifests)
         _parse(shown, data, collected, leads=not chunks)
+        if len(collected.manifests) == before:
+            collected.empty_files.append(shown)
         chunks.append(data if data.endswith(b"\n") or not data else data + b"\n")
     return collected.rendered(b"---\n".join(chunks))
 
@@ -80,13 +87,14 @@ def _parse(file: str, data: bytes, into: "_Collected", *, leads: bool) -> None:
 class _Collected:
     manifests: list[Manifest] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
+    empty_files: list[str] = field(default_factory=list)
     documents: int = 0
 
     def rendered(self, content: bytes) -> Rendered:
         if sum(1 for _ in documents.split("the rendered set", content.decode("utf-8"))) != self.documents:
             raise RefusedManifest("the rendered set", 0, "holds another number of documents than its files")
         _refuse_repeats(self.manifests)
-        return Rendered(content, tuple(self.manifests), tuple(self.notes))
+        return Rendered(content, tuple(self.manifests), tuple(self.notes), tuple(self.empty_files))
 
 
 def _refuse_repeats(manifests: list[Manifest]) -> None:

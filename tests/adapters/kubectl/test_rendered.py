@@ -364,3 +364,17 @@ def test_a_private_file_is_never_written_through_a_link(tmp_path: Path) -> None:
     with pytest.raises(OSError, match="symbolic link"):
         rendered.write_private(tmp_path / "manifests.yaml", b"a")
     assert not target.exists()
+
+
+def test_files_that_hold_no_object_are_named(tmp_path: Path) -> None:
+    files = {
+        "a.yaml": "",
+        "b.yaml": config_map("b") + "---\n",
+        "c.yaml": "# c\n---\n",
+        "d.yaml": "kind: List\nitems: []",
+    }
+    (tmp_path / "app").mkdir()
+    for name, content in files.items():
+        (tmp_path / "app" / name).write_text(content)
+    found = rendered.from_directory(tmp_path / "app", tmp_path, recursive=False)
+    assert found.empty_files == ("app/a.yaml", "app/c.yaml", "app/d.yaml")
