@@ -13,6 +13,7 @@ from types import TracebackType
 from typing import Literal, Self, TextIO
 
 from sluiceway.escapes import without_escapes, writable
+from sluiceway.gaps import Gap, Gapped, without
 
 Level = Literal["debug", "notice", "warning", "error"]
 
@@ -70,13 +71,8 @@ class Concealed:
 
     def clean(self, text: str) -> str:
         """Return ``text`` with ``***`` in the place of every known value; values that overlap go together."""
-        kept: list[str] = []
-        done = 0
-        for start, end in self._spans(text):
-            if start >= done:
-                kept += text[done:start], "***"
-            done = max(done, end)
-        return "".join(kept) + text[done:]
+        whole, gaps = (text.whole, text.gaps) if isinstance(text, Gapped) else (text, ())
+        return without(whole, (*gaps, *(Gap(*span) for span in self._spans(whole))))
 
     def clean_coloured(self, text: str) -> str:
         """Return ``text`` likewise, and without its colours where they stand within a value.

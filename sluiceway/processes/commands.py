@@ -1,11 +1,16 @@
 """The ``Runner`` protocol, and the command and outcome it speaks of."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Literal, Protocol
 
+from sluiceway.gaps import Gap
+
 End = Literal["exited", "not-started", "timed-out", "too-large", "interrupted"]
+
+Sieve = Callable[[str], Sequence[Gap] | None]
+"""Gets the lines of one command's stderr in their order, and tells what of each is left out; None for all of it."""
 
 STDOUT_LIMIT_MIB = 128
 """At most this much of a tool's stdout is kept; more is a failure (``spec/core.md``, Running a tool)."""
@@ -25,6 +30,7 @@ class Command:
     nothing more is. ``tried`` says that another command stands in where this one fails: none of its stderr is relayed.
     ``newer`` are the last words of ``argv`` that older recordings of the command lack: a replay of one goes without.
     Where it is all of them those lack the command, which then ends well and says nothing.
+    ``sieve`` makes, for each run, what finds the values that no fixed text announces.
     """
 
     argv: tuple[str, ...]
@@ -39,6 +45,7 @@ class Command:
     cut_all: tuple[str, ...] = ()
     tried: bool = False
     newer: tuple[str, ...] = ()
+    sieve: Callable[[], Sieve] | None = None
 
 
 @dataclass(frozen=True, slots=True)

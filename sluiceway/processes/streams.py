@@ -6,6 +6,7 @@ import threading
 from collections.abc import Callable
 
 from sluiceway.escapes import without_escapes
+from sluiceway.gaps import ALL, REST, Gap, Gapped
 from sluiceway.processes import commands
 from sluiceway.processes.commands import Command
 
@@ -71,6 +72,7 @@ class Relayable:
     def __init__(self, command: Command) -> None:
         self._command = command
         self._answers = tuple(answer[:-1] for answer in command.answers if answer.endswith("*"))
+        self._sieve = command.sieve() if command.sieve else None
         self._over = False
 
     def __call__(self, line: str) -> str | None:
@@ -78,10 +80,13 @@ class Relayable:
         if self._over or self._command.tried or line in self._command.answers or line.startswith(self._answers):
             return None
         self._over = any(mark in line for mark in self._command.cut_all)
+        found = self._sieve(line) if self._sieve else ()
+        if found is None:
+            return None
         marks = (*self._command.cut, *self._command.cut_all)
         ends = [at + len(mark) for mark in marks if (at := line.find(mark)) >= 0]
-        what = "all that follows" if self._over else "the rest of the line"
-        return f"{line[: min(ends)]} ({what} is left out)" if ends else line
+        gaps = (*found, *(Gap(end, len(line), ALL if self._over else REST) for end in ends))
+        return Gapped(line, gaps) if gaps else line
 
 
 class Held:
@@ -104,16 +109,16 @@ class Held:
         """Take one line."""
         relayed = self._relayable(line)
         if relayed is not None:
-            self._take(relayed)
+            self._take(relayed, len(line))
 
-    def _take(self, line: str) -> None:
+    def _take(self, line: str, size: int) -> None:
         with self._lock:
             if self._released:
                 self._emit(line)
-            elif len(line) > self._room:
+            elif size > self._room:
                 self._left_out += 1
             else:
-                self._room -= len(line) + 1
+                self._room -= size + 1
                 self._lines.append(line)
 
     def release(self) -> None:

@@ -4,6 +4,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.kubernetes.quoting import Quoted
 from sluiceway.adapters.kubernetes.secrets import QUOTES
 from sluiceway.processes import Command
 
@@ -18,9 +19,6 @@ OTHER_KUBERNETES = "Error: chart requires kubeVersion: "
 
 _RENDER_FAILED = ("", "Use --debug flag to render out invalid YAML")
 """What helm adds to whatever makes a render fail."""
-
-_WHOLE_OBJECT = ('Invalid value: "{', r"Invalid value: \"{")
-"""How the API server's errors begin to quote a whole live object: what is in it can't be known beforehand."""
 
 _WHOLE_DOCUMENT = ("Can't unmarshal ",)
 """How the diff plugin begins to quote a whole document that it can't read."""
@@ -146,7 +144,8 @@ class Commands:
             self.directory,
             env={"TMPDIR": str(self.private)},
             without=without,
-            cut=(*_WHOLE_OBJECT, *QUOTES),
+            cut=QUOTES,
+            sieve=Quoted,
             cut_all=_WHOLE_DOCUMENT,
         )
 

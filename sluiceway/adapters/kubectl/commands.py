@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from sluiceway.adapters.kubectl.target import Target
+from sluiceway.adapters.kubernetes.quoting import Quoted
 from sluiceway.adapters.kubernetes.sealing import KEY_OBJECT
 from sluiceway.adapters.kubernetes.secrets import QUOTES
 from sluiceway.processes import Command
@@ -105,6 +106,7 @@ class Commands:
             placeholders=self._placeholders(),
             shown=True,
             cut=QUOTES,
+            sieve=Quoted,
         )
 
     def live_set(self, *, key: bool = False) -> Command:
@@ -207,6 +209,7 @@ class Commands:
             placeholders=self._placeholders(),
             writes=writes,
             cut=QUOTES,
+            sieve=Quoted,
         )
 
     def _placeholders(self) -> dict[str, str]:

@@ -26,3 +26,10 @@ def test_what_yaml_quotes_of_a_render_that_it_can_not_read_is_left_out_of_the_lo
         assert relayed is not None
         assert "c/templates/a.yaml" in relayed
         assert "CANARY" not in relayed
+
+
+def test_a_refused_value_is_left_out_of_the_log() -> None:
+    commands = Commands(Target.of(Stack("web", "web", "helm", OPTIONS)), Path("/repo/web"), Path("/private"))
+    upgrade = commands.upgrade(rollback_flag="--x", force_conflicts=False)
+    for command in (commands.three_way(), commands.diff_for_a_person(), commands.render(), upgrade):
+        assert Relayable(command)('spec: Invalid value: {"a":"CANARY"}: why') == "spec: Invalid value: ***: why"

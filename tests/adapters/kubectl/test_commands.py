@@ -222,6 +222,7 @@ def test_what_kustomize_quotes_of_a_set_that_it_could_not_render_is_left_out_of_
         "error: error loading config file \"/kubeconfig\": yaml: unknown anchor 'CANARY' referenced",
         'error: invalid \'proxy-url\' "http://me:CANARY word@proxy" for cluster "c": could not parse: http://me:CANARY',
         'error: host must be a URL or a host:port pair: "https://me:CANARY word@cluster"',
+        """error: unable to decode "set.yaml": Object 'Kind' is missing in '{"data":{"k":"CANARY"}}'""",
     ],
 )
 def test_what_an_error_quotes_as_unreadable_is_left_out_of_the_log(said: str) -> None:

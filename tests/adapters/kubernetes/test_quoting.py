@@ -1,0 +1,124 @@
+"""What the job log has of errors that quote values.
+
+``quoted/*.txt`` is what the tools wrote: kubectl v1.34.0 and helm v3.18.0 on a 1.34 server, v1.37.1 and v4.3.0 on 1.37.
+"""
+
+import json
+import time
+from pathlib import Path
+from typing import Any
+
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from sluiceway.adapters.kubernetes.quoting import Quoted
+from sluiceway.gaps import ALL, REST
+from sluiceway.processes import Command
+from sluiceway.processes.streams import Relayable
+from sluiceway.relay import Concealed
+
+TEXTS = {path.stem: path.read_text(encoding="utf-8") for path in sorted((Path(__file__).parent / "quoted").iterdir())}
+
+
+def logged(stderr: str, *known: str) -> str:
+    concealed = Concealed()
+    concealed.add(known)
+    lines = map(Relayable(Command(("tool",), Path(), sieve=Quoted)), stderr.split("\n"))
+    return "\n".join(concealed.clean(line) for line in lines if line is not None)
+
+
+@pytest.mark.parametrize("name", TEXTS)
+def test_no_value_of_a_real_error_is_logged(name: str) -> None:
+    assert "CANARY" in TEXTS[name]
+    assert "CANARY" not in logged(TEXTS[name])
+    assert logged(TEXTS[name]).startswith(TEXTS[name][:17])
+
+
+@pytest.mark.parametrize(
+    ("name", "words"),
+    [
+        ("jobs.apply-1.34", '"j2" is invalid: spec.template: Invalid value: ***: field is immutable'),
+        ("selector.helm-1.37", '"sel" is invalid: spec.selector: Invalid value: ***: field is immutable'),
+        ("pods.apply-1.37", '+     "Value": ***\nError from server (Invalid): Pod "q" is invalid'),
+        ("pods.helm-1.34", ' && cannot patch "q" with kind Pod'),
+        ("fields.diff-1.37", 'Unsupported value: ***: supported values: "Always", "IfNotPresent", "Never"'),
+        ("custom.diff-1.34", 'spec.day in body must be of type date: "***"'),
+        ("type-lines.helm-1.34", "Invalid value: ***: json: cannot unmarshal string into Go struct field"),
+        ("type-lines.diff-1.34", f".args: expected list, got {ALL}"),
+    ],
+)
+def test_which_field_and_why_is_logged(name: str, words: str) -> None:
+    assert words in logged(TEXTS[name])
+
+
+@pytest.mark.parametrize(
+    "said",
+    [
+        'denied the request: [must-have-team] you must provide labels: {"team"}',
+        '(container "a" must set securityContext.capabilities.drop=["ALL"])',
+        'Warning: metadata.annotations["a"]: use [a-z]{1,3} or ${NAME:x}',
+        "wrong type for value; expected map[string]interface {}; got []interface {}",
+        'parse error at (a.yaml:1): unexpected {{end}}, unexpected "{" in command',
+        "error validating data: [apiVersion not set, kind not set]",
+        "* spec: Invalid value: `min` is above `max`\n* spec.a: Invalid value: null: needed",
+    ],
+)
+def test_brackets_without_values_stay(said: str) -> None:
+    assert logged(said) == said
+
+
+@pytest.mark.parametrize(
+    "value",
+    [
+        'v1.LabelSelector{MatchLabels:map[string]string{"a":"}CANARY"}, MatchExpressions:[]v1.Requirement(nil)}',
+        '[]string{"a", "CANARY"}',
+        'map[string]interface {}{"a":[]interface {}{"CANARY"}}',
+        "{Name:a Value:CANARY}",
+        "[a CANARY]",
+        "[{a CANARY}]",
+        '[1,"CANARY"]',
+        '[true,"CANARY"]',
+        '[{"op":"add","path":"/a","value":"CANARY"}]',
+        'core.PodSpec{\n- \tValue: "CANARY",\n  }',
+    ],
+)
+@pytest.mark.parametrize("before", ["spec: Invalid value: ", "denied the request: not "])
+def test_the_forms_of_go(before: str, value: str) -> None:
+    assert "CANARY" not in logged(f"{before}{value}: why")
+
+
+def test_the_error_behind_a_warning_of_several_lines_is_logged() -> None:
+    warning = "coalesce.go:301: warning: destination for a.b is a table. Ignoring non-table value ("
+    said = f"{warning}CANARY\nError: CANARY (a)\nCANARY)\nError: why"
+    assert logged(said) == f"{warning}{REST}\nError: why"
+
+
+@pytest.mark.parametrize("known", ['CANARY {"a":1} CANARY', "CANARY&{x", "Invalid value"])
+def test_a_gap_and_a_known_value_do_not_hide_each_other(known: str) -> None:
+    assert "CANARY" not in logged(f'a: Invalid value: "CANARY": {known}', known)
+
+
+texts = st.lists(st.sampled_from([*"{}[]()\"'\\\n:, ", "CANARY", "\nError: "]), max_size=6).map("".join)
+trees = st.recursive(
+    texts.map("{}CANARY".format) | st.integers() | st.booleans(),
+    lambda below: st.lists(below, max_size=3) | st.dictionaries(texts, below, max_size=3),
+    max_leaves=6,
+)
+
+
+@settings(max_examples=150, derandomize=True)
+@given(trees)
+def test_whatever_a_refused_value_holds_exactly_that_is_left_out(tree: Any) -> None:
+    said = f"spec: Invalid value: {json.dumps(tree, separators=(',', ':'))}: why"
+    assert logged(said) == "spec: Invalid value: ***: why"
+    assert "CANARY" not in logged(f'level=WARN msg="failed" error={json.dumps(said)}')
+    for indent in (None, 2):
+        assert "CANARY" not in logged(f"denied: {json.dumps([tree], indent=indent)}")
+
+
+@pytest.mark.parametrize("piece", ["[", "{", '{"', "[a ", " ", "\\", 'Invalid value: "aaaa"', "aa{1}", '"['])
+def test_a_long_line_takes_linear_time(piece: str) -> None:
+    began = time.process_time()
+    logged(piece * (100_000 // len(piece)))
+    assert time.process_time() - began < 5
