@@ -231,8 +231,11 @@ def refusals_told() -> str:
     parts = []
     for case in cases()["refusals"]:
         words = case["typed"].split()
-        said = typed(words, REPO)
-        parts.append(f"$ sluiceway {case['typed']}\n{said}")
+        given = case.get("environment", {})
+        with patch.dict(os.environ, given):
+            said = typed(words, REPO)
+        before = "".join(f"{name}={value} " for name, value in given.items())
+        parts.append(f"$ {before}sluiceway {case['typed']}\n{said}")
     return f"```text\n{_whole(refusals(), ''.join(parts))}```\n"
 
 

@@ -337,6 +337,8 @@ refusals:
   - typed: deploy web old --hash 0123456789abcdef
   - typed: deploy web --hash db=0123456789abcdef
   - typed: deploy web --hash 0123456789abcdef --hash fedcba9876543210
+  - typed: preview
+    environment: {SLUICEWAY_SEAL_KEY: secret}
   - typed: preview --replay nowhere
   - typed: preview --root . --replay nowhere
   - typed: preview --output page.html
@@ -387,6 +389,7 @@ reasons:
   unknown-step:
     - "Helm's diff plugin shows a step for ConfigMap/shop/web that Sluiceway does not know: OWNERSHIP. Nothing was concluded from it. Report it, with the versions of helm and of its diff plugin."
   unreadable-output:
+    - "kubectl and Sluiceway read the manifests differently: only kubectl finds ConfigMap/shop/old in them. Nothing was changed. Save that manifest as plain YAML, in UTF-8 with LF, and please report how it stood."
     - "The output can't be read: line 12 of kubectl diff: expected a header. Nothing was concluded from it. Run the command by hand to see the output, and report it."
     - "kubectl prints no version: expected clientVersion.gitVersion. Check that the kubectl on PATH is kubectl, 1.34.0 or newer."
     - "helm prints no version: expected one like v3.18.0. Check that the helm on PATH is helm, v3.18.0 or newer."

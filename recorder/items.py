@@ -1,13 +1,12 @@
 """What the test of a scenario does: record where ``--record-mode`` says so, replay, compare with the snapshot."""
 
-import json
 import signal
 import threading
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import ExitStack
 from pathlib import Path
-from typing import Any, Final
+from typing import Final
 
 import pytest
 from syrupy.assertion import SnapshotAssertion
@@ -21,7 +20,7 @@ from recorder.recording import Session, record
 from recorder.replaying import Replayed, replay
 from recorder.snapshots import ScenarioSnapshots
 from recorder.stage import Stage
-from recorder.take import Finished, TakeError
+from recorder.take import Finished, TakeError, unkeyed
 from recorder.tools import MissingToolError
 from recorder.versions import all_versions, server_minor
 from sluiceway.processes import interrupt_all
@@ -60,14 +59,6 @@ def place(test: ScenarioTest) -> Path:
     return shelf.place(test.scenario, test.version)
 
 
-def _unkeyed(seen: Mapping[str, list[dict[str, Any]]]) -> Any:
-    """Return what was seen without the hashes: they are keyed with a uid, for which a recording has a stand-in."""
-    text = json.dumps(seen)
-    for row in (row for stacks in seen.values() for row in stacks if row.get("hash")):
-        text = text.replace(row["hash"], "")
-    return json.loads(text)
-
-
 class Workshop:
     """Records the scenarios of a session: one after the other on each cluster, the clusters side by side."""
 
@@ -97,7 +88,7 @@ class Workshop:
             test.add_report_section("call", "stderr of the tools", "\n".join(self._words[test]))
         shelf.save(finished.files, place(test))
         replayed = replay(test.scenario, place(test))
-        if _unkeyed(replayed.seen) != _unkeyed(finished.seen):
+        if unkeyed(replayed.seen) != unkeyed(finished.seen):
             raise RecordingError(f"{place(test)}: its replay does not show what was seen while it was recorded")
         return replayed
 

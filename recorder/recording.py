@@ -15,7 +15,7 @@ from recorder.scenario import Ask, Outside, Scenario, ScenarioError
 from recorder.settle import settle
 from recorder.stage import Stage, Standing
 from recorder.steps import Player
-from recorder.take import Finished, Take, TakeError, TakenStep, UnsteadyError, finish
+from recorder.take import Finished, Take, TakeError, TakenStep, UnsteadyError, finish, unkeyed
 from recorder.timeline import Timeline
 from recorder.tools import PLUGIN
 from recorder.versions import server_minor
@@ -70,7 +70,7 @@ def record(session: Session) -> Finished:
             before, trouble = None, str(error)
             session.say(f"taken again: {trouble}")
             continue
-        if before == finished:
+        if before is not None and (before.files, unkeyed(before.seen)) == (finished.files, unkeyed(finished.seen)):
             return finished
         if before is not None:
             trouble = f"two takes differ in {', '.join(_differing(before, finished))}"

@@ -20,6 +20,8 @@ _RESOURCE_VERSION = re.compile(r"(?P<before>\bresourceVersion\\?[\"']?: ?\\?[\"'
 _TEMPORARY = re.compile(
     r"(?P<before><tmp>/(?:LIVE-|MERGED-|existing-values|new-values)|\btmpcharts-)(?P<value>\d+)",
 )
+_CERTIFICATE = re.compile(r'(?P<before>"ca\.crt": ")(?P<value>-----BEGIN CERTIFICATE-----[^"]*)')
+"""Each cluster has its own, in the ConfigMap whose uid is the key of the seals."""
 _PORT = re.compile(r"(?P<before>(?:127\.0\.0\.1|localhost|\[::1\]):)(?P<value>\d+)\b")
 _TIME = re.compile(r"\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[-+]\d\d:\d\d)")
 _HELM_TIME = re.compile(r"\b(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun) [A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d \d{4}\b")
@@ -53,6 +55,7 @@ class StandIns:
         text = _RESOURCE_VERSION.sub(
             lambda found: found["before"] + self._named("resource-version", found["value"]), text
         )
+        text = _CERTIFICATE.sub(lambda found: found["before"] + self._named("certificate", found["value"]), text)
         text = _TEMPORARY.sub(lambda found: f"{found['before']}{self._number('temporary', found['value'])}", text)
         return _PORT.sub(lambda found: found["before"] + self._named("port", found["value"]), text)
 

@@ -61,6 +61,14 @@ class Finished:
     seen: Mapping[str, list[dict[str, Any]]]
 
 
+def unkeyed(seen: Mapping[str, list[dict[str, Any]]]) -> Any:
+    """Return what was seen without the hashes: they are keyed with a uid, for which a recording has a stand-in."""
+    text = json.dumps(seen)
+    for row in (row for stacks in seen.values() for row in stacks if row.get("hash")):
+        text = text.replace(row["hash"], "")
+    return json.loads(text)
+
+
 def finish(take: Take) -> Finished:
     """Return the recording that ``take`` makes; raise :class:`TakeError` when it would not be stable."""
     for step in take.steps:

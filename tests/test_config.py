@@ -58,7 +58,10 @@ STACK_KEYS = (
     "path, name, id, tool, options, inputs, previewTimeout, deployTimeout, dependsOn, drift, envFile, environment, "
     "tickers"
 )
-KUBECTL_KEYS = "context, namespace, recursive, prune, forceConflicts, allowEmpty, fieldManager, concurrency"
+KUBECTL_KEYS = (
+    "context, namespace, recursive, prune, forceConflicts, allowEmpty, fieldManager, concurrency, "
+    "inventoryLabels, inventoryAnnotations"
+)
 FILE_KEYS = "stacks, drift, ignore, deploys, tickers, scan, dashboard"
 
 
@@ -278,6 +281,13 @@ ENTRY_PROBLEMS = [
     (
         "options: {fieldManger: x}",
         f"options.fieldManger: unknown key; did you mean `fieldManager`? Known here: {KUBECTL_KEYS}",
+    ),
+    (
+        "options: {inventoryLabels: {sluiceway.dev/stack: x}}",
+        (
+            'options.inventoryLabels["sluiceway.dev/stack"]: expected a key such as `team` or `example.com/team`; '
+            "`app.kubernetes.io/managed-by` and `sluiceway.dev/…` are taken"
+        ),
     ),
 ]
 

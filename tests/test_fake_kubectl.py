@@ -18,6 +18,9 @@ CANARY = "c4n4ry-v4lue"
 
 MANIFEST = f"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: c}}\ndata: {{k: {CANARY}}}\n"
 
+THERE = """[ "$2" = configmap ] || echo '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"c"}}'"""
+"""The object of the manifest is live, and there is no inventory."""
+
 GOOD = """echo '{"clientVersion":{"gitVersion":"v1.37.1"}}'"""
 
 
@@ -32,7 +35,7 @@ class Machine:
     def kubectl(self) -> Path:
         return self.root / "bin" / "kubectl"
 
-    def is_said(self, version: str = GOOD, diff: str = "exit 0", get: str = "exit 0", apply: str = "exit 0") -> None:
+    def is_said(self, version: str = GOOD, diff: str = "exit 0", get: str = THERE, apply: str = "exit 0") -> None:
         """Have a kubectl whose commands are these scripts (sh)."""
         verbs = {"version": version, "diff": diff, "get": get, "apply": apply}
         cases = "\n".join(f"{verb})\n{script}\n;;" for verb, script in verbs.items())

@@ -47,7 +47,7 @@ def _finding(refused: dict[str, Any], model: type[BaseModel], root: Node, at: Pa
 def _without_tags(loc: tuple[Segment, ...], *, key: bool) -> Path:
     """Return the path without the names of forms. Its last part may be a ``key`` of the file, whatever it is called."""
     last = loc[-1:] if key else ()
-    return (*(part for part in loc[: len(loc) - len(last)] if part not in (TEXT, LIST, MAPPING)), *last)
+    return (*(part for part in loc[: len(loc) - len(last)] if part not in (TEXT, LIST, MAPPING, "[key]")), *last)
 
 
 def _words(refused: dict[str, Any], model: type[BaseModel], path: Path, node: Node | None) -> str:

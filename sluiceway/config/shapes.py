@@ -18,7 +18,8 @@ FILE = Path(__file__).with_name("shapes.json")
 Shape = Mapping[str, Any]
 """What one value must be, in words of JSON Schema. ``rule`` names a function as ``module:name``: it returns the value
 made plain or raises ``ValueError``. ``fits`` names one that gives the keys of a mapping that don't fit the others.
-``default`` is what stands for a key that is left out."""
+``default`` is what stands for a key that is left out. A mapping of anybody's words has a pattern for its ``keys``, and
+a shape for its ``values``."""
 
 _TYPES = {"array": list, "boolean": bool, "integer": int, "object": dict, "string": str}
 
@@ -79,6 +80,9 @@ def _form(shape: Shape, value: Any) -> Shape:
 
 
 def _take_mapping(shape: Shape, value: dict[str, Any]) -> dict[str, Any]:
+    if "keys" in shape:
+        keys = {"type": "string", "pattern": shape["keys"]}
+        return {_take(keys, key): _take(shape["values"], inner) for key, inner in value.items()}
     if "properties" not in shape:
         return value
     if not value.keys() <= shape["properties"].keys():

@@ -89,13 +89,14 @@ def _shape(part: dict[str, Any], models: dict[str, Any]) -> dict[str, Any]:
                 shape[keyword] = {key: _property(key, inner, part, models) for key, inner in value.items()}
             case "items":
                 shape[keyword] = _shape(value, models)
+            case "patternProperties":
+                ((shape["keys"], inner),) = value.items()
+                shape["values"] = _shape(inner, models)
             case "oneOf":
                 shape[keyword] = _forms(value, models)
-            case "additionalProperties" if value is ("properties" not in part):
+            case "additionalProperties" if value is part.keys().isdisjoint({"properties", "patternProperties"}):
                 pass
-            case _ if keyword in _FITTING and "fits" in part:
-                pass
-            case _ if keyword not in _CHECKED | _TOLD:
+            case _ if keyword not in _CHECKED | _TOLD | (_FITTING if "fits" in part else set()):
                 raise Unshapable(f"no shape has the word {keyword}")
     return shape
 

@@ -82,4 +82,6 @@ def option_text(given: object) -> str:
         return "true" if given else "false"
     if isinstance(given, list | tuple):
         return ", ".join(option_text(item) for item in given)
+    if isinstance(given, dict):
+        return "{" + ", ".join(f"{key}: {option_text(item)}" for key, item in given.items()) + "}"
     return str(given)

@@ -43,7 +43,8 @@ def steady(text: str) -> str:
 class Reader:
     """Follows pages in ``directory``. ``programs`` are what is on PATH beside the system's own, by name.
 
-    With ``rewrites`` the page gets what the commands print now, and a later command the hash that was printed.
+    With ``rewrites`` the page gets what the commands print now. A hash is keyed by its cluster, so ``hashes`` holds
+    for each one of the page the one that was printed in its place.
     """
 
     directory: Path
@@ -92,19 +93,23 @@ class Reader:
 
     def _step(self, step: tuple[str, str]) -> tuple[str, str]:
         command, shown = step
-        command = _HASH.sub(lambda found: self.hashes.get(found[0], found[0]), command)
         if command.startswith("export "):
             name, _, value = command.removeprefix("export ").partition("=")
             self.environment[name] = value
             return command, shown
-        printed = steady(self._run(command))
+        printed = self._as_shown(steady(self._run(_swapped(command, self.hashes))), shown)
         if "Sluiceway itself failed" in printed:
             raise DifferentError(f"$ {command}\n{printed}")
-        if self.rewrites:
-            self.hashes.update(zip(_SHOWN_HASH.findall(shown), _SHOWN_HASH.findall(printed), strict=False))
-        elif printed != shown:
+        if not self.rewrites and printed != shown:
             raise DifferentError(f"$ {command}\n-- the page shows:\n{shown}-- it prints:\n{printed}")
         return command, printed
+
+    def _as_shown(self, printed: str, shown: str) -> str:
+        """Return ``printed`` with the page's hashes: equal where the real ones are, and nowhere else."""
+        for written, real in zip(_SHOWN_HASH.findall(shown), _SHOWN_HASH.findall(printed), strict=False):
+            if real not in self.hashes.values():
+                self.hashes.setdefault(written, real)
+        return _swapped(printed, {real: written for written, real in self.hashes.items()})
 
     def _run(self, command: str) -> str:
         done = subprocess.run(
@@ -120,6 +125,10 @@ class Reader:
             check=False,
         )
         return done.stdout
+
+
+def _swapped(text: str, hashes: dict[str, str]) -> str:
+    return _HASH.sub(lambda found: hashes.get(found[0], found[0]), text)
 
 
 def wants_rewriting() -> bool:

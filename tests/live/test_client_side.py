@@ -326,7 +326,8 @@ def states(repo: Repo, trees: list[Any]) -> dict[str, Any]:
     [{}, {"fieldManager": "mine", "forceConflicts": True}],
     ids=["kubectl", "another manager"],
 )
-def test_the_row_is_what_the_deploy_then_changes(repo: Repo, options: dict[str, Any]) -> None:
+@pytest.mark.parametrize("tracked", [True, False], ids=["with managed fields", "without"])
+def test_the_row_is_what_the_deploy_then_changes(repo: Repo, options: dict[str, Any], tracked: bool) -> None:
     repo.only(**options)
     repo.write("app/all.yaml", AFTER)
     trees = list(yaml.safe_load_all(AFTER))
@@ -337,6 +338,11 @@ def test_the_row_is_what_the_deploy_then_changes(repo: Repo, options: dict[str, 
             f"deployment/{name}",
             "--for=jsonpath={.metadata.annotations.deployment\\.kubernetes\\.io/revision}=1",
         )
+    if not tracked:
+        repo.only(**{**options, "forceConflicts": True})
+        repo.server.patch("v1", "ConfigMap", repo.namespace, "same", {"data": {"by-hand": "1"}})
+        repo.server.patch("apps/v1", "Deployment", repo.namespace, "small", {"spec": {"replicas": 2}})
+        untrack(repo, trees)
     before = states(repo, trees)
 
     # kubectl masks a Secret's data, and not the annotation that holds all of it.
@@ -349,12 +355,50 @@ def test_the_row_is_what_the_deploy_then_changes(repo: Repo, options: dict[str, 
 
     assert (done.code, done.row["outcome"]) == (0, "deployed"), done.row.get("reason")
     after = states(repo, trees)
-    shown = {f"{change['type']} {change['name']}": set(change["changedKeys"]) for change in seen.row["changes"]}
+    shown = {
+        f"{change['type']} {change['name']}": set(change["changedKeys"]) - CONTROLLERS_OWN
+        for change in seen.row["changes"]
+    }
     real = {name: changed(before[name], after[name]) for name in before}
     secret = f"Secret {repo.namespace}/s"
     real[secret] = {"data" if path.startswith("data") else path for path in real[secret]}
     assert shown == {name: paths for name, paths in real.items() if paths}
-    assert repo.preview().row["state"] == "in-sync"
+    afterwards = repo.preview()
+    assert afterwards.row["state"] == "in-sync"
+    assert "in order" not in afterwards.notes
+
+
+def untrack(repo: Repo, trees: list[Any]) -> None:
+    """Clear the managed fields, as an object from before Kubernetes 1.18 has none."""
+    for tree in trees:
+        cleared = {"metadata": {"managedFields": [{}]}}
+        repo.server.patch(tree["apiVersion"], tree["kind"], repo.namespace, tree["metadata"]["name"], cleared)
+
+
+def test_what_others_added_to_an_object_without_managed_fields_is_on_the_row(repo: Repo) -> None:
+    """Also of a Secret, and of a Service whose defaults can't be asked for: its node port is taken."""
+    secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s"}, "data": {"a": "aGk="}}
+    ports = [{"port": 80, "nodePort": 30000 + secrets.randbelow(80)}]
+    trees = [config_map("c"), secret, service("web", type="NodePort", ports=ports)]
+    repo.only()
+    repo.write("app/all.yaml", documents(*trees))
+    repo.by_hand("apply", "-f", "app")
+    space = repo.namespace
+    repo.server.patch("v1", "ConfigMap", space, "c", {"data": {"mine": "1"}})
+    repo.server.patch("v1", "Secret", space, "s", {"data": {"mine": "aGk="}})
+    repo.server.patch("v1", "Service", space, "web", {"spec": {"selector": {"a": "b"}}})
+    untrack(repo, trees)
+
+    seen = repo.preview()
+
+    kept = 'metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]'
+    assert [{*keys} - {kept} for keys in seen.changes.values()] == [{"data.mine"}, {"data"}, {"spec.selector.a"}]
+    assert f"ConfigMap/{space}/c has no managed fields" in seen.notes
+    repo.by_hand("annotate", "configmap/c", "kubectl.kubernetes.io/last-applied-configuration-")  # as the note says
+    repo.put_out()
+    assert "mine" in repo.live("ConfigMap", "c")["data"]
+    assert "mine" not in repo.live("Secret", "s")["data"]
+    assert "selector" not in repo.live("Service", "web")["spec"]
 
 
 def test_what_the_server_keeps_is_not_on_the_row(repo: Repo, widgets: dict[str, Any]) -> None:

@@ -32,6 +32,7 @@ def replaced(*texts: str) -> list[str]:
         (f'k:{{\\"uid\\":\\"{ONE}\\"}} "uid": "{ONE}"', 'k:{\\"uid\\":\\"<uid-1>\\"} "uid": "<uid-1>"'),
         ('resourceVersion: "1234"', 'resourceVersion: "<resource-version-1>"'),
         ('"resourceVersion": "1234",', '"resourceVersion": "<resource-version-1>",'),
+        ('"ca.crt": "-----BEGIN CERTIFICATE-----\\nMII\\n"', '"ca.crt": "<certificate-1>"'),
         ('"resourceVersion": ""', '"resourceVersion": ""'),
         ('creationTimestamp: "2026-11-30T12:30:04Z"', 'creationTimestamp: "<time-step-1>"'),
         ('time: "2026-11-30T12:30:05Z"', 'time: "<time-step-2>"'),

@@ -1,6 +1,6 @@
 """Reading from the cluster what pruning needs: the inventory, its candidates, and who else holds them (record 0070)."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 
 from sluiceway.adapters.kubectl import pruning
@@ -58,12 +58,18 @@ class Inventory:
         """The namespace it lives in, which is where the stack's objects without one go."""
         return self.live.namespace if self.live else None
 
+    def lacks(self, metadata: Mapping[str, Mapping[str, str]]) -> bool:
+        """Tell whether it is without one of these ``labels`` or ``annotations``."""
+        has = self.live.metadata if self.live else {}
+        return any(not given.items() <= mapping(has.get(part)).items() for part, given in metadata.items())
+
 
 @dataclass(frozen=True, slots=True)
 class Stocktaking:
     """The live inventory, what becomes of its candidates, and the inventory that the set will carry.
 
-    ``lacks_some`` says that the live one lacks an object of the manifests, which would stay when it leaves them.
+    ``lacks_some`` says that the live one lacks an object of the manifests, which would stay when it leaves them, or a
+    label. ``generated`` are not among the deletes yet: when they go depends on the row (see ``in_use.py``).
     """
 
     inventory: Inventory
@@ -72,6 +78,7 @@ class Stocktaking:
     going: str = ""
     notes: tuple[str, ...] = ()
     lacks_some: bool = False
+    generated: tuple[Candidate, ...] = ()
 
 
 def name_of(session: Session) -> str:
@@ -137,7 +144,9 @@ def take_stock(session: Session, rendered: Rendered) -> Stocktaking | Failure:
     found = read_candidates(session, gone)
     if isinstance(found, Failure):
         return found
-    holders = read_holders(session, inventory, found.live) if found.live else Holders()
+    # A stack with a generator nearly always has a generated one: who else holds that is read when it is due.
+    ordinary = any(not pruning.generated_from(candidate.live) for candidate in found.live)
+    holders = read_holders(session, inventory, found.live) if ordinary else Holders()
     if isinstance(holders, Failure):
         return holders
     around = surroundings(session, inventory, rendered, holders)
@@ -150,7 +159,10 @@ def take_stock(session: Session, rendered: Rendered) -> Stocktaking | Failure:
     notes = (*found.notes, *holders.notes, *judgement.notes)
     listed = {item.identity for item in inventory.listed}
     lacks_some = any(manifest.identity not in listed for manifest in rendered.manifests)
-    return Stocktaking(inventory, judgement, objects, going, notes, lacks_some)
+    lacks_some = lacks_some or inventory.lacks(session.target.inventory_metadata)
+    generated = tuple(candidate for candidate in judgement.deletes if pruning.generated_from(candidate.live))
+    deletes = tuple(candidate for candidate in judgement.deletes if not pruning.generated_from(candidate.live))
+    return Stocktaking(inventory, replace(judgement, deletes=deletes), objects, going, notes, lacks_some, generated)
 
 
 def surroundings(session: Session, inventory: Inventory, rendered: Rendered, holders: "Holders") -> Surroundings:

@@ -121,6 +121,20 @@ class Commands:
         """Read the objects of the set that are not listed, where some are ``named``, with the key likewise."""
         return self._live(self.alone if named else None, key=key)
 
+    def names(self) -> Command:
+        """Name every object of the set. Reaches no cluster and writes nothing: the annotation is only a pretext."""
+        return self._command(
+            "annotate", "--local", *self.target.context_flags(), "--output=name", "-f", str(self.manifests), "none-"
+        )
+
+    def pods(self, namespace: str) -> Command:
+        """Read the pods that are on a node and have not ended; it may well be denied."""
+        command = self._command(
+            "get", "pods", *self.target.context_flags(), f"--namespace={namespace}",
+            "--field-selector=spec.nodeName!=,status.phase!=Succeeded,status.phase!=Failed", "--output=json",
+        )  # fmt: skip
+        return replace(command, answers=frozenset({"Error from server (Forbidden): pods is forbidden: *"}))
+
     def probe_defaults(self) -> Command:
         """Ask what the API server makes of objects that are not there yet; a dry run."""
         return self._command(

@@ -146,7 +146,8 @@ def _said(stdout: bytes, plan: KubectlPlan) -> _Said:
 def _half_applied(reason: Reason, plan: KubectlPlan, said: _Said) -> Failure:
     if not said.lines:
         return Failure(reason, notes=("nothing was applied, as far as kubectl said, and nothing was deleted",))
-    rest = [item.address for item in plan.applied if item not in (*said.sure, *said.unsure) and item.address]
+    named = {*said.sure, *said.unsure}
+    rest = [item.address or f"the stack's inventory {plan.inventory}" for item in plan.applied if item not in named]
     half = f"this is half a deploy: {said.lines} of {len(plan.applied)} objects were applied, and nothing was deleted"
     notes = [f"{half}; not applied: {', '.join(rest) or 'none'}. The next deploy applies the whole set again"]
     if said.unsure:
@@ -156,7 +157,7 @@ def _half_applied(reason: Reason, plan: KubectlPlan, said: _Said) -> Failure:
     created = [item.address for item in (*said.sure, *said.unsure) if item.created]
     if unlisted and created:
         notes.append(
-            f"the inventory was not reached, so it does not list {', '.join(created)} yet: "
+            f"the inventory was not written, so it does not list {', '.join(created)} yet: "
             "the next deploy of the same manifests lists what was created here"
         )
     return Failure(reason, notes=tuple(notes), done=said.done)

@@ -24,12 +24,18 @@ class Found:
 
 
 def deleted(listed: Iterable[Listed], diffs: Iterable[ObjectDiff], home: str | None) -> list[Change]:
-    """Return the objects that the inventory lists, the manifests hold and the cluster does not (drift ``delete``)."""
+    """Return the objects that the inventory lists, the manifests hold and the cluster does not (drift ``delete``).
+
+    That a Job deleted itself is what the code asks for.
+    """
     names = {(item.group, item.kind, item.namespace or home, item.name) for item in listed}
     return [
         Change(diff.merged.address, diff.merged.kind, diff.merged.place, "delete")
         for diff in diffs
-        if diff.live is None and diff.merged is not None and _listed(diff.merged, names)
+        if diff.live is None
+        and diff.merged is not None
+        and _listed(diff.merged, names)
+        and not diff.merged.deletes_itself
     ]
 
 

@@ -1,24 +1,30 @@
 """What the dry run hides of objects that were once applied client-side, found for a whole set (decision 0071)."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from sluiceway.adapters.kubectl import migration
 from sluiceway.adapters.kubectl.answers import read_stream
+from sluiceway.adapters.kubectl.defaults import is_filled_in
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff
-from sluiceway.adapters.kubectl.managed_fields import UnreadableFields
+from sluiceway.adapters.kubectl.managed_fields import UnreadableFields, entries_of
 from sluiceway.adapters.kubectl.migration import Migration
-from sluiceway.adapters.kubectl.pairing import Pairing
+from sluiceway.adapters.kubectl.pairing import Pair, Pairing
+from sluiceway.adapters.kubectl.parts import in_parts
+from sluiceway.adapters.kubectl.readings import read_diff_outcome
 from sluiceway.adapters.kubectl.rendered import write_private
 from sluiceway.adapters.kubectl.session import Session
-from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, differing
-from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.fold import LAST_APPLIED, LAST_APPLIED_PATH, differing, was_applied
+from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping
 from sluiceway.model.paths import Path
+from sluiceway.model.results import Failure
 from sluiceway.model.trees import MISSING
 
 MOST_PROBES = 20
 """How many dry runs a preview takes at most to learn defaults, where some objects are refused."""
+
+_MADE_UP = "before-first-apply"
 
 
 @dataclass
@@ -35,10 +41,13 @@ class Hidden:
     notes: list[str] = field(default_factory=list)
 
 
-def find_hidden(session: Session, pairing: Pairing) -> Hidden:
+def find_hidden(session: Session, pairing: Pairing) -> Hidden | Failure:
     """Find what the deploy takes out although the dry run does not show it; one dry run more where defaults matter."""
     hidden = Hidden()
-    migrations = _migrations(session, pairing, hidden)
+    pairs = _with_managed_fields(session, pairing)
+    if isinstance(pairs, Failure):
+        return pairs
+    migrations = _migrations(session, pairs, hidden)
     probes = _probe(session, [item for item in migrations if item.needs_probe])
     shown = {diff.live.address: diff for diff in pairing.readings.diffs if diff.live and diff.merged}
     for item in migrations:
@@ -46,9 +55,32 @@ def find_hidden(session: Session, pairing: Pairing) -> Hidden:
     return hidden
 
 
-def _migrations(session: Session, pairing: Pairing, hidden: Hidden) -> list[Migration]:
+def _with_managed_fields(session: Session, pairing: Pairing) -> list[Pair] | Failure:
+    """Give each object that has no managed fields the entry that the API server makes up at its first apply.
+
+    That entry holds all of the object, the last-applied annotation too, so kubectl migrates it. Only the server knows
+    which lists and maps it holds item by item: a dry run tells.
+    """
+    bare = {p.live.address for p in pairing.pairs if p.live and was_applied(p.live) and not entries_of(p.live)}
+    if not bare:
+        return list(pairing.pairs)
+    with in_parts(session.commands):
+        outcome = session.place.runner.run(session.commands.diff(managed_fields=True))
+    diffs = read_diff_outcome(outcome, tuple(pair.manifest for pair in pairing.pairs))
+    if isinstance(diffs, Failure):
+        return diffs
+    entries = {diff.merged.address: diff.merged.metadata.get("managedFields") for diff in diffs if diff.merged}
+
+    def tracked(live: LiveObject) -> LiveObject:
+        made_up = [entry for entry in items(entries.get(live.address)) if mapping(entry).get("manager") == _MADE_UP]
+        return LiveObject({**live.tree, "metadata": {**live.metadata, "managedFields": made_up}})
+
+    return [replace(p, live=tracked(p.live)) if p.live and p.live.address in bare else p for p in pairing.pairs]
+
+
+def _migrations(session: Session, pairs: list[Pair], hidden: Hidden) -> list[Migration]:
     found = []
-    for pair in pairing.pairs:
+    for pair in pairs:
         if pair.live is None:
             continue
         try:
@@ -94,17 +126,30 @@ def _asked(session: Session, migrations: list[Migration]) -> dict[str, LiveObjec
     return answers
 
 
+def _added_by_others(item: Migration) -> set[Path]:
+    """Return what goes of an object without managed fields, and is neither a default nor was ever applied."""
+    if all(entry.manager != _MADE_UP for entry in entries_of(item.live)):
+        return set()
+    rest = item.doomed - migration.was_stated(item) - {LAST_APPLIED_PATH, LAST_APPLIED_PATH[:-1]}
+    return {path for path in rest if not is_filled_in(item.live.tree, path)}
+
+
 def _settle(item: Migration, shown: ObjectDiff | None, probes: Mapping[str, LiveObject], hidden: Hidden) -> None:
     address = item.live.address
     probe = probes[address].tree if address in probes else MISSING
+    by_others = _added_by_others(item)
+    if by_others:
+        hidden.notes.append(
+            f"{address} has no managed fields, so the deploy takes out what others added to it too. To keep that, "
+            f"state it, or take the annotation {LAST_APPLIED} off the object first"
+        )
     if item.needs_probe and probe is MISSING:
-        item = item.only(migration.was_stated(item) | {LAST_APPLIED_PATH})
+        item = item.only(migration.was_stated(item) | by_others | {LAST_APPLIED_PATH})
         hidden.notes.append(
             f"{address} was applied client-side before: the deploy takes out what its manifest no longer states, and "
             "whether a default takes its place can't be told"
         )
     if item.live.is_secret:
-        item = item.only(migration.was_stated(item) | {LAST_APPLIED_PATH})
         after = migration.after_migration(item, item.live.tree, MISSING)
         hidden.alone[address] = after
         hidden.more[address] = differing(item.live, after)

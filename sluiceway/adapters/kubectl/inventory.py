@@ -3,7 +3,7 @@
 import hashlib
 import json
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -111,13 +111,26 @@ def leaving(listed: Iterable[Listed]) -> str:
     return hashlib.sha256(lines.encode("utf-8", "surrogateescape")).hexdigest()[:16] if lines else ""
 
 
-def document(name: str, stack_id: str, objects: str, version: str = NONE_YET, going: str = "") -> bytes:
+def document(  # noqa: PLR0913 - the parts of one ConfigMap
+    name: str,
+    stack_id: str,
+    objects: str,
+    version: str = NONE_YET,
+    going: str = "",
+    *,
+    metadata: Mapping[str, Mapping[str, str]] | None = None,
+) -> bytes:
     """Return the inventory as the last document of a rendered set.
 
     ``version`` is the resource version that was read, or :data:`NONE_YET`; the server refuses to write over another
     one: else of two deploys of one stack the second would list nothing of what the first made, and nobody would ever
-    delete it. ``going`` is what :func:`leaving` returns of the objects that the deploy deletes.
+    delete it. ``going`` is what :func:`leaving` returns of the objects that the deploy deletes. ``metadata`` are
+    somebody's own ``labels`` and ``annotations``.
     """
+
+    def given(part: str) -> list[str]:
+        return [f"    {quoted(key)}: {quoted(value)}" for key, value in sorted((metadata or {}).get(part, {}).items())]
+
     lines = [
         "---",
         "apiVersion: v1",
@@ -127,7 +140,9 @@ def document(name: str, stack_id: str, objects: str, version: str = NONE_YET, go
         f"  resourceVersion: {quoted(version)}",
         "  labels:",
         f"    {MANAGED_BY}: sluiceway",
+        *given("labels"),
         "  annotations:",
+        *given("annotations"),
         f"    {STACK_ANNOTATION}: {quoted(stack_id)}",
         *([f"    {LEAVING_ANNOTATION}: {quoted(going)}"] if going else []),
         "data:",

@@ -161,7 +161,7 @@ def _answer(outcome: Outcome) -> list[LiveObject] | Reason:
 
 def _lacks_only_the_key(outcome: Outcome) -> bool:
     """Tell whether kubectl read all but the key of the seals, which this account may not read: it goes on behind it."""
-    errors = [line for line in outcome.stderr.splitlines() if not line.startswith("Warning: ")]
+    errors = [line for line in outcome.stderr.splitlines() if line.startswith(("Error", "error", "Unable", "The "))]
     return outcome.exit_code == 1 and bool(errors) and all(line.startswith(KEY_DENIED) for line in errors)
 
 

@@ -49,6 +49,16 @@ class Entry:
         """Tell whether this is the ``Apply`` entry of ``manager``: the stack's own (record 0070)."""
         return self.operation == "Apply" and self.manager == manager and self.subresource is None
 
+    def fields_in(self, live: LiveObject) -> dict[str, Any]:
+        """Return the fields as they stand in the object: ``stringData`` of a Secret holds its ``data``."""
+        return with_string_data(self.fields, "f:") if live.is_secret and "f:stringData" in self.fields else self.fields
+
+
+def with_string_data(secret: dict[str, Any], mark: str = "") -> dict[str, Any]:
+    """Return a Secret whose ``data`` has the keys of its ``stringData`` too; ``mark`` stands before each name."""
+    data, strings = f"{mark}data", f"{mark}stringData"
+    return {**secret, data: {**mapping(secret.get(data)), **mapping(secret.get(strings))}}
+
 
 class UnreadableFields(Exception):
     """Managed fields of a shape that is not known. Carries no text of them."""
@@ -133,14 +143,8 @@ class Held:
 
     @classmethod
     def of(cls, entry: Entry, live: LiveObject) -> "Held":
-        """Resolve an entry against the object. ``stringData`` of a Secret holds its ``data`` (seen on real servers).
-
-        Raises :class:`UnreadableFields`.
-        """
-        fields = entry.fields
-        if live.is_secret and "f:stringData" in fields:
-            fields = {**fields, "f:data": {**mapping(fields.get("f:data")), **mapping(fields["f:stringData"])}}
-        nodes = list(nodes_of(fields, live.tree))
+        """Resolve an entry against the object. Raises :class:`UnreadableFields`."""
+        nodes = list(nodes_of(entry.fields_in(live), live.tree))
         return cls(
             entry,
             explicit=frozenset(node.path for node in nodes if node.explicit),

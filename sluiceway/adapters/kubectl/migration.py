@@ -21,6 +21,7 @@ from sluiceway.adapters.kubectl.managed_fields import (
     node_in,
     place_in,
     read_element,
+    with_string_data,
 )
 from sluiceway.adapters.kubectl.target import DEFAULT_MANAGER
 from sluiceway.adapters.kubernetes.fold import LAST_APPLIED, LAST_APPLIED_PATH, comparable
@@ -97,7 +98,7 @@ def migration_of(live: LiveObject, manifest: Manifest, manager: str) -> Migratio
     moved = [entry for entry in entries if _client_side(entry, names)]
     same_version = [Held.of(entry, live) for entry in moved if entry.api_version == manifest.api_version]
     others = [Held.of(entry, live) for entry in entries if entry not in moved and not entry.applied_by(manager)]
-    stated = _stated_tree(manifest, live)
+    stated = with_string_data(manifest.tree) if live.is_secret else manifest.tree
     kept = _KEPT.get((live.group, live.kind), ())
     doomed = frozenset(
         path
@@ -130,13 +131,6 @@ def _migrates(entry: Entry, live: LiveObject) -> bool:
 
 def _client_side(entry: Entry, names: set[str]) -> bool:
     return entry.operation == "Update" and entry.subresource is None and entry.manager in names
-
-
-def _stated_tree(manifest: Manifest, live: LiveObject) -> dict[str, Any]:
-    tree = dict(manifest.tree)
-    if live.is_secret:
-        tree["data"] = {**mapping(tree.get("data")), **mapping(tree.get("stringData"))}
-    return tree
 
 
 def probe_content(migrations: Iterable[Migration]) -> bytes:
@@ -311,6 +305,6 @@ def was_stated(migration: Migration) -> frozenset[Path]:
     if not isinstance(tree, dict):
         return migration.doomed
     if migration.live.is_secret:
-        tree["data"] = {**mapping(tree.get("data")), **mapping(tree.get("stringData"))}
+        tree = with_string_data(tree)
     fields = list(migration.fields)
     return frozenset(p for p in migration.doomed if find_in(p, fields, migration.live.tree, tree) is not MISSING)

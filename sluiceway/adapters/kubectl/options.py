@@ -14,6 +14,20 @@ FieldManager = Annotated[
     ),
 ]
 
+_WORD = r"[A-Za-z0-9](?:[A-Za-z0-9._-]{0,61}[A-Za-z0-9])?"
+_OURS = r"app\.kubernetes\.io/managed-by$|sluiceway\.dev/"
+
+MetadataKey = Annotated[
+    str,
+    text_of(
+        rf"(?!{_OURS})(?:[a-z0-9](?:[a-z0-9.-]{{0,251}}[a-z0-9])?/)?{_WORD}",
+        "a key such as `team` or `example.com/team`; `app.kubernetes.io/managed-by` and `sluiceway.dev/…` are taken",
+    ),
+]
+LabelValue = Annotated[
+    str, text_of(f"(?:{_WORD})?", "at most 63 letters, digits, `.`, `_` and `-`, a letter or digit first and last")
+]
+
 
 class KubectlOptions(Options):
     """What a kubectl stack can set. Each is off by default; none changes a hash or a command line unless it is set."""
@@ -53,4 +67,14 @@ class KubectlOptions(Options):
     concurrency: Maybe[Annotated[int, Whole(1, 64)]] = Field(
         default=None,
         description="How many objects `kubectl diff` asks for side by side (`--concurrency`). Without it one.",
+    )
+    inventory_labels: Maybe[dict[MetadataKey, LabelValue]] = Field(
+        json_schema_extra={"additionalProperties": False},
+        default=None,
+        description="Labels for the ConfigMap that `prune` keeps its list in, where a policy asks for some.",
+    )
+    inventory_annotations: Maybe[dict[MetadataKey, str]] = Field(
+        json_schema_extra={"additionalProperties": False},
+        default=None,
+        description="Annotations for the same ConfigMap.",
     )

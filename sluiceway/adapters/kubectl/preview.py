@@ -6,13 +6,14 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from sluiceway.adapters.base import Preview
-from sluiceway.adapters.kubectl import inventory
+from sluiceway.adapters.kubectl import agreement, inventory
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff, UnreadableDiff
 from sluiceway.adapters.kubectl.documents import stands_twice
+from sluiceway.adapters.kubectl.holding import Holding, holding, told
 from sluiceway.adapters.kubectl.inventory import is_inventory
 from sluiceway.adapters.kubectl.pairing import Pairing, pair
 from sluiceway.adapters.kubectl.plan import Applied, KubectlPlan, word_of
-from sluiceway.adapters.kubectl.readings import Readings, Taken, take
+from sluiceway.adapters.kubectl.readings import RETAKES, Readings, Taken, take
 from sluiceway.adapters.kubectl.rendered import Rendered, write_private
 from sluiceway.adapters.kubectl.session import Session, refused
 from sluiceway.adapters.kubernetes import fold
@@ -39,6 +40,11 @@ class SavedSet:
     stock: "Stocktaking | None"
 
     @property
+    def inventory(self) -> str:
+        """The name of the inventory, empty where there is none."""
+        return self.stock.inventory.name if self.stock else ""
+
+    @property
     def notes(self) -> tuple[str, ...]:
         """The notes of rendering and of taking stock."""
         return (*self.rendered.notes, *(self.stock.notes if self.stock else ()))
@@ -56,7 +62,9 @@ def save_set(session: Session) -> SavedSet | Failure:
     if stock is not None:
         ending = b"" if not content or content.endswith(b"\n") else b"\n"
         found, stack = stock.inventory, session.place.stack.id
-        content = content + ending + inventory.document(found.name, stack, stock.objects, found.version, stock.going)
+        content += ending + inventory.document(
+            found.name, stack, stock.objects, found.version, stock.going, metadata=session.target.inventory_metadata
+        )
     return SavedSet(rendered, write_private(session.commands.manifests, content), stock)
 
 
@@ -85,10 +93,10 @@ def preview(session: Session, *, keep: bool) -> Preview | Failure:
 def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Failure:
     if not saved.rendered.manifests and saved.stock is None:
         return Preview(Diff(session.place.stack.id), notes=saved.notes, fingerprint=saved.digest)
-    taken = take(session, saved.rendered.manifests)
+    taken = _agreed(session, saved)
     if isinstance(taken, Failure):
         return taken
-    readings, name = taken.readings, saved.stock.inventory.name if saved.stock else ""
+    readings, name = taken.readings, saved.inventory
     pairing = pair(saved.rendered.manifests, readings, _home(session, saved, readings, name))
     doubled = pairing.doubled()
     if doubled is not None:
@@ -99,25 +107,55 @@ def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Fa
     hidden = _hidden(session, pairing)
     if isinstance(hidden, Failure):
         return hidden
-    saved = _without_the_set(saved, pairing)
-    changes = [*_changes(session, readings, hidden, name), *_deletes(saved)]
+    changes = _changes(session, readings, hidden, name)
+    settled = _with_deletes(session, saved, pairing, changes=bool(changes))
+    if isinstance(settled, Failure):
+        return settled
+    saved = settled
+    changes += _deletes(saved)
     twice = repeated_address(changes)
     if twice is not None:
         return Failure(unreadable("the diff", f"{twice} once"))
-    upkeep = any(is_inventory(diff.either, name) for diff in readings.diffs)
-    notes = (*_notes(session, saved, taken, pairing), *(hidden.notes if hidden else ()))
-    if upkeep and not changes and not keep and saved.stock and saved.stock.lacks_some:  # a deploy adds them
-        deploy = f"sluiceway deploy {shlex.quote(session.place.stack.id)}"
-        notes = (*notes, f"the stack's inventory is behind: `{deploy}` brings it up to date")
+    held = holding(pairing.pairs, session.target.manager, {change.address for change in changes})
+    stale = any(is_inventory(diff.either, name) for diff in readings.diffs)
+    behind = stale and saved.stock is not None and saved.stock.lacks_some
+    notes = (*_notes(session, saved, taken, pairing), *(hidden.notes if hidden else ()), *told(held.left))
+    if not keep:  # a deploy sees to these
+        notes += _upkeep(session, held, behind=behind, pending=bool(changes))
     return Preview(
         Diff(session.place.stack.id, sort_changes(changes)),
         notes=tuple(dict.fromkeys(notes)),
         fingerprint=saved.digest,
         plan=_plan(session, saved, pairing) if keep else None,
-        upkeep=upkeep,
+        upkeep=bool(held.unheld) or (stale if keep else behind),
         shape=_shape(saved),
         seals=_seals(session, saved, pairing, changes),
     )
+
+
+def _agreed(session: Session, saved: SavedSet) -> Taken | Failure:
+    """Read the cluster, and fail where kubectl finds other objects in the set than we do.
+
+    An object that is made or deleted between the diff and the read beside it is in neither, so that is tried again.
+    """
+    for _attempt in range(RETAKES):
+        taken = take(session, saved.rendered.manifests)
+        if isinstance(taken, Failure):
+            return taken
+        differs = agreement.in_answers(saved.rendered.manifests, taken.readings, saved.inventory)
+        if differs is None:
+            return taken
+        failure = Failure(differs)
+    return failure
+
+
+def _upkeep(session: Session, held: Holding, *, behind: bool, pending: bool) -> tuple[str, ...]:
+    """Return the notes on what a deploy puts in order although no object changes by it."""
+    deploy = "the deploy" if pending else f"`sluiceway deploy {shlex.quote(session.place.stack.id)}`"
+    notes = [f"{said}; {deploy} puts that in order" for said in told(held.unheld)]
+    if behind and not pending:
+        notes.append(f"the stack's inventory is behind: {deploy} brings it up to date")
+    return tuple(notes)
 
 
 def _seals(session: Session, saved: SavedSet, pairing: Pairing, changes: list[Change]) -> Seals:
@@ -140,8 +178,7 @@ def _seals(session: Session, saved: SavedSet, pairing: Pairing, changes: list[Ch
 
 def _hidden(session: Session, pairing: Pairing) -> "Hidden | Failure | None":
     """Look for what the dry run hides, where an object was ever applied client-side."""
-    live = (pair.live for pair in pairing.pairs if pair.live is not None)
-    if not any(fold.LAST_APPLIED in mapping(item.metadata.get("annotations")) for item in live):
+    if not any(pair.live and fold.was_applied(pair.live) for pair in pairing.pairs):
         return None
     from sluiceway.adapters.kubectl.hidden import find_hidden  # noqa: PLC0415 - rare, and it needs a lot
 
@@ -151,28 +188,13 @@ def _hidden(session: Session, pairing: Pairing) -> "Hidden | Failure | None":
         return Failure(unreadable(error.place, error.expected))
 
 
-def _without_the_set(saved: SavedSet, pairing: Pairing) -> SavedSet:
-    """Take out of the deletes what is one of the set's own live objects, under whichever name and group.
-
-    And what one of those belongs to: the cluster would delete it too, and the row would not say so.
-    """
-    if saved.stock is None:
+def _with_deletes(session: Session, saved: SavedSet, pairing: Pairing, *, changes: bool) -> SavedSet | Failure:
+    if saved.stock is None or not (saved.stock.judgement.deletes or saved.stock.generated):
         return saved
-    held = [pair.live for pair in pairing.pairs if pair.live is not None]
-    uids = {live.uid for live in held}
-    judgement = saved.stock.judgement
-    deletes = tuple(candidate for candidate in judgement.deletes if candidate.live.uid not in uids)
-    going = {candidate.live.uid for candidate in deletes}
-    needed = {uid: live.address for live in held if live.owners and live.owners <= going for uid in live.owners}
-    notes = (
-        f"{candidate.live.address} is no longer in the manifests and is kept: {needed[candidate.live.uid]} belongs to "
-        "it, and the cluster would delete that too"
-        for candidate in deletes
-        if candidate.live.uid in needed
-    )
-    deletes = tuple(candidate for candidate in deletes if candidate.live.uid not in needed)
-    stock = replace(saved.stock, judgement=replace(judgement, deletes=deletes), notes=(*saved.stock.notes, *notes))
-    return replace(saved, stock=stock)
+    from sluiceway.adapters.kubectl.deletes import settled  # noqa: PLC0415 - only a stack that prunes needs it
+
+    stock = settled(session, saved.stock, saved.rendered, pairing, changes=changes)
+    return stock if isinstance(stock, Failure) else replace(saved, stock=stock)
 
 
 def _home(session: Session, saved: SavedSet, readings: Readings, name: str) -> str | None:
@@ -241,6 +263,12 @@ def _notes(session: Session, saved: SavedSet, taken: Taken, pairing: Pairing) ->
             "than the one of a job that has it. Name it before you deploy, or that job can't prune what both list"
         )
     notes.extend(_deletion_note(live) for live in taken.readings.live if live.deletion_time)
+    notes.extend(
+        f"{pair.created.address} deletes itself when it is done (ttlSecondsAfterFinished): from then on it is a create "
+        "on the row, and each deploy runs it again"
+        for pair in pairing.pairs
+        if pair.created and pair.created.deletes_itself
+    )
     notes.extend(
         f"{pairing.address(number)}: a key taken out of a Secret's stringData stays in the cluster"
         for number, manifest in enumerate(saved.rendered.manifests)

@@ -4,6 +4,7 @@ Nothing is a delete but what the stack's own inventory lists, the manifests no l
 and the stack's own field manager applied. Everything else is kept, and a note says why.
 """
 
+import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
@@ -14,6 +15,8 @@ from sluiceway.adapters.kubernetes.objects import LiveObject, mapping, text
 
 KEEP_ANNOTATION = "sluiceway.dev/prune"
 KEEP_VALUE = "disabled"
+_HASHED = re.compile(r"(.+)-(?:[2456789bcdfghkmt]{10}|(?=\d*[a-f])[0-9a-f]{8,64})")
+"""A name that ends in a hash, as kustomize and ``kubectl create --append-hash`` write one, or in hex."""
 _LAST = {"CustomResourceDefinition": 1, "Namespace": 2}
 
 
@@ -92,6 +95,12 @@ def missing_from(listed: Iterable[Listed], manifests: Iterable[Manifest]) -> lis
     """Return what an inventory lists and the manifests no longer hold, in the order listed."""
     held = {manifest.identity for manifest in manifests}
     return [item for item in listed if item.identity not in held]
+
+
+def generated_from(live: LiveObject) -> str | None:
+    """Return the address of a generated ConfigMap or Secret without its hash; None of any other object."""
+    found = _HASHED.fullmatch(live.address) if live.kind in ("ConfigMap", "Secret") and not live.group else None
+    return found[1] if found else None
 
 
 def judge(candidates: Iterable[Candidate], around: Surroundings) -> Judgement:

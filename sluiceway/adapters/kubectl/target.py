@@ -1,11 +1,14 @@
 """What a kubectl stack is pointed at, and the flags that say so (records 0060 and 0070)."""
 
-from dataclasses import dataclass
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 
 from sluiceway.model.stacks import Stack
 
 DEFAULT_MANAGER = "kubectl"
 """The field manager of a server-side apply that names none (record 0060)."""
+
+_INVENTORY_OPTIONS = {"labels": "inventoryLabels", "annotations": "inventoryAnnotations"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -20,6 +23,7 @@ class Target:
     allow_empty: bool = False
     field_manager: str | None = None
     concurrency: int | None = None
+    inventory_metadata: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
 
     @classmethod
     def of(cls, stack: Stack) -> "Target":
@@ -34,6 +38,7 @@ class Target:
             allow_empty=options.get("allowEmpty", False),
             field_manager=options.get("fieldManager"),
             concurrency=options.get("concurrency"),
+            inventory_metadata={part: options[key] for part, key in _INVENTORY_OPTIONS.items() if key in options},
         )
 
     @property

@@ -28,6 +28,11 @@ LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 LAST_APPLIED_PATH: Path = ("metadata", "annotations", LAST_APPLIED)
 
 
+def was_applied(live: LiveObject) -> bool:
+    """Tell whether an object was ever applied client-side."""
+    return LAST_APPLIED in mapping(live.metadata.get("annotations"))
+
+
 def differing(live: LiveObject, merged_tree: Any) -> list[Path]:
     """Return the paths that differ, without the server's own fields; a Secret's are not cut yet."""
     paths = list(changed_paths(comparable(live.tree), comparable(merged_tree)))

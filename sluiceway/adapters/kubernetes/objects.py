@@ -103,6 +103,12 @@ class LiveObject:
         return self.kind == "Secret" and self.group == ""
 
     @property
+    def deletes_itself(self) -> bool:
+        """Whether this is a Job that goes some time after it is done."""
+        ttl = mapping(self.tree.get("spec")).get("ttlSecondsAfterFinished")
+        return (self.group, self.kind) == ("batch", "Job") and ttl is not None
+
+    @property
     def is_object(self) -> bool:
         """Whether the tree names an object at all."""
         return bool(self.api_version and self.kind and self.name)

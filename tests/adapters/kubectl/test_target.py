@@ -25,9 +25,13 @@ def test_every_option_is_read_from_the_names_the_records_give_it() -> None:
         "allowEmpty": True,
         "fieldManager": "m",
         "concurrency": 4,
+        "inventoryLabels": {"a": "1"},
+        "inventoryAnnotations": {"b": "2"},
     }
     assert options.keys() == {field.alias or name for name, field in KubectlOptions.model_fields.items()}
-    assert target(**options) == Target("c", "n", True, True, True, True, "m", 4)
+    assert target(**options) == Target(
+        "c", "n", True, True, True, True, "m", 4, {"labels": {"a": "1"}, "annotations": {"b": "2"}}
+    )
 
 
 def test_the_flags_stand_in_one_order() -> None:

@@ -1,0 +1,68 @@
+format: 1
+scenario: no-managed-fields
+description: An object was applied client-side, got a key by hand, and has no managed fields. The row shows that the key goes.
+repository: octo-org/shop
+cluster: local
+versions:
+  kubectl: v1.34.0
+  server: v1.34.4
+steps:
+- name: preview
+  does: preview
+  commands:
+  - argv:
+    - kubectl
+    - version
+    - --client
+    - --output=json
+    cwd: <root>
+    env:
+      KUBERC: 'off'
+    exit: 0
+    stdout: preview/1-version.stdout
+  - argv:
+    - kubectl
+    - diff
+    - --server-side
+    - --namespace=shop
+    - -f
+    - <set>
+    cwd: <root>/app
+    env:
+      KUBECTL_EXTERNAL_DIFF: diff -N -U1000000
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 1
+    stdout: preview/2-diff.stdout
+  - argv:
+    - kubectl
+    - get
+    - --namespace=shop
+    - --ignore-not-found
+    - --show-managed-fields
+    - --output=json
+    - -f
+    - <set>
+    - -f
+    - <tmp>/key.yaml
+    cwd: <root>/app
+    env:
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/3-get.stdout
+  - argv:
+    - kubectl
+    - diff
+    - --server-side
+    - --namespace=shop
+    - --show-managed-fields
+    - -f
+    - <set>
+    cwd: <root>/app
+    env:
+      KUBECTL_EXTERNAL_DIFF: diff -N -U1000000
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 1
+    stdout: preview/4-diff.stdout

@@ -1,0 +1,6 @@
+stacks:
+- path: tools
+  tool: kubectl
+  options:
+    namespace: shop
+    prune: true

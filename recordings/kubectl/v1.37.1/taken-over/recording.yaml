@@ -1,0 +1,152 @@
+format: 1
+scenario: taken-over
+description: Another field manager applied the same objects, with one field more. A deploy takes them over, and that field
+  is told.
+repository: octo-org/shop
+cluster: local
+versions:
+  kubectl: v1.37.1
+  server: v1.37.2
+steps:
+- name: preview
+  does: preview
+  commands:
+  - argv:
+    - kubectl
+    - version
+    - --client
+    - --output=json
+    cwd: <root>
+    env:
+      KUBERC: 'off'
+    exit: 0
+    stdout: preview/1-version.stdout
+  - argv:
+    - kubectl
+    - diff
+    - --server-side
+    - --namespace=shop
+    - -f
+    - <set>
+    cwd: <root>/app
+    env:
+      KUBECTL_EXTERNAL_DIFF: diff -N -U1000000
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 0
+  - argv:
+    - kubectl
+    - get
+    - --namespace=shop
+    - --ignore-not-found
+    - --show-managed-fields
+    - --output=json
+    - -f
+    - <set>
+    - -f
+    - <tmp>/key.yaml
+    cwd: <root>/app
+    env:
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/3-get.stdout
+- name: deploy
+  does: deploy
+  commands:
+  - argv:
+    - kubectl
+    - version
+    - --client
+    - --output=json
+    cwd: <root>
+    env:
+      KUBERC: 'off'
+    exit: 0
+    stdout: deploy/1-version.stdout
+  - argv:
+    - kubectl
+    - diff
+    - --server-side
+    - --namespace=shop
+    - -f
+    - <set>
+    cwd: <root>/app
+    env:
+      KUBECTL_EXTERNAL_DIFF: diff -N -U1000000
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 0
+  - argv:
+    - kubectl
+    - get
+    - --namespace=shop
+    - --ignore-not-found
+    - --show-managed-fields
+    - --output=json
+    - -f
+    - <set>
+    - -f
+    - <tmp>/key.yaml
+    cwd: <root>/app
+    env:
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/3-get.stdout
+  - argv:
+    - kubectl
+    - apply
+    - --server-side
+    - --namespace=shop
+    - -f
+    - <set>
+    cwd: <root>/app
+    env:
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/4-apply.stdout
+- name: after
+  does: preview
+  commands:
+  - argv:
+    - kubectl
+    - version
+    - --client
+    - --output=json
+    cwd: <root>
+    env:
+      KUBERC: 'off'
+    exit: 0
+    stdout: after/1-version.stdout
+  - argv:
+    - kubectl
+    - diff
+    - --server-side
+    - --namespace=shop
+    - -f
+    - <set>
+    cwd: <root>/app
+    env:
+      KUBECTL_EXTERNAL_DIFF: diff -N -U1000000
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 0
+  - argv:
+    - kubectl
+    - get
+    - --namespace=shop
+    - --ignore-not-found
+    - --show-managed-fields
+    - --output=json
+    - -f
+    - <set>
+    - -f
+    - <tmp>/key.yaml
+    cwd: <root>/app
+    env:
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: after/3-get.stdout

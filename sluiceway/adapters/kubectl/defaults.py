@@ -1,0 +1,111 @@
+"""What the API server fills in of its own kinds where a manifest says nothing.
+
+Whoever created an object holds these as if they had stated them, and no note needs to tell of them. A default that is
+missing here makes a note longer, and nothing else.
+"""
+
+from typing import Any
+
+from sluiceway.adapters.kubernetes.objects import mapping, text
+from sluiceway.model.paths import Path
+from sluiceway.model.trees import at_path, leaves, same
+
+_VALUES: dict[str, tuple[Any, ...]] = {
+    # pods
+    "apiVersion": ("v1",),
+    "defaultMode": (0o644,),
+    "dnsPolicy": ("ClusterFirst",),
+    "enableServiceLinks": (True,),
+    "failureThreshold": (3,),
+    "path": ("/",),
+    "periodSeconds": (10,),
+    "protocol": ("TCP",),
+    "restartPolicy": ("Always",),
+    "schedulerName": ("default-scheduler",),
+    "scheme": ("HTTP",),
+    "successThreshold": (1,),
+    "terminationGracePeriodSeconds": (30,),
+    "terminationMessagePath": ("/dev/termination-log",),
+    "terminationMessagePolicy": ("File",),
+    # workloads
+    "backoffLimit": (6,),
+    "completionMode": ("NonIndexed",),
+    "completions": (1,),
+    "concurrencyPolicy": ("Allow",),
+    "failedJobsHistoryLimit": (1,),
+    "manualSelector": (False,),
+    "maxSurge": ("25%", 0),
+    "maxUnavailable": ("25%", 1),
+    "minReplicas": (1,),
+    "parallelism": (1,),
+    "partition": (0,),
+    "podManagementPolicy": ("OrderedReady",),
+    "podReplacementPolicy": ("TerminatingOrFailed",),
+    "progressDeadlineSeconds": (600,),
+    "replicas": (1,),
+    "revisionHistoryLimit": (10,),
+    "successfulJobsHistoryLimit": (3,),
+    "suspend": (False,),
+    "whenDeleted": ("Retain",),
+    "whenScaled": ("Retain",),
+    # services and volumes
+    "allocateLoadBalancerNodePorts": (True,),
+    "externalTrafficPolicy": ("Cluster",),
+    "internalTrafficPolicy": ("Cluster",),
+    "ipFamilyPolicy": ("SingleStack",),
+    "persistentVolumeReclaimPolicy": ("Retain",),
+    "reclaimPolicy": ("Delete",),
+    "sessionAffinity": ("None",),
+    "volumeBindingMode": ("Immediate",),
+    "volumeMode": ("Filesystem",),
+    # the cluster's own set-up
+    "failurePolicy": ("Fail",),
+    "matchPolicy": ("Equivalent",),
+    "preemptionPolicy": ("PreemptLowerPriority",),
+    "reinvocationPolicy": ("Never",),
+    "strategy": ("None",),
+    # of several kinds
+    "timeoutSeconds": (1, 10800),
+    "type": ("", "ClusterIP", "Opaque", "RollingUpdate"),
+}
+"""By the name of the field."""
+
+_GIVEN = frozenset(
+    {"clusterIP", "clusterIPs", "healthCheckNodePort", "ipFamilies", "nodePort", "policyTypes", "listKind", "singular"}
+)
+"""What is allocated, or follows from the rest, whatever its value."""
+
+_MARKS = frozenset(
+    {"deployment.kubernetes.io/revision", "deprecated.daemonset.template.generation", "kubernetes.io/metadata.name"}
+)
+"""The labels and annotations among them."""
+
+_FREE = frozenset({"annotations", "binaryData", "data", "labels", "nodeSelector"})
+"""Maps whose keys are anybody's words."""
+
+_FOLLOWS = {"serviceAccount": "serviceAccountName", "targetPort": "port"}
+
+
+def is_filled_in(tree: Any, path: Path) -> bool:
+    """Tell whether all that an object has at ``path`` is what the API server would put there by itself."""
+    return all(_is_default(tree, leaf) for leaf in leaves(at_path(tree, path), path))
+
+
+def _is_default(tree: Any, path: Path) -> bool:
+    value, beside = at_path(tree, path), mapping(at_path(tree, path[:-1]))
+    name = next(step for step in reversed(path) if isinstance(step, str))
+    if value in (None, {}, []):
+        return True
+    if not _FREE.isdisjoint(path):
+        return name in _MARKS
+    if name == "imagePullPolicy":
+        return bool(value == _pull_policy(text(beside.get("image"))))
+    if name in _FOLLOWS:
+        return same(value, beside.get(_FOLLOWS[name]))
+    return name in _GIVEN or any(same(value, default) for default in _VALUES.get(name, ()))
+
+
+def _pull_policy(image: str) -> str:
+    named, _, digest = image.partition("@")
+    tag = named.rpartition("/")[2].partition(":")[2]
+    return "Always" if tag == "latest" or not (tag or digest) else "IfNotPresent"

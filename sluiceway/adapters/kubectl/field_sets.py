@@ -1,0 +1,152 @@
+"""What a manifest states, held against what one entry of the managed fields holds."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from functools import lru_cache
+from typing import Any
+
+from sluiceway.adapters.kubectl.managed_fields import KEY_DEFAULTS, read_element
+from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, SERVER_FIELDS
+from sluiceway.adapters.kubernetes.objects import Tree, items, mapping
+from sluiceway.model.paths import Path
+from sluiceway.model.trees import MISSING, Float, at_path
+
+_NEVER_HELD: frozenset[Path] = frozenset(
+    {("apiVersion",), ("kind",), ("status",), LAST_APPLIED_PATH}
+    | {("metadata", name) for name in (*SERVER_FIELDS, "name", "namespace", "clusterName")}
+)
+
+_NOT_ATOMIC = frozenset({"persistentVolumeClaimRetentionPolicy", "rollingUpdate", "strategy", "updateStrategy"})
+"""Maps of Kubernetes' own kinds that people leave empty, and the API server fills."""
+
+
+@dataclass(slots=True)
+class Comparison:
+    """``unheld``: paths of the manifest that the entry lacks. ``unstated``: paths of the live object that only it has.
+
+    ``shared`` counts the fields that both have, without those that only name an item of a list.
+    """
+
+    unheld: list[Path] = field(default_factory=list)
+    unstated: list[Path] = field(default_factory=list)
+    shared: int = 0
+
+
+def compare(stated: Tree, fields: Tree, live: Tree, *, others: Sequence[Tree] = (), built_in: bool) -> Comparison:
+    """Compare a manifest with the ``fields`` of an entry. Raises :class:`~.managed_fields.UnreadableFields`.
+
+    An entry holds an atomic map in the same words as a map that was empty. The fields of the ``others`` tell the two
+    apart where they hold a part of it, and so do the names of a kind that is ``built_in``.
+    """
+    walk = _Walk(_NOT_ATOMIC if built_in else frozenset(), others, Comparison())
+    walk.map(stated, fields, live, ((), (), ()))
+    return walk.found
+
+
+_Place = tuple[Path, Path, Path]
+"""The path of a node in the manifest, in the live object, and in the fields of an entry."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Walk:
+    not_atomic: frozenset[str]
+    others: Sequence[Tree]
+    found: Comparison
+
+    def node(self, stated: Any, fields: Tree, live: Any, place: _Place) -> None:
+        if not fields and not (isinstance(stated, dict) and self._has_parts(place)):
+            self.found.shared += stated != {}
+        elif isinstance(stated, list) or isinstance(live, list):
+            self.list(items(stated), fields, items(live), place)
+        else:
+            self.map(mapping(stated), fields, mapping(live), place)
+
+    def map(self, stated: Tree, fields: Tree, live: Tree, place: _Place) -> None:
+        here, there, written = place
+        for key, node in stated.items():
+            below = fields.get(f"f:{key}")
+            if below is None:
+                self.found.unheld.extend(_to_hold(node, (*here, key)))
+            elif not below and not isinstance(node, dict):  # most are, and a set has many thousands
+                self.found.shared += 1
+            elif here or key != "status":
+                self.node(node, mapping(below), live.get(key), ((*here, key), (*there, key), (*written, f"f:{key}")))
+        for name, below in fields.items():
+            if name[2:] not in stated and name.startswith("f:"):
+                self._only_held(mapping(below), live.get(name[2:], MISSING), (*there, name[2:]))
+
+    def list(self, stated: list[Any], fields: Tree, live: list[Any], place: _Place) -> None:
+        here, there, written = place
+        in_manifest, in_live = _numbers(fields, stated), _numbers(fields, live)
+        for name, below in fields.items():
+            number, now = in_manifest.get(name), in_live.get(name)
+            if number is not None and now is not None:
+                self.node(stated[number], mapping(below), live[now], ((*here, number), (*there, now), (*written, name)))
+                self.found.shared -= sum(f"f:{key}" in below and key in stated[number] for key, _ in _keys(name))
+            elif now is not None and (not below or "." in below):  # a part of an item goes with the item
+                self.found.unstated.append((*there, now))
+        held = set(in_manifest.values())
+        self.found.unheld.extend((*here, number) for number in range(len(stated)) if number not in held)
+
+    def _only_held(self, fields: Tree, live: Any, there: Path) -> None:
+        if live is MISSING or there in _NEVER_HELD:
+            return
+        if fields:
+            self.node(None, fields, live, ((), there, ()))
+        else:
+            self.found.unstated.append(there)
+
+    def _has_parts(self, place: _Place) -> bool:
+        return place[0][-1] in self.not_atomic or any(mapping(at_path(other, place[2])) for other in self.others)
+
+
+def _to_hold(node: Any, at: Path) -> Iterator[Path]:
+    """Yield what an apply of ``node`` is sure to hold: no null, and no empty list."""
+    if at in _NEVER_HELD or node is None or node == []:
+        return
+    if isinstance(node, dict) and node:
+        for key, child in node.items():
+            yield from _to_hold(child, (*at, key))
+    else:
+        yield at
+
+
+_Keys = tuple[tuple[str, Any], ...]
+
+
+@lru_cache(maxsize=1024)
+def _keys(written: str) -> _Keys:
+    """Return the keys by which an entry names an item; the item of a set is its own key, which has no name."""
+    element = read_element(written)
+    keys = element.value if element.kind == "k" else {"": element.value}
+    return tuple(sorted((key, _hashable(value)) for key, value in keys.items()))
+
+
+def _hashable(value: Any) -> Any:
+    if isinstance(value, dict):
+        return frozenset((key, _hashable(node)) for key, node in value.items())
+    if isinstance(value, list):
+        return tuple(map(_hashable, value))
+    return float(value) if isinstance(value, Float) else value
+
+
+def _numbers(fields: Tree, listed: list[Any]) -> dict[str, int]:
+    """Return where the items that an entry names stand in a list. One that leaves a key out has its default."""
+    names = {_keys(name): name for name in fields if name != "."}
+    keys = sorted({key for named in names for key, _ in named})
+    found: dict[str, int] = {}
+    partly: dict[_Keys, int] = {}
+    for number, item in enumerate(listed):
+        values = ((key, mapping(item).get(key) if key else item) for key in keys)
+        own = tuple((key, _hashable(value)) for key, value in values if value is not None)
+        name = names.get(own) or names.get(tuple(sorted({**KEY_DEFAULTS, **dict(own)}.items())))
+        if name:
+            found.setdefault(name, number)
+        elif len(own) < len(keys):
+            partly[own] = number
+    for given in {frozenset(key for key, _ in own) for own in partly}:
+        for named, name in names.items():
+            part = tuple(pair for pair in named if pair[0] in given)
+            if name not in found and part in partly:
+                found[name] = partly.pop(part)
+    return found

@@ -1,0 +1,128 @@
+"""Who holds what: the stack should hold all that its manifests state, and nobody what they no longer do.
+
+kubectl's diff shows neither. But a field that the stack does not hold stays when it leaves the manifests, and an object
+of which it holds nothing is never pruned (decision 0121).
+"""
+
+import re
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass, field
+
+from sluiceway.adapters.kubectl.defaults import is_filled_in
+from sluiceway.adapters.kubectl.documents import Manifest
+from sluiceway.adapters.kubectl.field_sets import compare
+from sluiceway.adapters.kubectl.managed_fields import Entry, UnreadableFields, entries_of, with_string_data
+from sluiceway.adapters.kubectl.pairing import Pair
+from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, cut
+from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.adapters.kubernetes.scopes import is_built_in
+from sluiceway.model.order import sorted_unique
+from sluiceway.model.paths import Path, write_path
+from sluiceway.model.trees import MISSING, at_path
+
+_DEPLOYERS = re.compile(
+    r"kubectl-(?:create|replace|client-side-apply)|before-first-apply|helm|(?:helm|kustomize)-controller|argocd.*"
+    r"|kapp|Terraform|pulumi.*"
+)
+"""Field managers that put out whole objects."""
+
+_CONTROLLERS = frozenset({"kube-controller-manager", "clusterrole-aggregation-controller", "cert-manager-cainjector"})
+"""Field managers that only ever add to what others put out."""
+
+_CLIENT_SIDE: Path = tuple(f"f:{step}" for step in LAST_APPLIED_PATH)
+_UNTRACKED = ("certificates.k8s.io", "CertificateSigningRequest")
+"""The API server lets nobody hold its spec."""
+
+
+@dataclass(slots=True)
+class Holding:
+    """The addresses of objects, by what is said of them: ``unheld`` a deploy puts in order, ``left`` it does not."""
+
+    unheld: dict[str, list[str]] = field(default_factory=dict)
+    left: dict[str, list[str]] = field(default_factory=dict)
+
+
+def told(objects: dict[str, list[str]]) -> Iterator[str]:
+    """Yield one sentence for all objects of which the same is said."""
+    for said, addresses in objects.items():
+        yield f"{'each of ' if len(addresses) > 1 else ''}{listed(sorted_unique(addresses), most=10)}: {said}"
+
+
+def holding(pairs: Iterable[Pair], manager: str, changing: set[str]) -> Holding:
+    """Look at the managed fields of the live objects; of those that are ``changing`` only at what others keep."""
+    result = Holding()
+    for pair in pairs:
+        live = pair.live
+        if live is None or (live.group, live.kind) == _UNTRACKED:
+            continue
+        entries = [entry for entry in entries_of(live) if entry.subresource is None]
+        own = next((entry for entry in entries if entry.applied_by(manager)), None)
+        others = [entry for entry in entries if entry is not own]
+        with suppress(UnreadableFields):
+            for said in () if live.address in changing else _unheld(pair.manifest, live, own, others):
+                result.unheld.setdefault(said, []).append(live.address)
+            for said in _left(pair.manifest, live, own, others):
+                result.left.setdefault(said, []).append(live.address)
+    return result
+
+
+def _unheld(manifest: Manifest, live: LiveObject, own: Entry | None, others: list[Entry]) -> Iterator[str]:
+    fields = [entry.fields for entry in others if entry.api_version == manifest.api_version]
+    found = compare(
+        manifest.tree, own.fields if own else {}, live.tree, others=fields, built_in=is_built_in(live.group)
+    )
+    if found.unheld and own is None:
+        holders = listed(sorted_unique(_holder(entry) for entry in others if entry.manager not in _CONTROLLERS))
+        yield f"the stack does not hold it yet{holders and f'; it is held by {holders}'}"
+    elif found.unheld:
+        yield f"the stack does not hold {_paths(live, found.unheld)} yet"
+    if found.unstated:
+        yield f"the stack still holds {_paths(live, found.unstated)}, which no manifest states"
+
+
+def _left(manifest: Manifest, live: LiveObject, own: Entry | None, others: list[Entry]) -> Iterator[str]:
+    for entry in others:
+        if entry.manager in _CONTROLLERS or _migrates(entry, manifest):
+            continue
+        paths = _kept_by(entry, manifest, live, own)
+        if paths:
+            fields, are, stay = ("field", "is", "stays") if len(paths) == 1 else ("fields", "are", "stay")
+            yield (
+                f"{len(paths)} {fields} that no manifest states {are} held by {_holder(entry)} and {stay}: "
+                f"{_paths(live, paths)}. Take out by hand what should go, and state what should stay"
+            )
+
+
+def _migrates(entry: Entry, manifest: Manifest) -> bool:
+    """Tell whether the deploy takes out what an entry holds beyond the manifest: the row has that as a change."""
+    client_side = entry.operation == "Update" and at_path(entry.fields, _CLIENT_SIDE) is not MISSING
+    return client_side and entry.api_version == manifest.api_version
+
+
+def _kept_by(entry: Entry, manifest: Manifest, live: LiveObject, own: Entry | None) -> list[Path]:
+    """Return what an entry keeps as a former holder; what someone adds beside the stack is theirs."""
+    stated = with_string_data(manifest.tree) if live.is_secret else manifest.tree
+    found = compare(stated, entry.fields_in(live), live.tree, built_in=False)
+    paths = [path for path in found.unstated if not (is_built_in(live.group) and is_filled_in(live.tree, path))]
+    if not paths or _DEPLOYERS.fullmatch(entry.manager) or (found.shared and entry.operation == "Apply"):
+        return paths
+    leaving = set(compare(stated, own.fields_in(live), live.tree, built_in=False).unstated) if own else set()
+    return [path for path in paths if path in leaving or _was_deployed(entry, path, shared=found.shared)]
+
+
+def _was_deployed(entry: Entry, path: Path, *, shared: int) -> bool:
+    if path[0] == "metadata" or path == ("spec", "replicas"):  # where controllers and autoscalers write
+        return entry.applied_by("kubectl")
+    return entry.operation == "Apply" or shared > 0
+
+
+def _holder(entry: Entry) -> str:
+    return f"{entry.manager} ({entry.operation})"
+
+
+def _paths(live: LiveObject, paths: list[Path]) -> str:
+    """Write paths, those of the metadata last: every tool leaves its labels there."""
+    written = sorted_unique(map(write_path, cut(live, paths)))
+    return listed(sorted(written, key=lambda path: path.startswith("metadata")), most=10)
