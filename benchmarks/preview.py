@@ -1,13 +1,15 @@
 """``sluiceway preview`` against bare ``kubectl diff`` of the same set, in sync and changed, on a local API server.
 
-    python benchmarks/preview.py [--objects 10 100 1000] [--rounds 5] [--milliseconds 0] [--minor 1.34]
+    python benchmarks/preview.py [--objects 10 100 1000] [--rounds 5] [--milliseconds 0] [--minor 1.34] [--against DIR]
 
 It makes its own cluster; with ``--milliseconds``, a proxy before it holds back each byte for half a round trip. What is
 compared is the whole command, start-up included. Aim: at most 5 % and 0.25 s over. The processor time counts the API
-server's too.
+server's too. With ``--against`` the other side is the preview of another checkout.
 """
 
 import argparse
+from dataclasses import replace
+from pathlib import Path
 
 import stage
 from latency import farther
@@ -24,6 +26,7 @@ def main() -> None:
     parser.add_argument("--rounds", type=int, default=5)
     parser.add_argument("--milliseconds", type=float, default=0)
     parser.add_argument("--minor", choices=stage.WANTED, default="1.34")
+    parser.add_argument("--against", type=Path)
     asked = parser.parse_args()
     with (
         stage.opened(asked.minor) as made,
@@ -37,6 +40,9 @@ def main() -> None:
             for state, tag in (("in sync", "1"), ("changed", "2")):
                 made.write(deployments(objects, tag))
                 ours, bare = made.preview(environment=environment), made.diff(environment=environment)
+                if asked.against:
+                    other = {**environment, "PYTHONPATH": str(asked.against.resolve())}
+                    bare = replace(made.preview(environment=other), name="the other checkout")
                 compare(f"{objects} {state}, {asked.milliseconds:g} ms", ours, bare, asked.rounds, ALLOWED)
 
 

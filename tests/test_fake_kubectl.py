@@ -252,7 +252,9 @@ def test_what_it_says_reaches_the_log_and_nothing_else(machine: Machine) -> None
 def test_an_apply_that_ends_well_and_says_nothing_of_an_object(machine: Machine) -> None:
     text = "diff -N a b\n--- a\n+++ b\n@@ -0,0 +1,3 @@\n" + "".join(f"+{line}\n" for line in HEAD)
     machine.is_said(
-        diff=f"cat <<'END'\n{text}END\nexit 1", apply=f"echo {CANARY}; echo configmap/other serverside-applied"
+        diff=f"cat <<'END'\n{text}END\nexit 1",
+        get="exit 0",
+        apply=f"echo {CANARY}; echo configmap/other serverside-applied",
     )
     digest = machine.preview()["hash"]
 

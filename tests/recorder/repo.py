@@ -72,7 +72,9 @@ class Repo:
     def kubectl(self, version: str = VERSION, *, says: str = "", script: str = "") -> Path:
         """Write a kubectl of ``version`` that ``says`` another one; or a shell ``script`` for all but its version."""
         answer = json.dumps({"clientVersion": {"gitVersion": says or version}})
-        return self._tool(f"kubectl/{version}/kubectl", answer, script)
+        live = json.dumps({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "settings"}})
+        finds = f"case \"$*\" in get*--show-managed-fields*) echo '{live}';; esac\n"
+        return self._tool(f"kubectl/{version}/kubectl", answer, finds + script)
 
     def helm(self, version: str, *, script: str = "") -> Path:
         """Write a helm of ``version``; or a shell ``script`` for all but its version."""

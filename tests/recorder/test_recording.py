@@ -173,7 +173,7 @@ def test_what_a_step_built_is_neither_kept_nor_there_for_the_next(repo: Repo, se
     repo.kubectl(
         script=f"[ $1 = diff ] || exit 0; /bin/ls -A . >> {tmp_path}/seen; : > built.tgz; echo x >> settings.yaml"
     )
-    more = "'{apiVersion: v1, kind: ConfigMap, metadata: {name: more}}'"
+    more = "'# more'"
     steps = f"  - preview: arranged\n  - write: app/more.yaml\n    text: {more}\n  - preview: recorded\n"
     made = take(session(steps))
     assert (tmp_path / "seen").read_text().split() == ["settings.yaml", "more.yaml", "settings.yaml"]
