@@ -2,7 +2,7 @@
 
 import re
 import sys
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
 from sluiceway.commands.asking import agrees, has_terminal
@@ -19,11 +19,12 @@ DECLINED = "Nothing was deployed: the answer was no."
 _HASH = re.compile(r"[0-9a-f]{16}")
 
 
-def hashes(given: Sequence[str], names: Sequence[str]) -> dict[str, str]:
+def hashes(given: Sequence[str], names: Sequence[str], id_of: Callable[[str], str]) -> dict[str, str]:
     """Return the approved hash of each stack id: ``HASH`` for the one of ``names``, or ``ID=HASH``.
 
     Split at the last ``=``: an id may hold one. Raises :class:`UsageProblem` for anything else.
     """
+    names = [id_of(name) for name in names]
     found: dict[str, str] = {}
     for text in given:
         name, equals, digest = text.rpartition("=")
@@ -31,7 +32,7 @@ def hashes(given: Sequence[str], names: Sequence[str]) -> dict[str, str]:
             raise UsageProblem("--hash takes the 16 characters 0-9 and a-f that `preview` or `drift` showed")
         if not equals and len(set(names)) != 1:
             raise UsageProblem(f"--hash {digest}: several stacks need --hash ID=HASH for each")
-        name = name if equals else names[0]
+        name = id_of(name) if equals else names[0]
         if name not in names:
             raise UsageProblem(
                 f"--hash {visible(text)}: {visible(name)} is not among the stacks to deploy: name it too"

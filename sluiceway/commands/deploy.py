@@ -24,8 +24,8 @@ class Order:
 
 def run(settings: Settings, output: Output, order: Order) -> int:
     """Deploy the stacks of ``order`` in the order of ``dependsOn``, and report how each ended."""
-    given = hashes(order.hashes, order.names)
     with session(settings, output, "deploy") as opened:
+        given = hashes(order.hashes, order.names, opened.project.id_of)
         return put_out(opened, order, Approval(opened, given))
 
 

@@ -15,8 +15,8 @@ def run(settings: Settings, output: Output, name: str) -> int:
             shown = diff_stack(opened.job(), stack)
             if isinstance(shown, Failure):
                 for line in (shown.reason.text, *shown.notes):
-                    opened.log.say(f"sluiceway: {name}: {line}")
+                    opened.log.say(f"sluiceway: {stack.id}: {line}")
                 return Exit.FAILED
             if not shown.differs and not settings.quiet:
-                opened.log.say(f"{name}: no differences")
+                opened.log.say(f"{stack.id}: no differences")
     return Exit.DONE

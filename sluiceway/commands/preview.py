@@ -22,6 +22,8 @@ def run(settings: Settings, output: Output, names: Sequence[str], *, drift: bool
         with opened.ending.finishing():
             previewed = preview_stacks(opened.job(), stacks, drift=drift, progress=opened.progress)
             rows = report(opened, previewed, act, strict=exit_code)
+    if opened.project.config.file is None:
+        return Exit.USAGE  # most likely the wrong directory: nothing was looked at, so nothing is known to be well
     if any(row.reason or row.drift_reason for row in rows):
         return Exit.FAILED
     return Exit.DIFFERENT if exit_code and any(map(_differs, rows)) else Exit.DONE

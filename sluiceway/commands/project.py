@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from pathlib import Path
+from pathlib import Path, PurePosixPath
 from typing import TYPE_CHECKING
 
 from sluiceway.commands.settings import Settings, UsageProblem
@@ -47,10 +47,18 @@ class Project:
     def chosen(self, names: Sequence[str]) -> tuple[Stack, ...]:
         """Return the stacks with these ids, all where none is named; an unknown one raises :class:`UsageProblem`."""
         known = {stack.id: stack for stack in self.stacks}
+        names = [self.id_of(name) for name in names]
         for name in names:
             if name not in known:
                 raise UsageProblem(self._unknown(name))
         return tuple(known[name] for name in dict.fromkeys(names)) if names else self.stacks
+
+    def id_of(self, name: str) -> str:
+        """Return the id that is meant by ``name``: itself, else without the ``./`` and ``/`` that a shell adds."""
+        path, colon, second = name.rpartition(":")
+        spellings = (name, _as_path(name), f"{_as_path(path)}{colon}{second}")
+        ids = {stack.id for stack in self.stacks}
+        return next((one for one in spellings if one in ids or self.config.entry(one)), name)
 
     def _unknown(self, name: str) -> str:
         from difflib import get_close_matches  # noqa: PLC0415 - only for a slip
@@ -75,6 +83,10 @@ class Project:
             return f"No stacks: there is no sluiceway.yaml in {root}; {way}."
         ignored = "all that it declares are ignored" if self.config.entries else "it declares none"
         return f"No stacks in {self.config.file}: {ignored}."
+
+
+def _as_path(typed: str) -> str:
+    return typed and str(PurePosixPath(typed))
 
 
 def _above(root: Path) -> Path | None:

@@ -218,5 +218,5 @@ def _begin(settings: Settings, project: Project, log: JobLog) -> None:
         log.say(f"sluiceway {__version__}, {name} in {project.place.root}")
     if not settings.quiet:
         annotate(log, settings, "warning", project.warnings)
-    if not project.stacks and not settings.quiet:
+    if not project.stacks and (project.config.file is None or not settings.quiet):
         log.say(project.nothing())

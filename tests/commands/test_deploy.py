@@ -26,6 +26,18 @@ def test_what_was_approved_is_deployed(program: Program) -> None:
     assert lines[1:] == ["  applied ConfigMap/shop/settings"]
 
 
+@pytest.mark.parametrize("typed", ["web/", "./web", "./web/"])
+@pytest.mark.parametrize("before", ["", "web=", "web/="])
+def test_a_stack_may_be_typed_as_a_shell_completes_it(program: Program, typed: str, before: str) -> None:
+    (row,) = program("deploy", typed, "web", "--hash", f"{before}{HASH}", "--format", "json").json["stacks"]
+    assert (row["stack"], row["outcome"]) == ("web", "deployed")
+
+
+@pytest.mark.parametrize("typed", ["/web", "../web", "web/..", ""])
+def test_another_path_is_no_stack(program: Program, typed: str) -> None:
+    assert program("deploy", typed, "--hash", HASH).code == 2
+
+
 def test_json(program: Program) -> None:
     (row,) = program("deploy", "web", "--hash", HASH, "--format", "json").json["stacks"]
     assert (row["outcome"], row["state"], row["hash"]) == ("deployed", "pending", HASH)

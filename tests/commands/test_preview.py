@@ -110,10 +110,19 @@ def test_a_problem_in_the_config_runs_nothing(program: Program) -> None:
     assert ended.err.endswith("sluiceway: 1 problem in what sluiceway.yaml says; nothing was run\n")
 
 
-def test_without_a_config_there_are_no_stacks(program: Program) -> None:
-    (program.root / "sluiceway.yaml").unlink()
+@pytest.mark.parametrize("config", ["stacks: []\n", None])
+def test_a_config_without_stacks_is_no_failure(program: Program, config: str | None) -> None:
+    file = program.root / "sluiceway.yaml"
+    file.write_text(config or f"{file.read_text()}\nignore: ['**']\n")
     ended = program("preview", "--format", "json")
-    assert (ended.code, ended.json) == (0, {"version": 1, "stacks": []})
+    assert (ended.code, ended.json["stacks"]) == (0, [])
+
+
+@pytest.mark.parametrize("act", ["preview", "drift"])
+def test_a_directory_without_a_config_is_not_green(program: Program, act: str) -> None:
+    (program.root / "sluiceway.yaml").unlink()
+    ended = program(act, "--quiet", "--format", "json")
+    assert (ended.code, ended.json) == (2, {"version": 1, "stacks": []})
     assert ended.err == f"No stacks: there is no sluiceway.yaml in {program.root}; `sluiceway init` writes one.\n"
 
 
