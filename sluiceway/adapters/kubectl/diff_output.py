@@ -87,13 +87,15 @@ def read_hunks(content: str) -> Iterator[Hunk]:
     position = number = 0
     while position < len(lines):
         number += 1
+        if lines[position].startswith("diff "):  # BusyBox prints no such line
+            position += 1
         _expect_header(lines, position, number)
-        position, hunk = _hunk(lines, position + 3, number)
+        position, hunk = _hunk(lines, position + 2, number)
         yield hunk
 
 
 def _expect_header(lines: list[str], at: int, number: int) -> None:
-    for offset, start in enumerate(("diff ", "--- ", "+++ ")):
+    for offset, start in enumerate(("--- ", "+++ ")):
         if at + offset >= len(lines) or not lines[at + offset].startswith(start):
             raise UnreadableDiff(_place(at + offset, number), f"a line that starts with {start.strip()!r}")
 

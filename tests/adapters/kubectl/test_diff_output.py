@@ -170,26 +170,26 @@ def test_the_marker_may_be_of_any_language() -> None:
 @pytest.mark.parametrize(
     ("content", "line", "expected"),
     [
-        ("error: it broke\n", 1, "'diff'"),
+        ("error: it broke\n", 1, "'---'"),
         (HEAD, 4, "header of a hunk"),
         (HEAD.replace("--- ", "---"), 2, "'---'"),
         (HEAD.replace("+++ ", "++ ") + hunk("a\n", "b\n"), 3, "'+++'"),
         ("".join(HEAD.splitlines(keepends=True)[:2]), 3, "'+++'"),
-        ("Only in /tmp/LIVE-1: a\n", 1, "'diff'"),
-        ("Binary files /tmp/LIVE-1/a and /tmp/MERGED-1/a differ\n", 1, "'diff'"),
+        ("Only in /tmp/LIVE-1: a\n", 1, "'---'"),
+        ("Binary files /tmp/LIVE-1/a and /tmp/MERGED-1/a differ\n", 1, "'---'"),
         (HEAD + "@@ -1,2 +1,2 @@\n a\n", 6, "line of the object"),
         (HEAD + "@@ -1 +1 @@\n-a\n-b\n", 6, "line of the object"),
         (HEAD + "@@ -1 +1 @@\n-a\n*b\n", 6, "line of the object"),
         (HEAD + "@@ -1,2 +1 @@\n-a\n+b\n c\n", 7, "line of the object"),
         (HEAD + "@@ -1,3 +1,3 @@\n a\n\n c\n", 6, "line of the object"),
-        (HEAD + "@@ -1 +1 @@\n-a\n+b\n@@ -9 +9 @@\n-a\n+b\n", 7, "'diff'"),
+        (HEAD + "@@ -1 +1 @@\n-a\n+b\n@@ -9 +9 @@\n-a\n+b\n", 7, "'---'"),
         (HEAD + "@@ -2 +2 @@\n-a\n+b\n", 4, "from line 1"),
         (HEAD + "@@ -1 +2 @@\n-a\n+b\n", 4, "from line 1"),
         (HEAD + "@@ -0,0 +2 @@\n+b\n", 4, "from line 1"),
         (HEAD + "@@ -1,0 +1 @@\n+b\n", 4, "from line 1"),
         (HEAD + "@@ -a +1 @@\n+b\n", 4, "header of a hunk"),
         (HEAD + "@@ @@\n", 4, "header of a hunk"),
-        (HEAD + "@@ -1 +1 @@\n-a\n+b\nand more\n", 7, "'diff'"),
+        (HEAD + "@@ -1 +1 @@\n-a\n+b\nand more\n", 7, "'---'"),
     ],
 )
 def test_the_place_and_what_was_expected_are_named(content: str, line: int, expected: str) -> None:
@@ -261,3 +261,9 @@ def test_a_part_that_both_sides_have_and_that_is_no_yaml_is_refused_when_it_is_r
     with pytest.raises(UnreadableDiff) as error:
         found.whole()
     assert error.value.expected == expected
+
+
+def test_the_diff_of_busybox_is_read_though_it_has_no_line_of_its_own_for_a_file() -> None:
+    changed, new = read_diff((Path(__file__).parent / "busybox-diff.txt").read_bytes())
+    assert [side["data"] for side in changed.whole()] == [{"k": "v2"}, {"k": "CANARY"}]
+    assert (new.live, new.either.name) == (None, "bb3")
