@@ -288,3 +288,31 @@ def test_an_object_that_is_being_deleted_is_never_in_sync(repo: Repo) -> None:
     assert "example.com/hold" in seen.notes
     repo.server.patch("v1", "ConfigMap", repo.namespace, "c", {"metadata": {"finalizers": None}})
     assert repo.preview().changes == {address: "create"}
+
+
+def test_a_refusal_names_the_manifest_and_the_way_out_and_logs_no_value(repo: Repo) -> None:
+    def pod(value: str) -> str:
+        container = {"name": "a", "image": "a", "env": [{"name": "A", "value": value}]}
+        spec = {"serviceAccountName": "robot", "containers": [container]}
+        return documents({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p"}, "spec": spec})
+
+    repo.configure(*(repo.stack(name) for name in ("exported", "pod", "strategy")))
+    web = deployment()
+    repo.by_hand("create", "serviceaccount", "robot")
+    for content in (documents(web), pod(f"{CANARY}-1")):
+        repo.by_hand("apply", "--server-side", "-f-", content=content)
+    web["spec"]["strategy"] = {"type": "Recreate"}
+    repo.write("strategy/x.yaml", documents(web))
+    repo.write("pod/x.yaml", pod(f"{CANARY}-2"))
+    repo.write("exported/a.yaml", documents(config_map("plain")))
+    repo.write("exported/b.yaml", documents(config_map("copy", uid="91197aa4-227f-489a-90ae-3d203a5689cc")))
+
+    seen = repo.preview()
+
+    why = {name: row["reason"] for name, row in seen.rows.items()}
+    assert why["exported"]["names"]["file"] == "exported/b.yaml"
+    assert "Take uid, resourceVersion and managedFields out" in why["exported"]["text"]
+    assert why["strategy"]["names"]["field"] == "spec.strategy.rollingUpdate"
+    assert "all its present values" in why["strategy"]["text"]
+    assert '"Value": ***' in seen.err
+    assert CANARY not in seen.err

@@ -2,7 +2,8 @@
 
 from sluiceway.adapters.helm.chart_causes import IN_THE_LOG, OF_THE_CHART, OF_THE_REFERENCE
 from sluiceway.adapters.helm.said import FILE
-from sluiceway.adapters.kubernetes.patterns import NAME, Pattern
+from sluiceway.adapters.kubernetes.access import ACCESS
+from sluiceway.adapters.kubernetes.patterns import NAME, ODD, Pattern
 from sluiceway.adapters.kubernetes.refusals import KIND_FIRST, NO_SUCH_KIND, REFUSALS
 
 HISTORY = "`helm history <release> --namespace=<namespace>`"
@@ -10,8 +11,13 @@ UNINSTALL = "`helm uninstall <release> --namespace=<namespace>`"
 ROLLBACK = "`helm rollback <release> <revision> --namespace=<namespace>`"
 
 PARTS = {
-    "<invalid>": r'(?P<kind>[A-Za-z][A-Za-z0-9]{0,62})(?:\.[a-z0-9.-]{1,200})? "(?P<object><name>)" is invalid',
-    "<refuses>": r'<name> "<name>" is invalid',
+    "<invalid>": r"(?P<kind>[A-Za-z][A-Za-z0-9]{0,62})(?:\.[a-z0-9.-]{1,200})? "
+    rf'"(?:(?P<object><name>)|{ODD})" is invalid',
+    "<refuses>": "<server>",
+    "<unmapped>": r'\[?(?:unable to recognize "": |'
+    r"resource mapping not found for name: <quoted> namespace: <quoted> from <quoted>: )",
+    "<unanswered>": "(?:<unusable>|<server>)(?:Get|Put|Post|Patch|Delete) <quoted>: ",
+    "<unusable>": "[Kk]ubernetes cluster unreachable: ",
     "<denies>": "",
     "<server>": "(?:<storing>)?",
     "<storing>": "(?:create: failed to create|update: failed to update|query: failed to query with labels): ",
@@ -26,7 +32,7 @@ PARTS = {
     "<quoted>": r"\"[^\"\n]{0,400}\"",
     "<a file>": FILE,
     "<name>": NAME,
-    "<end>": r"(?=$|: |\]|, )",
+    "<end>": r"(?=$|: |\]|, | && )",
 }
 """The parts of the expressions, outer ones first."""
 
@@ -97,9 +103,8 @@ _OF_THE_CLUSTER = (
     ),
     Pattern(
         "kind-unknown",
-        r'\[?(?:unable to recognize "": |'
-        r"resource mapping not found for name: <quoted> namespace: <quoted> from <quoted>: )"
-        r'no matches for kind "(?P<kind><name>)" in version "(?P<version>[A-Za-z0-9.-]{1,200}/?[A-Za-z0-9.-]{0,60})"',
+        r'<unmapped>no matches for kind "(?P<kind><name>)" in version '
+        r'"(?P<version>[A-Za-z0-9.-]{1,200}/?[A-Za-z0-9.-]{0,60})"',
         NO_SUCH_KIND,
         KIND_FIRST,
     ),
@@ -111,10 +116,11 @@ _OF_THE_CLUSTER = (
     ),
     Pattern(
         None,
-        r'[Kk]ubernetes cluster unreachable: context "(?P<context><name>)" does not exist',
+        r'[Kk]ubernetes cluster unreachable: context "(?P<context>[\w.:/@-]{1,300})" does not exist',
         "the kubeconfig has no context {context}",
         "Name one of `kubectl config get-contexts` in HELM_KUBECONTEXT, or make the kubeconfig that has it.",
     ),
+    *ACCESS,
     Pattern(
         None,
         r"[Kk]ubernetes cluster unreachable",
@@ -136,7 +142,7 @@ _OF_THE_CLUSTER = (
     Pattern(
         None,
         r"failed to (?:create typed patch|convert new) object \([^;\n]{1,300}; [^,\n]{1,200}, Kind=(?P<kind><name>)\)"
-        r"(?:: [^\n]{1,400}: expected | to proper version: )",
+        r"(?:: (?:errors:\n)?[^\n]{1,400}: expected | to proper version: )",
         "the cluster can't read the {kind}{named}: a value is not of the type that its field has",
         "Which field and why stands in the job log.",
     ),

@@ -8,6 +8,7 @@ from sluiceway.adapters.helm import said as saying
 from sluiceway.adapters.helm.said import Said, State
 from sluiceway.adapters.kubernetes import conflicts
 from sluiceway.adapters.kubernetes.ends import not_exited, unexplained
+from sluiceway.adapters.kubernetes.invalid import with_fields
 from sluiceway.adapters.kubernetes.patterns import NAME, Match, Words, first_match, listed
 from sluiceway.adapters.kubernetes.versions import dotted
 from sluiceway.model.reasons import Detail, Reason
@@ -125,7 +126,7 @@ def _filled(text: str, release: str, namespace: str) -> str:
 
 
 def _names(match: Match | None, said: Said) -> dict[str, str]:
-    names = {**_before(match, said), **(match.names if match else {})}
+    names = {**_before(match, said), **(with_fields(match) if match else {})}
     if match is not None and match.pattern.detail == "conflict":
         names |= _conflict_names(match.rest)
     if "below" in names:  # of a registry: its host and the chart's path
@@ -137,7 +138,7 @@ def _before(match: Match | None, said: Said) -> dict[str, str]:
     """Return what helm named before the cause; its object only where the cause does not tell of another one."""
     names = dict(said.names)
     told = match.names if match else {}
-    if "object" in told or told.get("kind", names.get("kind")) != names.get("kind"):
+    if ("object" in told and "policy" not in told) or told.get("kind", names.get("kind")) != names.get("kind"):
         names = {key: name for key, name in names.items() if key not in ("kind", "object")}
     return names
 

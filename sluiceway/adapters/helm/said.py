@@ -8,6 +8,7 @@ import re
 from dataclasses import dataclass, field, replace
 from typing import Literal
 
+from sluiceway.adapters.kubernetes.access import LOGIN_FAILED
 from sluiceway.adapters.kubernetes.patterns import NAME
 
 State = Literal["rolled-back", "uninstalled", "rollback-failed", "uninstall-failed", "nothing-to-go-back-to"]
@@ -40,6 +41,12 @@ def read(stderr: str) -> Said | None:
     """Read helm's error, or None where it can't be told from a value: then nothing is taken from the text."""
     plugin = _PLUGIN_ENDED.search(stderr)
     text = stderr[: plugin.start()] if plugin else stderr
+    last = text.rpartition("\nError: ")[2]
+    if (
+        re.match(rf'[A-Za-z: ]{{1,100}} cluster unreachable: Get "[^"\n]*": {LOGIN_FAILED}', last)
+        and "\nError: " in text
+    ):
+        return _unwrapped(Said(last))
     logged = _PLUGIN_LOG.search(text) if plugin else None
     cause = text[logged.end() :] if logged else _behind_head(text)
     return None if cause is None else _unwrapped(Said(cause))
@@ -109,6 +116,7 @@ _WRAPS: tuple[tuple[str, State | None], ...] = (
     (rf"failed to list [A-Za-z0-9./-]{{1,300}}, Kind={NAME}: ", None),
     (rf"cannot patch {_OBJECT} with kind {_KIND}: ", None),
     (rf"server-side apply failed for object (?:{NAME})?/(?P<object>{NAME}) [A-Za-z0-9./-]+, Kind={_KIND}: ", None),
+    (rf"server-side apply failed for object [^\n]{{1,2000}}? [A-Za-z0-9./-]+, Kind={_KIND}: ", None),
     (rf"failed to delete resource namespace=(?:{NAME})?, name=(?P<object>{NAME}), kind={_KIND}: ", None),
     (rf'could not get information about the resource(?: {_KIND} {_OBJECT} in namespace "(?:{NAME})?")?: ', None),
     (r"[Uu]nable to continue with (?:install|update): ", None),

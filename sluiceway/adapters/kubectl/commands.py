@@ -181,6 +181,13 @@ class Commands:
             "apply", "--server-side", *self.target.apply_flags(), "-f", str(self.manifests), writes=True
         )
 
+    def apply_dry(self) -> Command:
+        """Ask which objects of the set the cluster takes, where a diff failed and named none; a dry run."""
+        command = self._command(
+            "apply", "--server-side", "--dry-run=server", *self.target.apply_flags(), "-f", str(self.manifests)
+        )
+        return replace(command, tried=True, newer=command.argv)
+
     def delete(self, *, namespaced: bool) -> Command:
         """Delete what the prune file names."""
         return self._command(

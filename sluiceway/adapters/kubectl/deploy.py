@@ -12,6 +12,7 @@ from sluiceway.adapters.kubectl.inventory import Listed, objects_text
 from sluiceway.adapters.kubectl.kinds import look_again_for, read_alone
 from sluiceway.adapters.kubectl.plan import Applied, KubectlPlan, word_of
 from sluiceway.adapters.kubectl.pruning import Candidate, Surroundings
+from sluiceway.adapters.kubectl.refused import of_apply
 from sluiceway.adapters.kubectl.rendered import write_private
 from sluiceway.adapters.kubectl.session import Session
 from sluiceway.adapters.kubectl.takeovers import Look, look_again, made_anew
@@ -73,7 +74,7 @@ def deploy(session: Session, plan: KubectlPlan) -> Deployed | Failure:
     outcome = session.place.runner.run(plan.commands.apply())
     said = _said(outcome.stdout, plan)
     if not answered(outcome):
-        return _half_applied(failed(outcome, "kubectl apply"), plan, said)
+        return _half_applied(of_apply(session, outcome, plan.manifests), plan, said)
     left = _left_over(outcome.stderr)
     if left is not None:
         return _nothing_deleted(left, said.done)

@@ -2,18 +2,27 @@
 
 import re
 from collections.abc import Mapping
+from dataclasses import replace
 
 from sluiceway.adapters.kubectl.misbuilt import MISBUILT
+from sluiceway.adapters.kubernetes.access import ACCESS, LOGIN_FAILED
 from sluiceway.adapters.kubernetes.conflicts import read
 from sluiceway.adapters.kubernetes.ends import missing, not_exited, unexplained
-from sluiceway.adapters.kubernetes.patterns import KEYS, NAME, Match, Pattern, Words, first_match
+from sluiceway.adapters.kubernetes.invalid import with_fields
+from sluiceway.adapters.kubernetes.patterns import KEYS, NAME, ODD, Match, Pattern, Words, first_match
 from sluiceway.adapters.kubernetes.refusals import KIND_FIRST, NO_SUCH_KIND, REFUSALS
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
 
-_HEAD = re.compile(r"^(?:Error from server|error: |The |Unable to connect |resource mapping not found )", re.MULTILINE)
+_HEAD = re.compile(
+    r"^(?:Error from server|Error in configuration: |error: |Unable to connect |resource mapping not found |panic: |"
+    r'The (?:\S+ "|request is invalid|connection to the server )|unable to (?:recognize|decode) "|Get "|'
+    r'Apply failed with |Operation cannot be fulfilled |admission webhook "|invalid resource name ")',
+    re.MULTILINE,
+)
 """How the line begins that says why kubectl failed. Before it stand warnings and logs, behind it texts of others (a
-webhook, a manifest) that may look like another such line: so every pattern is matched there, and nowhere else."""
+webhook, a manifest) that may look like another such line: so every pattern is matched there, and nowhere else. Of
+several errors none has ``error: `` before it."""
 
 _TYPES = "string|numeric|boolean|list|map"
 _WRONG_TYPE = (
@@ -23,28 +32,42 @@ _WRONG_TYPE = (
 _PARTS = {
     "<refused>": r"<server>failed to (?:create typed patch|convert new) object \((?:<name>)?/(?P<object><name>); "
     r"[^,\n]{1,200}, Kind=(?P<kind><name>)\)",
-    "<modified>": "(?:<server>|error: )Operation cannot be fulfilled on <name>",
-    "<invalid>": r'The (?P<kind><name>) "(?P<object><name>)" is invalid',
-    "<refuses>": r'The <name> "<name>" is invalid',
-    "<denies>": "(?:<server>|error: |The request is invalid: )",
+    "<modified>": "<denies>Operation cannot be fulfilled on <name>",
+    "<invalid>": r"<refuses>(?P<kind>[A-Za-z][A-Za-z0-9-]{0,62})(?:\.[a-z0-9.-]{1,253})? "
+    rf'"(?:(?P<object><name>)|{ODD})" is invalid',
+    "<refuses>": "(?:The |<server>)",
+    "<denies>": r"(?:<server>|error: |The request is invalid: |<sentence>)?",
+    # A webhook may give any words as the reason of its status.
+    "<sentence>": r'Error from server \((?s:.){1,9000}?\): (?:error when [a-z]+ <path>: )?(?=admission webhook ")',
+    "<unmapped>": r"(?:error: )?(?:unable to recognize <path>: |"
+    r"resource mapping not found for name: <path> namespace: <path> from <path>: )",
+    "<unusable>": "error: ",
+    "<unanswered>": r"(?:Unable to connect to the server: |"
+    r"(?:error: )?(?:unable to recognize <path>: |<validating>)?Get <path>: )",
     "<server>": r"Error from server(?: \([A-Za-z]{1,40}\))?: (?:error when [a-z ]{1,40} \"[^\"\n]{1,400}\": )?",
     "<validating>": "error validating <path>: error validating data: failed to download openapi: ",
     "<path>": r"\"[^\"\n]{0,400}\"",
     "<name>": NAME,
-    "<end>": "$",
+    "<end>": r"(?=$|\]$|, )",
 }
+
+CRASHED = Pattern(
+    None,
+    r"panic: runtime error: (?s:.){1,2000}?/cmd/diff\.",
+    "it crashed, as it does where the cluster answers a new object with a conflict",
+    "`kubectl apply --server-side --dry-run=server` of the manifests says which one, and why.",
+)
 
 _PATTERNS = (
     Pattern(
         "conflict",
-        r'(?:<server>|error: )Apply failed with \d+ conflicts?: (?=conflicts? with ")',
+        r'<denies>Apply failed with \d+ conflicts?: (?=conflicts? with ")',
         "another field manager ({managers}) holds {fields}that the manifests set",
         "Take the field out of the manifests, or let that manager give it up, or set forceConflicts: true to take it.",
     ),
     Pattern(
         "kind-unknown",
-        r"(?:error: )?(?:unable to recognize <path>: |resource mapping not found for name: <path> namespace: <path> "
-        r'from <path>: )no matches for kind "(?P<kind><name>)" in version '
+        r'<unmapped>no matches for kind "(?P<kind><name>)" in version '
         r'"(?P<version>[A-Za-z0-9.-]{1,200}/?[A-Za-z0-9.-]{0,60})"',
         NO_SUCH_KIND,
         KIND_FIRST,
@@ -93,7 +116,7 @@ _PATTERNS = (
     ),
     Pattern(
         None,
-        r"error: unable to decode <path>: json: cannot unmarshal [a-z]{1,20} into Go struct field "
+        r"<denies>unable to decode <path>: json: cannot unmarshal [a-z]{1,20} into Go struct field "
         r"(?:[A-Za-z]{1,80}\.)?(?P<field>metadata\.[A-Za-z.]{1,80}) of type (?P<expected>[a-z]{1,20})\b",
         "a value in {field} is not of the type {expected}",
         _WRONG_TYPE,
@@ -107,7 +130,7 @@ _PATTERNS = (
     ),
     Pattern(
         None,
-        r'error: context "(?P<context><name>)" does not exist',
+        r'error: context "(?P<context>[\w.:/@-]{1,300})" does not exist',
         "the kubeconfig has no context {context}",
         "Name one of `kubectl config get-contexts` in options.context, or make the kubeconfig that has it.",
     ),
@@ -130,10 +153,11 @@ _PATTERNS = (
         "the server of a part of the cluster's API does not answer",
         "`kubectl get apiservices` tells which. Preview again when it is available.",
     ),
+    CRASHED,
+    *ACCESS,
     Pattern(
         None,
-        r"Unable to connect to the server|The connection to the server |"
-        r"error: (?:unable to recognize <path>: |<validating>)?Get <path>: ",
+        r"<unanswered>|The connection to the server ",
         "the cluster can't be reached",
         "Check the kubeconfig, the context and the network of the job.",
     ),
@@ -149,40 +173,73 @@ _OBJECT = re.compile(
 
 _INVENTORY = re.compile(r"ConfigMap sluiceway-[0-9a-f]{16}")
 _TAKE_IT_BACK = "Someone edited the stack's inventory. Set forceConflicts: true until a deploy took it back."
+_NOBODY = "before-first-apply"
+_TAKE_IT_OVER = (
+    f"There is no such manager: {_NOBODY} stands for all that an object without managed fields held. "
+    "Only forceConflicts: true takes the field; set it for one deploy."
+)
 
 
-def failed(outcome: Outcome, doing: str) -> Reason:
-    """Return why a command that did not end well failed; ``doing`` says what it was for (``kubectl diff``)."""
-    return not_exited(outcome, doing, "kubectl") or _exited(outcome, doing)
+def failed(outcome: Outcome, doing: str, about: Mapping[str, str] | None = None) -> Reason:
+    """Return why a command that did not end well failed; ``doing`` says what it was for (``kubectl diff``).
+
+    ``about`` names the kind and the object that the error is about, where kubectl does not.
+    """
+    return not_exited(outcome, doing, "kubectl") or _exited(outcome, doing, about or {})
 
 
-def _exited(outcome: Outcome, doing: str) -> Reason:
-    head = _HEAD.search(outcome.stderr)
-    if head is None:
+def _exited(outcome: Outcome, doing: str, about: Mapping[str, str]) -> Reason:
+    heads = [head.start() for head in _HEAD.finditer(outcome.stderr)]
+    if not heads:
         return unexplained(outcome, doing)
-    said = outcome.stderr[head.start() :]
+    said, last = outcome.stderr[heads[0] :], outcome.stderr[heads[-1] :]
     if _NO_DIFF_PROGRAM.match(said):
         return missing("diff")
     match = first_match(_PATTERNS, _PARTS, said)
-    return (
-        _reason(match, outcome, doing, before=outcome.stderr[: head.start()]) if match else unexplained(outcome, doing)
-    )
+    if match is None and re.search(LOGIN_FAILED, last[:4000]):
+        match = first_match(ACCESS, _PARTS, last)
+    if match is None:
+        return unexplained(outcome, doing)
+    match = replace(match, names={**with_fields(match), **about})
+    return _of_inventory(_reason(match, outcome, doing, before=outcome.stderr[: heads[0]]))
 
 
 def _reason(match: Match, outcome: Outcome, doing: str, *, before: str) -> Reason:
     pattern, names = match.pattern, match.names
+    step = pattern.next_step.replace("<tool>", "kubectl")
     if pattern.detail == "conflict":
         objects = list(_OBJECT.finditer(before))
         names = _conflict_names(match.rest, objects[-1] if objects else None)
-    of_inventory = pattern.detail == "conflict" and _INVENTORY.fullmatch(names.get("object", ""))
+        if _INVENTORY.fullmatch(names.get("object", "")):
+            step = _TAKE_IT_BACK
+        elif _NOBODY in names.get("manager", "").split(", "):
+            step = _TAKE_IT_OVER
     return Reason(
         "tool-error",
         f"{doing} exited with code {outcome.exit_code}: {pattern.what.format_map(Words(names))}",
-        _TAKE_IT_BACK if of_inventory else pattern.next_step.replace("<tool>", "kubectl"),
+        step,
         exit_code=outcome.exit_code,
         detail=pattern.detail,
         names=names,
     )
+
+
+def _of_inventory(reason: Reason) -> Reason:
+    """Say that what is refused is the inventory, which stands in no manifest, and how to get it through."""
+    names = reason.names
+    kind = "ConfigMap" if names.get("resource") == "configmaps" else names.get("kind")
+    if not _INVENTORY.fullmatch(f"{kind} {names.get('object')}"):
+        return reason
+    if "verb" in names:
+        step = "Grant it: with prune a stack needs get, list, create and patch on ConfigMaps (docs: rights)."
+    elif "quota" in names:
+        step = "Make room for one more ConfigMap in the ResourceQuota."
+    else:
+        step = (
+            f"{reason.next_step} Give it what is asked for with the options inventoryLabels and inventoryAnnotations."
+        )
+    what = f"{reason.what}; that is the stack's own inventory, the ConfigMap that prune needs"
+    return replace(reason, what=what, next_step=step, names={**names, "inventory": names["object"]})
 
 
 def _conflict_names(said: str, found: re.Match[str] | None) -> Mapping[str, str]:

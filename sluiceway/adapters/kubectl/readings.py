@@ -7,6 +7,7 @@ from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.failures import failed
 from sluiceway.adapters.kubectl.live_set import LiveSet
 from sluiceway.adapters.kubectl.parts import in_parts
+from sluiceway.adapters.kubectl.refused import of_diff
 from sluiceway.adapters.kubectl.session import Session, with_set
 from sluiceway.adapters.kubernetes.fold import differing
 from sluiceway.adapters.kubernetes.objects import LiveObject
@@ -83,7 +84,7 @@ def _once(session: Session, manifests: tuple[Manifest, ...]) -> Readings | Failu
         found = live.wait()
         diffs = read_diff_outcome(diff.wait(), manifests)
     if isinstance(diffs, Failure):
-        return diffs
+        return Failure(of_diff(session, diffs.reason, manifests, () if isinstance(found, Failure) else found.objects))
     if isinstance(found, Failure):
         return found
     session.conceal_live(found.objects)

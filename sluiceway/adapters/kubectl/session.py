@@ -1,5 +1,6 @@
 """One stack at work: its target, its commands, and the steps that a preview and a drift check share."""
 
+import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
@@ -15,7 +16,8 @@ from sluiceway.adapters.kubectl.rendered import Rendered
 from sluiceway.adapters.kubectl.target import Target
 from sluiceway.adapters.kubernetes.ends import answered
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping
-from sluiceway.adapters.kubernetes.refusals import DEFINED_FIRST, EXPORTED
+from sluiceway.adapters.kubernetes.patterns import NAME, UNUSUAL
+from sluiceway.adapters.kubernetes.refusals import DEFINED_FIRST, EXPORTED, ODD_KIND, ODD_NAME, ODD_NAMESPACE
 from sluiceway.adapters.kubernetes.secrets import values_of_secret
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
@@ -138,7 +140,7 @@ def with_set(reason: Reason, manifests: tuple[Manifest, ...]) -> Reason:
         _brings(m, names["kind"], names["version"], names.get("field", "")) for m in manifests
     ):
         return _brought(replace(reason, next_step=DEFINED_FIRST))
-    return _placed(reason, _meant(reason, manifests))
+    return placed(reason, manifests)
 
 
 def _brought(reason: Reason) -> Reason:
@@ -157,7 +159,8 @@ def _exported(reason: Reason, manifests: tuple[Manifest, ...]) -> Reason:
         return reason
     ended = reason.what.partition(": ")[0]
     what = f"{ended}: {stated.place} states a metadata.resourceVersion that {stated.kind} {stated.name} no longer has"
-    return replace(reason, what=what, next_step=EXPORTED)
+    names = {**reason.names, "file": stated.file, "line": str(stated.line)}
+    return replace(reason, what=what, next_step=EXPORTED, names=names)
 
 
 def _meant(reason: Reason, manifests: Sequence[Manifest]) -> list[Manifest]:
@@ -165,9 +168,11 @@ def _meant(reason: Reason, manifests: Sequence[Manifest]) -> list[Manifest]:
     names = reason.names
     if {"kind", "object"} <= names.keys():
         return [one for one in manifests if (one.kind, one.name) == (names["kind"], names["object"])]
-    if names.keys() == {"resource", "object"} and reason.detail == "kind-unknown":
-        group = names["resource"].partition(".")[2]
-        found = [one for one in manifests if (one.group, one.name) == (group, names["object"])]
+    if {"resource", "object"} <= names.keys():
+        plural, _, group = names["resource"].partition(".")  # kubectl names no group with a policy
+        found = [one for one in manifests if one.name == names["object"] and group in ("", one.group)]
+        if reason.detail != "kind-unknown":
+            return [one for one in found if re.fullmatch(f"{re.escape(one.kind.lower()[:-1])}.{{1,3}}", plural)]
     elif names.keys() == {"kind", "version"}:
         found = [one for one in manifests if (one.kind, one.api_version) == (names["kind"], names["version"])]
     elif names.keys() == {"found", "namespace"}:
@@ -180,20 +185,38 @@ def _meant(reason: Reason, manifests: Sequence[Manifest]) -> list[Manifest]:
             if not all(isinstance(value, str | None) for value in mapping(_metadata(one).get(key)).values())
         ]
     else:
-        found = [one for one in manifests if reason.next_step == EXPORTED and "managedFields" in _metadata(one)]
+        found = [one for one in manifests if _has_the_flaw(one, reason)]
     return found[:1]
+
+
+def _has_the_flaw(manifest: Manifest, reason: Reason) -> bool:
+    """Tell whether a manifest is as the object is that a reason tells of without a name."""
+    if UNUSUAL in reason.what:
+        return manifest.kind == reason.names.get("kind") and not re.fullmatch(NAME, manifest.name)
+    return {
+        EXPORTED: "managedFields" in _metadata(manifest),
+        ODD_KIND: not re.fullmatch(
+            f"{NAME} (?:[A-Za-z0-9.-]+/)?[A-Za-z0-9.-]+", f"{manifest.kind} {manifest.api_version}"
+        ),
+        ODD_NAME: bool(re.search(r"[/%]|^\.\.?$", manifest.name)),
+        ODD_NAMESPACE: not re.fullmatch(f"(?:{NAME})?", manifest.namespace or ""),
+    }.get(reason.next_step, False)
 
 
 def _metadata(manifest: Manifest) -> Tree:
     return mapping(manifest.tree.get("metadata"))
 
 
-def _placed(reason: Reason, meant: Sequence[Manifest]) -> Reason:
+def placed(reason: Reason, manifests: Sequence[Manifest]) -> Reason:
     """Say where the object stands that a reason is about, where there is only one."""
+    meant = _meant(reason, manifests)
     if len(meant) != 1:
         return reason
     ended, colon, what = reason.what.partition(": ")
     names = {**reason.names, "file": meant[0].file, "line": str(meant[0].line)}
+    if UNUSUAL in what:
+        names["object"] = meant[0].name
+        what = what.replace(UNUSUAL, repr(meant[0].name[:300]))  # with escapes for what can't be seen
     return replace(reason, what=f"{ended}{colon}{meant[0].place}: {what}", names=names)
 
 

@@ -4,6 +4,7 @@ from sluiceway.adapters.kubectl.failures import failed
 from sluiceway.adapters.kubectl.live_set import read_live_outcome
 from sluiceway.adapters.kubectl.parts import in_parts
 from sluiceway.adapters.kubectl.preview import SavedSet, save_set
+from sluiceway.adapters.kubectl.refused import of_diff
 from sluiceway.adapters.kubectl.session import Session, with_set
 from sluiceway.model.results import Failure, ToolDiff
 
@@ -32,7 +33,7 @@ def _shown(session: Session, saved: SavedSet) -> ToolDiff | Failure:
     differs = outcome.exit_code == 1 and bool(outcome.stdout)
     if outcome.ended == "exited" and (outcome.exit_code == 0 or differs):
         return ToolDiff(differs=differs)
-    return Failure(with_set(failed(outcome, "kubectl diff"), manifests))
+    return Failure(of_diff(session, with_set(failed(outcome, "kubectl diff"), manifests), manifests))
 
 
 def _conceal_live_secrets(session: Session, saved: SavedSet) -> Failure | None:

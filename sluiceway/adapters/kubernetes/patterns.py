@@ -11,6 +11,9 @@ from dataclasses import dataclass
 from sluiceway.model.reasons import Detail
 
 NAME = r"[A-Za-z0-9][A-Za-z0-9.:_-]{0,252}"
+ODD = r'(?:[^"\\\n]|\\.){0,2000}+'
+"""What stands between quotes in the place of a name, and is none. It is not shown: it can be a value gone astray."""
+UNUSUAL = "with an unusual name"
 KEYS = r'\[(?:[^\]"\n]|"(?:[^"\\\n]|\\.)*")*\]'
 """How a field path names an item of a list (``[name="web"]``). The key can be a value, and is never shown."""
 
@@ -63,7 +66,19 @@ class Words(dict[str, str]):
     """The names of a reason, for ``str.format_map``: one that is missing is said to be unknown."""
 
     def __missing__(self, key: str) -> str:
-        return {"managers": self.get("manager", "unknown"), "fields": self._fields()}.get(key, "?")
+        return {
+            "managers": self.get("manager", "unknown"),
+            "fields": self._fields(),
+            "object": UNUSUAL,
+            "it": self._it(),
+            "which": f" ({self['object']})" if "object" in self else "",
+            "at": f": {self['field']}" if "field" in self else "",
+        }.get(key, "?")
+
+    def _it(self) -> str:
+        if "object" not in self:
+            return "it"
+        return f"{self['kind']} {self['object']}" if "kind" in self else f"{self['object']} ({self.get('resource')})"
 
     def _fields(self) -> str:
         return f"{self['field']} " if self.get("field") else "a field "

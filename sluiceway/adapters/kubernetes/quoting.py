@@ -24,6 +24,7 @@ _CLOSED = (
     r"(?:(?<=\w\w)|(?<=\{\}))\{(?![{}])",  # Go's %#v, behind the name of a type
     rf"{_ALONE}\[{{1,9}}(?:-?\d[\d.]*+|true|false|null|\]|\{{\}})\]*+,",
     rf"{_ALONE}\[[^\s\[\]{{'\",]++(?<!:)(?: [^\s\[\]{{'\",]++(?<!:))++\]",  # Go's %v of a list of words
+    rf"{_ALONE}\[[^\s\[\],]++(?:, ?[^\s\[\],]++)++\](?![*+{{])",  # the same with commas, as in a policy's message
 )
 """How a value begins that ends at its closing bracket."""
 

@@ -1,11 +1,11 @@
 """What an API server answers when it refuses something, whichever tool hands it on.
 
 Each tool says by its parts how such an answer begins in its own words: ``<server>`` before it, ``<denies>`` before what
-a webhook says, ``<invalid>`` up to "is invalid" (with the groups kind and object), ``<refuses>`` the same without
-groups, and ``<end>`` behind the whole.
+a webhook says, ``<invalid>`` up to "is invalid" (with the groups kind and object), ``<refuses>`` before what a
+policy refuses, ``<unmapped>`` before a kind that is not served, and ``<end>`` behind the whole.
 """
 
-from sluiceway.adapters.kubernetes.patterns import KEYS, Pattern
+from sluiceway.adapters.kubernetes.patterns import KEYS, ODD, Pattern
 
 NO_SUCH_KIND = "the cluster serves no kind {kind} in {version}"
 DEFINED_FIRST = (
@@ -14,6 +14,21 @@ DEFINED_FIRST = (
 KIND_FIRST = f"Correct its apiVersion, or p{DEFINED_FIRST[1:]}"
 EXPORTED = (
     "Take uid, resourceVersion and managedFields out of it: of an object that was read from a cluster they are its own."
+)
+FILLED_IN = (
+    "Where the manifest does not state that field, the server filled it in and keeps it. Take the change back, state "
+    "the field with all its present values (`kubectl get -o yaml`) and deploy once; then make the change and take the "
+    "field out."
+)
+ODD_KIND = "Look for a space, a slash too many or a character that can't be seen in its kind and apiVersion."
+ODD_NAME = "Correct metadata.name: most kinds take lower-case letters, digits, `-` and `.`."
+ODD_NAMESPACE = "Correct metadata.namespace: it takes lower-case letters, digits and `-`."
+
+INVALID = Pattern(
+    None,
+    r"<invalid>",
+    "the cluster refuses {kind} {object} as invalid{at}",
+    "Why stands in the job log.",
 )
 
 
@@ -33,6 +48,22 @@ REFUSALS = (
         r'serviceaccount "(?P<object><name>)" not found<end>',
         "it needs the ServiceAccount {object}, which is not there yet, and a dry run can't see what isn't there",
         "Put the ServiceAccount into a stack of its own that is deployed before, and name it in dependsOn.",
+    ),
+    Pattern(
+        # The server looks the role up to see what the binding grants, and calls it a binding when it finds none.
+        "needs-earlier-object",
+        r'<server>(?:cluster)?rolebindings\.rbac\.authorization\.k8s\.io "(?P<object><name>)" not found<end>',
+        "a binding needs the Role or ClusterRole {object}, which is not there yet, and the kubeconfig's user may bind "
+        "only roles that are",
+        "Put the role into a stack of its own that is deployed before, and name it in dependsOn; or grant the user the "
+        "verb bind on it.",
+    ),
+    Pattern(
+        "needs-earlier-object",
+        r'<server>pods "<name>" is forbidden: (?:no|pod rejected:) (?P<kind>PriorityClass|RuntimeClass) '
+        r'(?:with name |")(?P<object><name>)(?: was|" not) found<end>',
+        "a Pod needs the {kind} {object}, which is not there yet",
+        "Put it into a stack of its own that is deployed before, and name it in dependsOn.",
     ),
     Pattern(
         "namespace-missing",
@@ -61,11 +92,18 @@ REFUSALS = (
         EXPORTED,
     ),
     Pattern(
+        None,
+        r'<denies>Operation cannot be fulfilled on (?P<resource><name>) "(?P<object><name>)": uid mismatch: ',
+        "the manifest of {it} states the metadata.uid of an object that is not in this cluster",
+        EXPORTED,
+    ),
+    Pattern(
         "immutable-field",
         r"<invalid>:(?: spec: Forbidden: (?:updates to statefulset spec for|pod updates may not change) fields other|"
         r" [A-Za-z.]{1,80}: Forbidden: (?:[A-Za-z.]{1,80} is immutable after creation|updates to [A-Za-z]{1,80} are |"
         r"may not be changed in an update|pod updates may not add )|"
-        r"[^\n]*(?:\n\* [^\n]*)*?: (?:field is immutable(?: when `immutable` is set)?|may not change once set|"
+        r'(?:[^"\n]|"(?:[^"\\\n]|\\.)*+"?+|\n\* )*?'  # not within a value
+        r": (?:field is immutable(?: when `immutable` is set)?|may not change once set|"
         r"cannot change roleRef)<end>)",
         "{kind} {object} would change a field that can't be changed in place",
         "Keep the field as it is, or delete the object by hand and deploy anew: <tool> never replaces one.",
@@ -74,21 +112,33 @@ REFUSALS = (
         "denied",
         r'<server>(?P<resource><name>)(?: "(?P<object><name>)")? is forbidden: '
         r'User "[^"\n]{1,300}" cannot (?P<verb>[a-z]{1,20}) resource',
-        "the kubeconfig's user may not {verb} {resource}",
+        "the kubeconfig's user may not {verb} {resource}{which}",
         "Grant it (docs: rights), or take the object out of the stack.",
     ),
     Pattern(
         "denied",
         r'<denies>admission webhook "(?P<webhook><name>)" denied the request',
-        "the admission webhook {webhook} denied it",
+        "the admission webhook {webhook} denied {it}",
         "The webhook's own words are in the job log.",
     ),
     Pattern(
         "denied",
-        r'(?:<refuses>: : |<server><name> "<name>" is forbidden: )'
+        rf'<refuses>(?P<resource><name>) "(?:(?P<object><name>)|{ODD})" is (?:invalid: |forbidden): '
         r"ValidatingAdmissionPolicy '(?P<policy><name>)' with binding '(?P<binding><name>)' denied request",
-        "the admission policy {policy} denied it",
+        "the admission policy {policy} denied {it}",
         "The policy's own words are in the job log.",
+    ),
+    Pattern(
+        "denied",
+        r'<server>(?P<resource><name>) "(?P<object><name>)" is forbidden: exceeded quota: (?P<quota><name>), ',
+        "the quota {quota} has no room for {it}",
+        "Raise the ResourceQuota, or make room in it; what is used and allowed stands in the job log.",
+    ),
+    Pattern(
+        "denied",
+        r'<server>(?P<resource><name>) "(?P<object><name>)" is forbidden: user [^\n]{1,9000} is attempting to grant ',
+        "{it} grants rights that the kubeconfig's user does not have",
+        "Grant them to the user (`kubectl auth can-i --list` shows what it has), or the verbs escalate and bind.",
     ),
     Pattern(
         "denied",
@@ -104,9 +154,30 @@ REFUSALS = (
     ),
     Pattern(
         None,
-        r"<invalid>",
-        "the cluster refuses {kind} {object} as invalid",
-        "Which field and why stands in the job log.",
+        r'<server>(?:[^"\n]{1,1000}?: )?conversion webhook for (?P<group><name>)/<name>, Kind=(?P<kind><name>) failed',
+        "the conversion webhook of {kind} ({group}) can't be asked",
+        "See that what answers for it runs; why the call failed stands in the job log.",
+    ),
+    Pattern(
+        None,
+        r"<invalid>: (?P<field>spec\.(?:strategy|updateStrategy)\.rollingUpdate): "
+        r"(?:Forbidden: may not be specified when |Invalid value: [^\n]{1,400}: only allowed for )",
+        "the cluster refuses {kind} {object} as invalid: {field} does not go with the type of its strategy",
+        FILLED_IN,
+    ),
+    INVALID,
+    Pattern(
+        "kind-unknown",
+        r"""<unmapped>no matches for kind "|<denies>unable to decode "[^"\n]*": Object 'Kind' is missing in """,
+        "an object has a kind or apiVersion that no cluster serves",
+        ODD_KIND,
+    ),
+    Pattern(None, r'<denies>invalid resource name "', "an object has a name that no cluster takes", ODD_NAME),
+    Pattern(
+        None,
+        rf'<server>namespaces "{ODD}" not found<end>|<denies>invalid namespace "',
+        "an object names a namespace that no cluster can have",
+        ODD_NAMESPACE,
     ),
     Pattern(
         None,

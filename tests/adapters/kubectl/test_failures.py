@@ -87,9 +87,12 @@ REASONS: dict[str, tuple[str | None, dict[str, str]]] = {
     "delete-forbidden.get": ("denied", {"resource": "configmaps", "object": "kube-root-ca.crt", "verb": "delete"}),
     "get-forbidden.get": ("denied", {"resource": "configmaps", "object": "x", "verb": "get"}),
     "list-forbidden.get": ("denied", {"resource": "configmaps", "verb": "list"}),
-    "quota.apply": ("denied", {"resource": "configmaps", "object": "x2"}),
+    "quota.apply": ("denied", {"resource": "configmaps", "object": "x2", "quota": "q"}),
     "podsecurity.apply": ("denied", {"resource": "pods", "object": "p"}),
-    "policy.apply": ("denied", {"policy": "units-policy", "binding": "units-binding"}),
+    "policy.apply": (
+        "denied",
+        {"resource": "configmaps", "object": "pol", "policy": "units-policy", "binding": "units-binding"},
+    ),
     "webhook.apply": ("denied", {"webhook": "units.example.com"}),
     "webhook-lines.apply": ("denied", {"webhook": "units.example.com"}),
     "webhook-conflict.apply": ("denied", {"webhook": "units.example.com"}),
@@ -116,8 +119,8 @@ REASONS: dict[str, tuple[str | None, dict[str, str]]] = {
         None,
         {"kind": "Gadget", "object": "g", "version": "units.example.com/v1", "field": "spec.CANARYFIELD"},
     ),
-    "crd-enum.apply": (None, {"kind": "Gadget", "object": "g"}),
-    "crd-rule.apply": (None, {"kind": "Gadget", "object": "g"}),
+    "crd-enum.apply": (None, {"field": "spec.mode", "kind": "Gadget", "object": "g"}),
+    "crd-rule.apply": (None, {"field": "spec.mode", "kind": "Gadget", "object": "g"}),
     **{name: (None, {"inventory": INVENTORY}) for name in ("modified-inventory.diff", "modified-inventory.apply")},
     **{name: (None, {"object": "web"}) for name in ("modified.diff", "modified.apply")},
     "wrong-type.apply": (
@@ -132,7 +135,14 @@ REASONS: dict[str, tuple[str | None, dict[str, str]]] = {
     "wrong-annotation.diff": (None, {"field": "metadata.annotations", "expected": "string"}),
     "secret-number.apply": (None, {"kind": "Secret", "object": "s"}),
     "secret-base64.apply": (None, {"kind": "Secret", "object": "s"}),
-    "invalid.apply": (None, {"kind": "Service", "object": "bad"}),
+    "invalid.apply": (
+        None,
+        {
+            "kind": "Service",
+            "object": "bad",
+            "field": "spec.ports[0].name, spec.ports[0].port, spec.ports[0].targetPort",
+        },
+    ),
     "name-too-long.diff": (None, {"file": f"v1.ConfigMap.default.{'a' * 253}"}),
     **{name: (None, {}) for name in ("refused.apply", "refused.diff", "host.apply", "host.diff", "get-refused.get")},
     "export-managed.apply": (None, {}),
@@ -150,12 +160,57 @@ REASONS: dict[str, tuple[str | None, dict[str, str]]] = {
     "kustomize-patch.get": (None, {"kind": "Deployment", "object": "web.x"}),
     "kustomize-twice.get": (None, {"kind": "ConfigMap", "object": "a"}),
     **{name: (None, {}) for name in ("kustomize-helm.get", "kustomize-remote.get", "kustomize-remote-git.get")},
+    "login-missing.diff": (None, {"program": "no-such-login-tool"}),
+    "login-path.apply": (None, {"program": "login"}),
+    "login-failed.diff": (None, {"program": "sh"}),
+    "login-old.diff": (None, {}),
+    "login-other.diff": (None, {}),
+    "login-answer.diff": (None, {}),
+    "login-terminal.diff": (None, {}),
+    "login-provider.diff": (None, {}),
+    "authority.diff": (None, {}),
+    "authority-name.apply": (None, {}),
+    "proxy-login.diff": (None, {}),
+    "proxy-forbids.apply": (None, {}),
+    "config-context.diff": (None, {"context": "gone"}),
+    "config-files.diff": (None, {}),
+    "config-shape.diff": (None, {}),
+    "conversion.diff": (None, {"group": "errors.example.com", "kind": "Part"}),
+    "conversion.apply": (None, {"group": "errors.example.com", "kind": "Part"}),
+    "nodeports.apply": (None, {"kind": "Service", "object": "two", "field": "spec.ports[0].nodePort"}),
+    "webhook-sentence.diff": ("denied", {"webhook": "units.example.com"}),
+    "uid.apply": (None, {"resource": "configmaps", "object": "copy"}),
+    "role.diff": ("needs-earlier-object", {"object": "reader"}),
+    "role-more.diff": ("denied", {"resource": "roles.rbac.authorization.k8s.io", "object": "reader"}),
+    "priority.diff": ("needs-earlier-object", {"kind": "PriorityClass", "object": "high"}),
+    "recreate.diff": (None, {"kind": "Deployment", "object": "web", "field": "spec.strategy.rollingUpdate"}),
+    "ondelete.diff": (None, {"kind": "StatefulSet", "object": "db", "field": "spec.updateStrategy.rollingUpdate"}),
+    "csa-port.diff": (None, {"kind": "Service", "object": "dns", "field": "spec.ports[0].name, spec.ports[1].name"}),
+    "first-apply.diff": ("conflict", {"manager": "before-first-apply", "field": "data.k", "object": "ConfigMap bare"}),
+    "name-tab.diff": (None, {"kind": "ConfigMap", "field": "metadata.name"}),
+    "name-slash.diff": (None, {}),
+    "name-namespace.diff": (None, {}),
+    "kind-space.diff": ("kind-unknown", {}),
+    "conflict-two.apply": ("conflict", {"manager": "kubectl-create", "field": "data"}),
+    "policy-inventory.diff": (
+        "denied",
+        {
+            "resource": "configmaps",
+            "object": INVENTORY,
+            "policy": "errors",
+            "binding": "errors",
+            "inventory": INVENTORY,
+        },
+    ),
+    "quota-inventory.apply": (
+        "denied",
+        {"resource": "configmaps", "object": INVENTORY, "quota": "q", "inventory": INVENTORY},
+    ),
+    "invalid-name.apply": (None, {"kind": "ConfigMap", "field": "metadata.name"}),
+    "webhook-conflict.diff": (None, {}),
 }
 
-IN_THE_LOG = {
-    *("empty.apply", "flag.diff", "generate.diff", "get-resource.get", "invalid-name.apply"),
-    *("webhook-conflict.diff", "webhook-warning.apply"),
-}
+IN_THE_LOG = {"empty.apply", "flag.diff", "generate.diff", "get-resource.get", "webhook-warning.apply"}
 """What is told by nothing but its exit code: kubectl's own words are in the job log."""
 
 
@@ -187,6 +242,23 @@ def test_what_is_not_known_is_left_to_the_log(name: str) -> None:
         ("get-notfound.get", "the namespace nowhere is not there. A Namespace belongs in a stack of its own"),
         ("serviceaccount.apply", "it needs the ServiceAccount mysa"),
         ("kind.apply", "the cluster serves no kind Widget in example.com/v1"),
+        ("login-missing.diff", "no-such-login-tool is not installed"),
+        ("login-failed.diff", "login program sh failed. Log in again"),
+        ("login-old.diff", "is out of date"),
+        ("login-other.diff", "is out of date"),
+        ("login-answer.diff", "gave no credentials"),
+        ("login-terminal.diff", "wants a terminal"),
+        ("login-provider.diff", "auth-provider"),
+        ("authority.diff", "(CA) that is not known here"),
+        ("authority-name.apply", "not valid for this address"),
+        ("proxy-login.diff", "the proxy wants a login"),
+        ("proxy-forbids.apply", "the proxy does not connect"),
+        ("config-files.diff", "key file that can't be read"),
+        ("config-shape.diff", "the kubeconfig can't be used"),
+        ("first-apply.diff", "Only forceConflicts: true takes the field"),
+        ("policy-inventory.diff", "inventoryLabels and inventoryAnnotations"),
+        ("quota-inventory.apply", "own inventory, the ConfigMap that prune needs. Make room for one more"),
+        ("ondelete.diff", "state the field with all its present values"),
         ("refused.diff", "the cluster can't be reached"),
         ("token.apply", "does not know the kubeconfig's user"),
         ("webhook-down.apply", "the admission webhook units.example.com can't be asked"),
@@ -239,7 +311,11 @@ def test_an_error_in_a_base_is_told_as_one_of_the_kustomization_itself(name: str
 
 def test_the_first_error_counts_and_warnings_and_logs_do_not() -> None:
     warned = TEXTS["webhook-warning.apply"] + TEXTS["get-refused.get"].splitlines()[0] + "\n" + TEXTS["quota.apply"]
-    assert reason_of(warned + TEXTS["conflict-one.diff"]).names == {"resource": "configmaps", "object": "x2"}
+    assert reason_of(warned + TEXTS["conflict-one.diff"]).names == {
+        "resource": "configmaps",
+        "object": "x2",
+        "quota": "q",
+    }
 
 
 # values
@@ -308,6 +384,15 @@ def test_the_key_of_a_secret_is_never_named_and_what_may_be_one_is_taken_for_one
     known = reason_of(f"{object_line}Error from server (Conflict): Apply failed with 1 conflict: {conflict}")
     assert known.names["field"] == ("data" if kind == "Secret" else f"data.{CANARY}")
     assert reason_of(f"error: Apply failed with 1 conflict: {conflict}").names["field"] == "data"
+
+
+@settings(max_examples=100, derandomize=True)
+@given(values)
+def test_of_invalid_fields_neither_a_key_nor_what_a_value_holds_is_named(value: str) -> None:
+    quoted = json.dumps(f"{value}, {CANARY}: Forbidden")
+    causes = f"[data[{CANARY}]: Invalid value: {quoted}: why, metadata.labels[{CANARY}]: Too long]"
+    reason = reason_of(f'Error from server (Invalid): Secret "s" is invalid: {causes}')
+    assert reason.names["field"] == "data, metadata.labels[]"
 
 
 # how a command ended

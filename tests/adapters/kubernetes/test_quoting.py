@@ -76,6 +76,7 @@ def test_brackets_without_values_stay(said: str) -> None:
         'map[string]interface {}{"a":[]interface {}{"CANARY"}}',
         "{Name:a Value:CANARY}",
         "[a CANARY]",
+        "[a, CANARY]",
         "[{a CANARY}]",
         '[1,"CANARY"]',
         '[true,"CANARY"]',
