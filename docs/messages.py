@@ -46,6 +46,7 @@ PROBLEMS = (
     "config/file.py",
     "config/rules.py",
     "discovery.py",
+    "syntax.py",
     "workflows/__init__.py",
     "workflows/rules.py",
 )

@@ -163,6 +163,33 @@ problems:
   - says: "A tab:"
     files:
       sluiceway.yaml: "stacks:\n\t- path: a\n"
+  - says: "A tab further down:"
+    files:
+      sluiceway.yaml: "stacks:\n- path: a\n\ttool: kubectl\n"
+  - says: "No-break spaces, as in text from a web page:"
+    files:
+      sluiceway.yaml: {repeat: ["stacks:\n- path: a\n", 1, "\_", 2, "tool: kubectl\n", 1]}
+  - says: "A space without width:"
+    files:
+      sluiceway.yaml: {repeat: ["\u200bstacks: []\n", 1]}
+  - says: "Two files that were joined:"
+    files:
+      sluiceway.yaml: {repeat: ["stacks: []\n\ufeffignore: []\n", 1]}
+  - says: "A Markdown fence around it:"
+    files:
+      sluiceway.yaml: {repeat: ["```yaml\nstacks: []\n```\n", 1]}
+  - says: "A merge that is not finished:"
+    files:
+      sluiceway.yaml: {repeat: ["<<<<<<< HEAD\nstacks: []\n", 1]}
+  - says: "A title:"
+    files:
+      sluiceway.yaml: "Our stacks\nstacks: []\n"
+  - says: "A template:"
+    files:
+      sluiceway.yaml: "stacks:\n- path: {{ app }}/web\n"
+  - says: "A backslash:"
+    files:
+      sluiceway.yaml: "stacks:\n- path: \"apps\\web\"\n"
   - says: "A key without a colon:"
     files:
       sluiceway.yaml: "stacks: []\nignore\ndashboard: {}\n"
@@ -328,6 +355,7 @@ problems:
       .github/workflows/sluiceway.yml: "jobs: {}\n"
 
 unseen: # and why no case can show it
+  "as in the colours of a terminal": said of manifests; sluiceway.yaml is refused for it before it is parsed
   "it has no default": every key says what it is for
   "is a link that leads round in a circle": a newer Python follows it, and says that it leads nowhere
 

@@ -12,6 +12,7 @@ import yaml
 
 from sluiceway.config.findings import Finding, Position, printable
 from sluiceway.model.paths import Path, Segment
+from sluiceway.syntax import Cause, cause_of, false_space
 
 DEEPEST = 32
 """Nested mappings and lists, at most."""
@@ -28,29 +29,6 @@ _FLOAT = re.compile(
 _MOST_DIGITS = 20
 
 _EMPTY = "is empty: write at least `stacks: []`, or remove the file"
-_HINTS = {
-    "mapping values are not allowed in this context": (
-        "a `: ` where no key can stand: check the indentation, and put text that holds `: ` in quotes"
-    ),
-    "found character that cannot start any token": (
-        "a tab, `@`, `%` or backquote can't start a value: indent with spaces, and put such text in quotes"
-    ),
-    "could not find expected ':'": "a key without a `:`, or a line of text that is not indented enough",
-    "did not find expected node content": "a value is missing: write it, and close the `[` or `{` before it",
-    "did not find expected key": "a line that fits no key: check the indentation and the quotes",
-    "did not find expected '-' indicator": "a line among list items that doesn't start with `- `",
-    "found unexpected end of stream": "a quote that is never closed: close it",
-    "exceeded maximum nesting depth": "it is nested too deep: nest it less",
-    "did not find expected ',' or ']'": "a `[` without its `]`, or a missing comma",
-    "did not find expected ',' or '}'": "a `{` without its `}`, or a missing comma",
-}
-# The parser notices these where the file goes on or ends; a person has to look where the thing was opened.
-_OPENED_EARLIER = {
-    "could not find expected ':'",
-    "found unexpected end of stream",
-    "did not find expected ',' or ']'",
-    "did not find expected ',' or '}'",
-}
 
 
 @dataclass(slots=True)
@@ -87,6 +65,8 @@ def parse(text: str, empty: str = _EMPTY) -> tuple[Node | None, list[Finding]]:
 
     ``empty`` is what is said of a text without any content.
     """
+    if cause := false_space(text):
+        return None, [_not_yaml(cause)]
     builder: _Builder | None = None
     try:
         builder = _Builder(text, empty)
@@ -94,7 +74,7 @@ def parse(text: str, empty: str = _EMPTY) -> tuple[Node | None, list[Finding]]:
     except Unreadable as unreadable:
         fatal = unreadable.finding
     except yaml.YAMLError as error:
-        fatal = _syntax(error)
+        fatal = _not_yaml(cause_of(text, error))
     return None, [*(builder.findings if builder else []), fatal]
 
 
@@ -262,10 +242,5 @@ def _start(event: Any) -> Position:
     return Position(event.start_mark.line + 1, event.start_mark.column + 1)
 
 
-def _syntax(error: yaml.YAMLError) -> Finding:
-    """Say where and why the text is not YAML; the parser's fixed words, never the text itself."""
-    said = getattr(error, "problem", None) or getattr(error, "reason", None) or "can't be read"
-    marks = ("context_mark", "problem_mark") if said in _OPENED_EARLIER else ("problem_mark", "context_mark")
-    mark = getattr(error, marks[0], None) or getattr(error, marks[1], None)
-    position = Position(mark.line + 1, mark.column + 1) if mark else Position(1, 1)
-    return Finding(position, (), f"is not YAML: {_HINTS.get(said, said)}")
+def _not_yaml(cause: Cause) -> Finding:
+    return Finding(Position(cause.line, cause.column), (), f"is not YAML: {cause.words}")

@@ -183,6 +183,23 @@ def test_text_that_is_no_yaml(text: str, expected: str) -> None:
     assert told(text) == [expected]
 
 
+@pytest.mark.parametrize(
+    ("text", "place", "cause"),
+    [
+        ("stacks:\n  - path:\xa0a\n    tool: b\n", "2:10", "a no-break space"),
+        ("stacks:\n\xa0\xa0- path: a\n    tool: b\n", "2:1", "a no-break space"),
+        ("stacks:\n- path: a\n\xa0\xa0tool: b\n", "3:1", "a no-break space"),
+        ("stacks:\n-\xa0path: a\n  tool: b\n", "2:2", "a no-break space"),
+        ("stacks:\xa0\n  - path: a\n", "1:8", "a no-break space"),
+        ("```yaml\nstacks: []\n```\n", "1:1", "a Markdown fence"),
+        ("# c\nOur stacks\n\nstacks: []\n", "2:1", "a title"),
+    ],
+)
+def test_what_was_pasted_is_named_where_it_stands(text: str, place: str, cause: str) -> None:
+    (problem,) = told(text)
+    assert problem.startswith(f"{place} is not YAML: {cause}")
+
+
 def test_nesting_has_a_limit() -> None:
     assert data("[" * DEEPEST + "]" * DEEPEST)
     assert told("- " * (DEEPEST + 1) + "a") == [f"1:{2 * DEEPEST + 1} is nested more than {DEEPEST} deep: nest it less"]
