@@ -23,7 +23,7 @@ from sluiceway.adapters.helm import failures as helm_failures
 from sluiceway.adapters.helm import said as helm_said
 from sluiceway.adapters.helm.paths import resolve
 from sluiceway.adapters.helm.sources import Unread
-from sluiceway.adapters.kubectl import answers, diff_output, documents, inventory, managed_fields
+from sluiceway.adapters.kubectl import answers, diff_output, documents, inventory, managed_fields, rendered
 from sluiceway.adapters.kubectl import failures as kubectl_failures
 from sluiceway.adapters.kubernetes import fold, goyaml
 from sluiceway.adapters.kubernetes.objects import LiveObject
@@ -133,12 +133,14 @@ def _inventory(data: bytes) -> Iterator[str]:
 
 def _manifests(data: bytes) -> Iterator[str]:
     try:
-        for number, document in enumerate(documents.split("app.yaml", documents.decode("app.yaml", data))):
-            repeated: list[goyaml.RepeatedKey] = []
-            for found in documents.read(document, repeated, leads=not number):
-                inventory.objects_text([inventory.Listed.of(found)])
+        found = rendered.from_kustomize(data, "app.yaml")
     except documents.RefusedManifest as error:
         yield from _texts(error)
+        return
+    inventory.objects_text([inventory.Listed.of(manifest) for manifest in found.manifests]).encode()
+    again = rendered.from_kustomize(found.content, "the set")
+    trees = [[manifest.tree for manifest in each.manifests] for each in (found, again)]
+    assert trees[0] == trees[1], "a set is read otherwise than its file"  # noqa: S101
 
 
 def _yaml(data: bytes) -> Iterator[str]:

@@ -236,7 +236,7 @@ def _stream(content: str) -> Iterator[Tree]:
 def ours(directory: Path, first: str = "") -> list[Tree] | str:
     """Return what Sluiceway reads in the one file of a directory, or the words of its refusal.
 
-    ``first`` is what stands before it in the set: kubectl reads JSON as JSON at the beginning only.
+    ``first`` is what stands before it in the set: that must make no difference.
     """
     (directory / "0.yaml").write_text(first, encoding="utf-8")
     try:
@@ -306,7 +306,7 @@ def compare(room: Path, kubectl: Kubectl, files: int) -> list[str]:
             differences.append(f"{name}: {len(mine)} objects here, {len(real)} there")
         later = alike(mine, real) and ours(room / "one", first=FIRST)
         if isinstance(later, str):
-            counts[f"read alone, refused further on in a set: {later}"] += 1
+            differences.append(f"{name}: read alone, refused further on in a set: {later}")
         whole.rename(room / ("set" if isinstance(later, list) else "all") / f"{name}.yaml")
     joined = rendered.from_directory(room / "set", room / "set", recursive=False)
     (room / "set.yaml").write_bytes(joined.content)

@@ -1,5 +1,6 @@
 """The files of a stack: the same ones, whatever they are called, as for ``kubectl apply -f <directory>``."""
 
+import json
 import os
 
 import pytest
@@ -92,3 +93,23 @@ def test_a_directory_may_be_called_anything(repo: Repo) -> None:
 
     assert done.code == 0
     assert repo.config_maps() == {f"c{number}" for number in range(len(paths))}
+
+
+def test_objects_saved_in_another_way_have_the_same_hash_and_go_out_as_stated(repo: Repo) -> None:
+    repo.only(prune=True, concurrency=2)
+    data = {"note": "one \u2028 two / 😀"}
+    a, b, c, d = (config_map(name, data=data) for name in "abcd")
+    listed = {**config_map("e"), "data": {"proxy": None}}
+    repo.write("app/a.yaml", documents(a, b, c, d, listed))
+    approved = repo.preview().row["hash"]
+
+    repo.write("app/a.yaml", f"# settings\n{documents(a, b)}---\n".replace("\n", "\r").encode())
+    repo.write("app/b.json", f"\ufeff{json.dumps(c, ensure_ascii=False)}\n{json.dumps(d)}".replace("/", "\\/").encode())
+    repo.write(
+        "app/c.yaml", documents(*({"apiVersion": "v1", "kind": "List", "items": some} for some in ([], [listed])))
+    )
+    repo.write("app/d.yaml", "---\n\n...\n")
+
+    assert repo.deploy(approved).code == 0
+    assert [repo.live("ConfigMap", name)["data"] for name in "abcd"] == [data] * 4
+    assert repo.config_maps() == set("abcde")

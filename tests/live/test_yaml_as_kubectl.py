@@ -1,9 +1,10 @@
-"""Asks the real kubectl of both versions what the pinned table of ``tests/adapters/kubectl/yaml_table.py`` says."""
+"""Asks the real kubectl of both versions about ``yaml_table.py`` and ``saved.py`` of ``tests/adapters/kubectl``."""
 
 import json
 import os
 import subprocess
 from collections.abc import Iterable
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -12,8 +13,11 @@ import pytest
 from recorder import tools
 from recorder.clusters.base import MINORS
 from recorder.tools import MissingToolError
+from sluiceway.adapters.kubectl import gojson, parts, rendered
+from sluiceway.adapters.kubectl.documents import RefusedManifest
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.goscalars import JSON
+from tests.adapters.kubectl import saved
 from tests.adapters.kubectl import yaml_table as table
 from tests.adapters.kubectl.strategies import HOSTILE_TEXTS
 
@@ -43,8 +47,21 @@ class Kubectl:
 
     def _answer(self, content: str, form: str) -> str | None:
         self._file.write_text(content, encoding="utf-8", newline="")
+        return self.run("annotate", "--local", "-f", self._file, "asked=true", f"--output={form}")
+
+    def reads(self, directory: Path) -> list[str]:
+        """Return the objects that it reads in the files of a directory."""
+        answer = self.run("annotate", "--local", "-f", directory, "asked=true", "--output=json")
+        assert answer is not None
+        trees = [value.tree for value in gojson.values(answer)]
+        for tree in trees:
+            del tree["metadata"]["annotations"]
+        return saved.spelled(trees)
+
+    def run(self, *arguments: str | Path) -> str | None:
+        """Return what it prints, or None when it fails."""
         answer = subprocess.run(
-            [self._path, "annotate", "--local", "-f", self._file, "asked=true", f"--output={form}"],
+            [self._path, *arguments],
             env={"HOME": str(self._file.parent), "KUBECONFIG": os.devnull, "KUBERC": "off"},
             stdin=subprocess.DEVNULL,
             capture_output=True,
@@ -119,3 +136,42 @@ def test_what_kubectl_prints_reads_back(kubectl: Kubectl) -> None:
     items = [*values, *as_keys, {"number": 1.5e300}, {"number": 2**62}, {"a": [[], {}, [[None]], True]}]
     read = goyaml.load(kubectl.prints(items), refuse_tags=True, alone=True)
     assert [written(item) for item in items_of(read)] == [written(item) for item in JSON.decode(json.dumps(items))]
+
+
+def laid(directory: Path, files: Iterable[bytes]) -> Path:
+    directory.mkdir()
+    for number, data in enumerate(files):
+        (directory / f"{number:05}.yaml").write_bytes(data)
+    return directory
+
+
+def test_kubectl_reads_from_files_the_objects_that_were_saved(kubectl: Kubectl, tmp_path: Path) -> None:
+    files = [file for file in saved.files(1, 400) if file.for_kubectl]
+    assert len(files) > 200
+    found = kubectl.reads(laid(tmp_path / "files", (file.data for file in files)))
+    assert found == saved.spelled(tree for file in files for tree in file.trees)
+
+
+def test_kubectl_reads_our_trees_from_the_set_and_from_its_parts(kubectl: Kubectl, tmp_path: Path) -> None:
+    files = [file.data for file in saved.files(1, 400)]
+    for data in saved.damaged(1, 1500):
+        with suppress(RefusedManifest):
+            if all(manifest.readable for manifest in rendered.from_kustomize(data, "a.yaml").manifests):
+                files.append(data)
+    # A byte order mark in a text, at each place of the parser's buffer.
+    files += [f"{HEAD.replace('asked', f'm{n:03}')}- {'x' * n}\ufeffy\nlast: 1\n".encode() for n in range(1, 520)]
+    joined = rendered.from_directory(laid(tmp_path / "files", files), tmp_path, recursive=False)
+    ours = saved.spelled(manifest.tree for manifest in joined.manifests)
+
+    assert kubectl.reads(laid(tmp_path / "set", [joined.content])) == ours
+    in_parts = laid(tmp_path / "parts", map(str.encode, parts.split(joined.content.decode(), 16)))
+    assert sorted(kubectl.reads(in_parts)) == sorted(ours)
+
+
+def test_kustomize_drops_the_last_object_of_the_files_that_are_refused_for_it(kubectl: Kubectl, tmp_path: Path) -> None:
+    (tmp_path / "kustomization.yaml").write_text("resources: [a.yaml]\n")
+    for data in (*saved.HALVED_BY_KUSTOMIZE, *saved.WHOLE_FOR_KUSTOMIZE):
+        (tmp_path / "a.yaml").write_bytes(data)
+        built = kubectl.run("kustomize", tmp_path)
+        assert built is not None
+        assert ("name: last" in built) is (data in saved.WHOLE_FOR_KUSTOMIZE), data

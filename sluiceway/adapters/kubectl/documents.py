@@ -1,15 +1,33 @@
-"""Manifests: a stream of documents split and read as kubectl splits and reads it (``spec/kubectl.md``)."""
+"""Manifests: a stream of documents split and read as kubectl splits and reads it (decision 0119).
+
+Whether a document holds an object is the parser's to say, never a look at its lines.
+"""
 
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any
 
+from sluiceway import syntax
+from sluiceway.adapters.kubectl import gojson
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.goscalars import JSON
 from sluiceway.adapters.kubernetes.objects import group_of, mapping, text
 
 SEPARATOR = "---"
+_MARK = "\ufeff"
+_GO_SPACE = " \t\n\v\f\r\x85\xa0\u1680\u2028\u2029\u202f\u205f\u3000" + "".join(map(chr, range(0x2000, 0x200B)))
+"""What Go trims. Python's ``strip`` takes more, and YAML less."""
+_LINE_END = re.compile(rb"\r(?:\r?\n)?")
+"""kubectl takes one CR from the end of a line, and its parser another."""
+_ODD_BREAK = re.compile("[\x85\u2028\u2029]")
+"""What ends a line for YAML, and none for what splits a file into documents."""
+_HIDDEN_SEPARATOR = re.compile("[\x85\u2028\u2029]---[ \t\n\x85\u2028\u2029]")
+_MARKED_LINE = re.compile("[\n\x85\u2028\u2029]\ufeff")
+_COMMENTS = re.compile("(?:[ \t\r\n\x85\u2028\u2029]++|#[^\r\n\x85\u2028\u2029]*+)*+")
+_END = re.compile(r"^\.\.\.(?=[ \t\n])", re.MULTILINE)
+_NO_OBJECT = "holds a document that is no object"
+_MORE = "holds more behind the end of a document: kubectl would drop it in silence"
 _BOMS = ((b"\xff\xfe", "UTF-16 or UTF-32"), (b"\xfe\xff", "UTF-16"), (b"\x00\x00\xfe\xff", "UTF-32"))
 
 
@@ -77,89 +95,222 @@ def stands_twice(manifest: Manifest, first: Manifest) -> RefusedManifest:
 
 @dataclass(frozen=True, slots=True)
 class Document:
-    """One chunk between two separators, as text. ``line`` is where it starts in its file, 1-based."""
+    """One chunk between two separators, as text. ``line`` is where it starts in its file, 1-based.
+
+    ``separator`` is the line before it, with its comment; empty for the first one of a file.
+    """
 
     file: str
     line: int
     text: str = field(repr=False)
+    separator: str = field(default="", repr=False)
+
+    def line_at(self, index: int) -> int:
+        """Return the line of the file in which a character of the text stands."""
+        return self.line + self.text.count("\n", 0, index)
+
+
+@dataclass(frozen=True, slots=True)
+class Reading:
+    """The objects of a document, and what stands for it in the set: the trees of ``anew``, then the text ``kept``.
+
+    ``repeated`` are the lines of the file in which a key stands for the second time.
+    """
+
+    manifests: list[Manifest]
+    anew: list[Any] = field(repr=False)
+    kept: str = field(repr=False)
+    repeated: list[int]
 
 
 def decode(file: str, data: bytes) -> str:
-    """Return the text of a manifest file; raise :class:`RefusedManifest` for one that kubectl can't read from a set."""
+    """Return the text of a manifest file, with LF for each line end. Raises :class:`RefusedManifest`."""
     for mark, name in _BOMS:
         if data.startswith(mark):
             raise RefusedManifest(file, 1, f"is {name}: save it as UTF-8")
+    data = _LINE_END.sub(b"\n", data)
     nul = data.find(b"\0")
     if nul >= 0:
-        raise RefusedManifest(file, data.count(b"\n", 0, nul) + 1, "holds a NUL byte: it is no manifest")
+        raise RefusedManifest(file, data.count(b"\n", 0, nul) + 1, "holds a NUL byte: save it as UTF-8 text")
     try:
         return data.decode("utf-8")
     except UnicodeDecodeError as error:
         line = data.count(b"\n", 0, error.start) + 1
-        raise RefusedManifest(file, line, "is not UTF-8 text") from None
+        raise RefusedManifest(file, line, "is not UTF-8 text: save it as UTF-8") from None
+
+
+def chunks(content: str) -> list[str]:
+    """Return a text cut before each line that starts with ``---``, where kubectl cuts it; every chunk ends in LF.
+
+    The first chunk is what stands before the first such line, and may be empty.
+    """
+    if not content:
+        return [""]
+    first, *others = ("\n" + content.removesuffix("\n")).split("\n" + SEPARATOR)
+    return [f"{first}\n"[1:], *(f"{SEPARATOR}{other}\n" for other in others)]
 
 
 def split(file: str, content: str) -> Iterator[Document]:
-    """Yield the documents of a file that hold more than comments and white space.
+    """Yield all documents of a decoded file, empty ones too, each without a byte order mark before it.
 
-    Lines that start with ``---`` separate, and may carry nothing but a comment, as for kubectl.
+    A separator may carry nothing but a comment, as for kubectl. Raises :class:`RefusedManifest`.
     """
-    content = content.removeprefix("\ufeff")
-    start = 1
-    lines: list[str] = []
-    for number, line in enumerate(content.removesuffix("\n").split("\n"), start=1):
-        if line.startswith(SEPARATOR):
-            rest = line[len(SEPARATOR) :].strip()
-            if rest and not rest.startswith("#"):
-                raise RefusedManifest(file, number, "has a document separator with more than a comment behind it")
-            yield from _filled(file, start, lines)
-            start, lines = number + 1, []
-        else:
-            lines.append(line)
-    yield from _filled(file, start, lines)
+    first, *others = chunks(content.lstrip(_MARK))
+    yield Document(file, 1, first)
+    line = 1 + first.count("\n")
+    for chunk in others:
+        separator, _, body = chunk.partition("\n")
+        if not body.lstrip(_MARK).startswith(SEPARATOR):  # else the mark hides a separator, and is refused
+            body = body.lstrip(_MARK)
+        yield Document(file, line + 1, body, _separator(file, line, separator))
+        line += chunk.count("\n")
 
 
-def _filled(file: str, start: int, lines: list[str]) -> Iterator[Document]:
-    if any(map(_says_something, lines)):
-        yield Document(file, start, "\n".join(lines) + "\n")
+def _separator(file: str, line: int, written: str) -> str:
+    """Return a separator as one that YAML takes for one too: kubectl hands it on where nothing stands before it."""
+    rest = written.removeprefix(SEPARATOR).rstrip(_GO_SPACE)
+    if found := _ODD_BREAK.search(rest):
+        raise RefusedManifest(file, line, _beside_separator(found[0]))
+    rest = rest.lstrip(_GO_SPACE)
+    if rest and not rest.startswith("#"):
+        raise RefusedManifest(file, line, "has a document separator with more than a comment behind it")
+    if not rest.isprintable():
+        _read_yaml(Document(file, line, rest))  # refuses a control character
+    return f"{SEPARATOR} {rest}\n" if rest else f"{SEPARATOR}\n"
 
 
-def _says_something(line: str) -> bool:
-    said = line.lstrip("\ufeff").strip()
-    return bool(said) and said[0] != "#"
+def _beside_separator(line_end: str) -> str:
+    """Return what is wrong with a separator that is one for YAML alone."""
+    name = f"U+{ord(line_end):04X}"
+    return f"has the line end {name} at a `---`, where kubectl would drop what follows in silence: end lines with LF"
 
 
-def read(
-    document: Document, repeated: list[goyaml.RepeatedKey] | None = None, *, leads: bool = False
-) -> list[Manifest]:
-    """Return the objects of one document: none, one, or the items of a list.
+def comments_end(content: str, start: int = 0) -> int:
+    """Return where the comments and the white space end that stand at ``start``."""
+    found = _COMMENTS.match(content, start)
+    return found.end() if found else start
 
-    Lines in ``repeated`` are relative to the document. ``leads`` says that the set begins with it: only there kubectl
-    reads JSON as JSON, further on as YAML. Raises :class:`RefusedManifest`.
+
+def read(document: Document) -> Reading:
+    """Read one document: no object, one, the items of a list, or several JSON values. Raises :class:`RefusedManifest`.
+
+    Behind a separator kubectl reads JSON as YAML, which makes a difference where it holds one of YAML's line breaks.
     """
-    tree = _tree(document, repeated, leads=leads)
+    content = document.text
+    if content.lstrip(" \t\n").startswith("{") and not (document.separator and _ODD_BREAK.search(content)):
+        try:
+            values = list(gojson.values(content))
+        except RecursionError:
+            raise RefusedManifest(document.file, document.line, "is nested too deep") from None
+        if values:
+            return _read_json(document, values)
+    return _read_yaml(document)
+
+
+def _read_json(document: Document, values: list[gojson.Value]) -> Reading:
+    content, end = document.text, values[-1].end
+    more = comments_end(content, end)
+    if more < len(content) and not _END.match(content, more):
+        problem = "holds text behind a JSON value that is no JSON: mend it, or take it out"
+        raise RefusedManifest(document.file, document.line_at(more), problem)
+    rest = Document(document.file, document.line_at(end), content[end:].lstrip(" \t"))
+    kept = _read_yaml(rest).kept if rest.text.strip(" \t\n") else ""
+    reading = Reading([], [], kept, [])
+    line, counted = document.line, 0
+    for value in values:
+        line, counted = line + content.count("\n", counted, value.start), value.start
+        manifests = _objects(document.file, line, value.tree)
+        reading.manifests.extend(manifests)
+        reading.anew.extend([manifest.tree for manifest in manifests] or [value.tree])
+        if value.repeats:
+            repeated: list[goyaml.RepeatedKey] = []
+            with suppress(goyaml.UnreadableYAML):  # what only JSON can say is noted at the value's first line
+                goyaml.load(content[value.start : value.end], repeated=repeated)
+            reading.repeated.extend([line + key.line - 1 for key in repeated] or [line])
+    return reading
+
+
+def _read_yaml(document: Document) -> Reading:
+    content = document.text
+    if any(letter in content for letter in "\x85\u2028\u2029\ufeff"):
+        _refuse_invisible(document)
+    if cause := syntax.false_space(content):
+        raise not_yaml(document, cause)
+    begin = comments_end(content)
+    if _END.match(content, begin):
+        content = _without_end(document)
+    repeated: list[goyaml.RepeatedKey] = []
+    try:
+        tree = goyaml.load(content, repeated=repeated, alone=True) if content else None
+    except goyaml.UnreadableYAML as error:
+        raise unreadable(document, error) from None
+    if isinstance(tree, str) and (cause := syntax.foreign(content)):
+        raise RefusedManifest(document.file, document.line + cause.line - 1, f"{_NO_OBJECT}: {cause.words}")
+    manifests = _objects(document.file, document.line_at(begin), tree)
+    lines = [document.line + key.line - 1 for key in repeated]
+    # Where a byte order mark in a text falls on the start of its buffer, Go's parser skips letters of later lines.
+    if manifests and ("items" in tree or _MARK in content):
+        return Reading(manifests, [manifest.tree for manifest in manifests], "", lines)
+    return Reading(manifests, [], content, lines)
+
+
+def _refuse_invisible(document: Document) -> None:
+    content = document.text
+    if found := _HIDDEN_SEPARATOR.search(content):
+        raise RefusedManifest(document.file, document.line_at(found.start()), _beside_separator(found[0][0]))
+    if found := _MARKED_LINE.search("\n" + content):
+        problem = "has a byte order mark (U+FEFF) within it, as where files were joined: take it out"
+        raise RefusedManifest(document.file, document.line_at(found.start()), problem)
+
+
+def _without_end(document: Document) -> str:
+    """Return a document that ends before it begins with its ``...`` as a comment: kubectl reads that anywhere."""
+    bare = _END.sub("   ", document.text)
+    if (more := comments_end(bare)) < len(bare):
+        raise RefusedManifest(document.file, document.line_at(more), _MORE)
+    return _END.sub("# ...", document.text)
+
+
+def unreadable(document: Document, error: goyaml.UnreadableYAML) -> RefusedManifest:
+    """Return the refusal of a document that the parser did not read, with the line of the file and the cause."""
+    begin = comments_end(document.text)
+    if document.text.startswith("%", begin):
+        problem = "has a YAML directive (%…), which kubectl does not read"
+        return RefusedManifest(document.file, document.line_at(begin), problem)
+    if cause := error.cause or syntax.foreign(document.text, error.line):
+        return not_yaml(document, cause)
+    problem = _MORE if error.expected == goyaml.NOTHING_MORE else f"can't be read as YAML: expected {error.expected}"
+    return RefusedManifest(document.file, document.line + error.line - 1, problem)
+
+
+def not_yaml(document: Document, cause: syntax.Cause) -> RefusedManifest:
+    """Return the refusal of a document for a cause whose line counts from its beginning."""
+    return RefusedManifest(document.file, document.line + cause.line - 1, f"can't be read as YAML: {cause.words}")
+
+
+def _objects(file: str, line: int, tree: Any) -> list[Manifest]:
     if tree is None:
         return []
     if not isinstance(tree, dict):
-        raise RefusedManifest(document.file, document.line, "holds a document that is no object")
-    line = document.line + _leading_lines(document.text)
+        raise RefusedManifest(file, line, _NO_OBJECT)
+    whole = _manifest(file, line, tree)
     if "items" not in tree:
-        return [_manifest(document.file, line, tree)]
+        return [whole]
+    lost = "kubectl takes the object for a list and applies nothing of it"
     if not isinstance(tree["items"], list):
-        problem = "has a top-level items that is no list: kubectl takes the object for a list and applies nothing of it"
-        raise RefusedManifest(document.file, line, problem)
-    return [_item(document.file, line, item, tree) for item in tree["items"]]
-
-
-def _leading_lines(content: str) -> int:
-    return next((number for number, line in enumerate(content.split("\n")) if _says_something(line)), 0)
+        raise RefusedManifest(file, line, f"has a top-level items that is no list: {lost}")
+    if not tree["items"] and whole.name and not whole.kind.endswith("List"):
+        raise RefusedManifest(file, line, f"has an empty top-level items: {lost}")
+    if not whole.api_version or not whole.kind:  # `kubectl get` prints the kind behind the items
+        raise RefusedManifest(file, line, "holds a list without its apiVersion or kind: see whether it is cut off")
+    return [_item(file, line, item, tree) for item in tree["items"]]
 
 
 def _item(file: str, line: int, item: Any, whole: dict[str, Any]) -> Manifest:
     """Return an item of a list. One that says neither its version nor its kind has them from a typed list."""
     if not isinstance(item, dict):
         raise RefusedManifest(file, line, "holds a list with an item that is no object")
-    if isinstance(item.get("items"), list):
+    if "items" in item:
         raise RefusedManifest(file, line, "holds a list in a list: kubectl reads the outer one only")
     if not text(item.get("apiVersion")) and not text(item.get("kind")):
         kind = text(whole.get("kind")).removesuffix("List")
@@ -179,66 +330,3 @@ def _manifest(file: str, line: int, tree: dict[str, Any]) -> Manifest:
         generated_name=bool(text(metadata.get("generateName"))) and not text(metadata.get("name")),
         tree=tree,
     )
-
-
-def _tree(document: Document, repeated: list[goyaml.RepeatedKey] | None, *, leads: bool) -> Any:
-    if document.text.lstrip().startswith("{"):
-        found, tree = _json(document)
-        if found and leads:
-            _note_repeated(document, repeated)
-            return tree
-        if found and _ONLY_JSON.search(document.text):
-            raise RefusedManifest(document.file, document.line, _NO_YAML)
-    return _yaml(document, repeated)
-
-
-def _yaml(document: Document, repeated: list[goyaml.RepeatedKey] | None) -> Any:
-    try:
-        return goyaml.load(document.text, repeated=repeated, alone=True)
-    except goyaml.UnreadableYAML as error:
-        raise RefusedManifest(document.file, *_refusal(document, error)) from None
-
-
-def _refusal(document: Document, error: goyaml.UnreadableYAML) -> tuple[int, str]:
-    """Return the line of the file, and what is wrong there."""
-    if document.text.lstrip().startswith("%"):
-        return document.line + _leading_lines(document.text), "has a YAML directive (%…), which kubectl does not read"
-    line = document.line + error.line - 1
-    if error.expected == goyaml.NOTHING_MORE:
-        return line, "holds more behind the end of a document: kubectl would drop it in silence"
-    return line, "can't be read as YAML" + ("" if error.expected == "YAML" else f": expected {error.expected}")
-
-
-def _note_repeated(document: Document, repeated: list[goyaml.RepeatedKey] | None) -> None:
-    try:
-        goyaml.load(document.text, repeated=repeated)
-    except goyaml.UnreadableYAML:
-        return  # what only JSON can say has no lines to note
-
-
-_ONLY_JSON = re.compile(r"(?<!\\)(?:\\\\)*\\(?:/|u[dD][89a-fA-F])")
-"""Escapes of JSON that YAML does not have: a slash, and a character written as two surrogates."""
-
-_NO_YAML = (
-    r"is JSON with an escape that YAML does not have (\/, or \ud83d\ude00 for one character), and kubectl reads all of "
-    "a set but its beginning as YAML: write the character itself"
-)
-
-
-def _json(document: Document) -> tuple[bool, Any]:
-    """Return whether the document is JSON, and the value. A second value would be lost in silence: refused."""
-    content = document.text
-    begin = len(content) - len(content.lstrip())
-    try:
-        tree, end = JSON.raw_decode(content, begin)
-    except RecursionError:
-        raise RefusedManifest(document.file, document.line, "is nested too deep") from None
-    except ValueError:
-        return False, None
-    rest = content[end:].strip()
-    if not rest:
-        return True, tree
-    if rest.startswith("#"):
-        return False, None
-    line = document.line + content.count("\n", 0, len(content) - len(content[end:].lstrip()))
-    raise RefusedManifest(document.file, line, "holds a second JSON value: kubectl would read the first one only")

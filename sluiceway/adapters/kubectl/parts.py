@@ -35,10 +35,13 @@ def in_parts(commands: Commands) -> Iterator[None]:
 def split(content: str, count: int) -> list[str]:
     """Return a set as at most ``count`` files with the documents in turn.
 
-    kubectl reads JSON as JSON only where a file begins with it, so a part begins with a separator unless the set does
-    without.
+    Every byte of the set is in one of them. What looks like comments alone goes along with the document before it, so
+    that the parts have as much to ask about.
     """
-    texts = [document.text for document in documents.split("the rendered set", content)]
-    parts = [_BREAK.join(texts[start::count]) for start in range(min(count, len(texts)))]
-    leads = content.lstrip().startswith("{")
-    return [part if leads and not number else _BREAK + part for number, part in enumerate(parts)]
+    parts: list[list[str]] = [[] for _ in range(count)]
+    turn = -1
+    first, *others = documents.chunks(content)
+    for chunk in [_BREAK + first, *others] if first else others:
+        turn += documents.comments_end(chunk, len(documents.SEPARATOR)) < len(chunk)
+        parts[max(turn, 0) % count].append(chunk)
+    return ["".join(part) for part in parts if part]

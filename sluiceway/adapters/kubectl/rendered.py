@@ -6,21 +6,22 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from sluiceway.adapters.kubectl import documents
-from sluiceway.adapters.kubectl.documents import Manifest, RefusedManifest
+from sluiceway.adapters.kubectl import documents, gojson
+from sluiceway.adapters.kubectl.documents import Document, Manifest, RefusedManifest
 from sluiceway.adapters.kubectl.files import file_problem, manifest_names
-from sluiceway.adapters.kubernetes.goyaml import RepeatedKey
 from sluiceway.adapters.kubernetes.secrets import values_of_secret
 
 SIZE_LIMIT = 64 * 2**20
 """Bytes of manifests in one stack; more is refused before it is read into memory."""
+
+_BREAK = documents.SEPARATOR + "\n"
 
 
 @dataclass(frozen=True, slots=True)
 class Rendered:
     """The manifests of a stack, before its inventory is added. ``content`` holds every value: it stays here.
 
-    ``empty_files`` names the files of a plain directory that hold no object, from the root of the repo.
+    ``empty_files`` names the manifest files that hold no object, from the root of the repo.
     """
 
     content: bytes = field(repr=False)
@@ -30,11 +31,11 @@ class Rendered:
 
 
 def from_directory(directory: Path, root: Path, *, recursive: bool) -> Rendered:
-    """Join the manifests of a plain directory, each byte for byte, ``---`` on a line of its own between two.
+    """Join the manifests of a plain directory, ``---`` on a line of its own between two.
 
+    Each document stands so that kubectl reads the same from it wherever it stands (decision 0119).
     Raises :class:`RefusedManifest` for what kubectl would refuse or lose in silence.
     """
-    chunks: list[bytes] = []
     collected = _Collected()
     room = SIZE_LIMIT
     for name in manifest_names(directory, root, recursive=recursive):
@@ -42,18 +43,17 @@ def from_directory(directory: Path, root: Path, *, recursive: bool) -> Rendered:
         data = _read(directory / name, shown, root, room)
         room -= len(data)
         before = len(collected.manifests)
-        _parse(shown, data, collected, leads=not chunks)
+        collected.add(shown, data)
         if len(collected.manifests) == before:
             collected.empty_files.append(shown)
-        chunks.append(data if data.endswith(b"\n") or not data else data + b"\n")
-    return collected.rendered(b"---\n".join(chunks))
+    return collected.rendered()
 
 
 def from_kustomize(output: bytes, file: str) -> Rendered:
     """Take what ``kubectl kustomize .`` printed; ``file`` names the kustomization."""
     collected = _Collected()
-    _parse(f"{file} (rendered)", output, collected, leads=True)
-    return collected.rendered(output)
+    collected.add(f"{file} (rendered)", output)
+    return collected.rendered()
 
 
 def _read(path: Path, shown: str, root: Path, room: int) -> bytes:
@@ -66,35 +66,53 @@ def _read(path: Path, shown: str, root: Path, room: int) -> bytes:
     except OSError as error:
         raise RefusedManifest(shown, 0, f"can't be read ({error.strerror})") from None
     if len(data) > room:
-        raise RefusedManifest(shown, 0, f"makes the stack larger than {SIZE_LIMIT >> 20} MiB of manifests: split it")
+        raise _too_large(shown)
     return data
 
 
-def _parse(file: str, data: bytes, into: "_Collected", *, leads: bool) -> None:
-    for document in documents.split(file, documents.decode(file, data)):
-        repeated: list[RepeatedKey] = []
-        into.documents += 1
-        first = leads and data.lstrip().startswith(b"{") and document.line == 1
-        into.manifests.extend(documents.read(document, repeated, leads=first))
-        into.notes.extend(
-            f"{file}:{document.line + found.line - 1}: a key stands twice in one map; the last one counts, as for "
-            "kubectl, which does not say so"
-            for found in repeated
-        )
+def _too_large(file: str) -> RefusedManifest:
+    return RefusedManifest(file, 0, f"makes the stack larger than {SIZE_LIMIT >> 20} MiB of manifests: split it")
 
 
-@dataclass
 class _Collected:
-    manifests: list[Manifest] = field(default_factory=list)
-    notes: list[str] = field(default_factory=list)
-    empty_files: list[str] = field(default_factory=list)
-    documents: int = 0
+    def __init__(self) -> None:
+        self.manifests: list[Manifest] = []
+        self.empty_files: list[str] = []
+        self._notes: list[str] = []
+        self._files: list[str] = []
+        self._room = SIZE_LIMIT
 
-    def rendered(self, content: bytes) -> Rendered:
-        if sum(1 for _ in documents.split("the rendered set", content.decode("utf-8"))) != self.documents:
-            raise RefusedManifest("the rendered set", 0, "holds another number of documents than its files")
+    def add(self, file: str, data: bytes) -> None:
+        self._files.append("".join(map(self._take, documents.split(file, documents.decode(file, data)))))
+
+    def _take(self, document: Document) -> str:
+        """Keep what a document holds, and return it as it stands in the set."""
+        reading = documents.read(document)
+        self.manifests.extend(reading.manifests)
+        self._notes.extend(
+            f"{document.file}:{line}: a key stands twice in one map; the last one counts, as for kubectl, which does "
+            "not say so"
+            for line in reading.repeated
+        )
+        texts = [self._written(document, tree) for tree in reading.anew]
+        return document.separator + _BREAK.join(filter(None, [*texts, reading.kept]))
+
+    def _written(self, document: Document, tree: object) -> str:
+        try:
+            text = gojson.written(tree, self._room)
+        except RecursionError:
+            raise RefusedManifest(document.file, document.line, "is nested too deep") from None
+        except OverflowError:
+            raise _too_large(document.file) from None
+        self._room -= len(text)
+        return text
+
+    def rendered(self) -> Rendered:
         _refuse_repeats(self.manifests)
-        return Rendered(content, tuple(self.manifests), tuple(self.notes), tuple(self.empty_files))
+        content = _BREAK.join(self._files)
+        if content.lstrip().startswith("{"):
+            content = _BREAK + content  # else kubectl would begin to read the set as JSON
+        return Rendered(content.encode("utf-8"), tuple(self.manifests), tuple(self._notes), tuple(self.empty_files))
 
 
 def _refuse_repeats(manifests: list[Manifest]) -> None:

@@ -65,10 +65,12 @@ class Session:
         self.place.conceal(bases.secrets)
         outcome = self.place.runner.run(self.commands.kustomize())
         if not answered(outcome):
+            if outcome.ended == "exited":
+                bases.refuse_syntax()
             return Failure(failed(outcome, "kubectl kustomize"))
         result = rendered.from_kustomize(outcome.stdout, f"{self.place.stack.path}/{kustomization}")
         notes = tuple(f"{where} reads a remote base: what it holds is not in this repo" for where in bases.remote)
-        return replace(result, notes=(*result.notes, *notes))
+        return replace(result, notes=(*result.notes, *notes), empty_files=tuple(bases.empty_files))
 
     def _checked(self, result: Rendered) -> Rendered | Failure:
         if not result.manifests and not self.target.allow_empty:

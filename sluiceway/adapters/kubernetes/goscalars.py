@@ -76,7 +76,7 @@ def _whole(digits: str) -> int | None:
         value = int(behind[1], 2)
     else:
         return None
-    return value if -_INT64 <= value < _UINT64 else None
+    return value if -_INT64 <= value < (_INT64 if digits[0] == "+" else _UINT64) else None
 
 
 def _based(digits: str) -> int:

@@ -12,8 +12,9 @@ from typing import Any
 
 import yaml
 
-from sluiceway.adapters.kubernetes import goscalars
+from sluiceway.adapters.kubernetes import goscalars, gosyntax
 from sluiceway.adapters.kubernetes.goscalars import LETTERS, WORDS, Resolved
+from sluiceway.syntax import Cause, cause_of
 
 try:
     from yaml import CSafeLoader as _Loader
@@ -39,12 +40,16 @@ _LOOK_AT_TAGS = re.compile(r"(?:^|[\s\[{,])!\s|![^\s,\[\]{}]*,", re.MULTILINE)
 
 
 class UnreadableYAML(Exception):
-    """Text that kubectl would not read either, or that is refused. Names the place (1-based line), never the text."""
+    """Text that kubectl would not read either, or that is refused. Names the place (1-based line), never the text.
 
-    def __init__(self, line: int, expected: str) -> None:
+    ``cause`` is for whoever wrote the text, where the parser refused it: its line may be an earlier one.
+    """
+
+    def __init__(self, line: int, expected: str, cause: Cause | None = None) -> None:
         super().__init__(f"line {line}: expected {expected}")
         self.line = line
         self.expected = expected
+        self.cause = cause
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,26 +72,61 @@ def load(
     """
     if refuse_tags and _anchors(text):
         _refuse_anchors(text)
-    node = _composed(text, alone=alone)
+    text, node = _composed(text, alone=alone)
     if node is None:
         return None
     return _Builder(text, refuse_tags=refuse_tags, repeated=repeated).build(node)
 
 
-def _composed(text: str, *, alone: bool) -> yaml.Node | None:
+def second_document(text: str) -> int | None:
+    """Return the line at which more than comments follows the first document; None also where that one is not YAML."""
+    ended = False
     try:
-        try:
-            return _first_node(_Resolving(text), alone=alone)
-        except yaml.composer.ComposerError:
-            return _first_node(_Redefining(_Resolving(text)), alone=alone)
+        for event in yaml.parse(gosyntax.masked(text), _Resolving):
+            if ended and isinstance(event, yaml.NodeEvent) and getattr(event, "value", True):
+                return _line(event)
+            ended = ended or isinstance(event, yaml.DocumentEndEvent)
+    except yaml.YAMLError as error:
+        return _line_of(error) if ended and isinstance(error, yaml.MarkedYAMLError) else None
+    return None
+
+
+def _composed(text: str, *, alone: bool) -> tuple[str, yaml.Node | None]:
+    try:
+        return _in_gos_syntax(text, alone=alone)
     except yaml.reader.ReaderError as error:
-        raise UnreadableYAML(text.count("\n", 0, max(error.position, 0)) + 1, "printable characters") from None
+        cause = cause_of(text, error)
+        raise UnreadableYAML(cause.line, "printable characters", cause) from None
     except yaml.MarkedYAMLError as error:
-        raise UnreadableYAML(_line_of(error), "YAML") from None
+        # What the composer says may name an alias, which is a password without its quotes as often as not.
+        alias = Cause(_line_of(error), 1, "an alias without its anchor: put text that starts with `*` in quotes")
+        cause = alias if "undefined alias" in (error.problem or "") else cause_of(text, error)
+        raise UnreadableYAML(_line_of(error), "YAML", cause) from None
     except yaml.YAMLError:
         raise UnreadableYAML(1, "YAML") from None
     except RecursionError:
         raise UnreadableYAML(1, f"at most {DEPTH_LIMIT} levels") from None
+
+
+def _in_gos_syntax(text: str, *, alone: bool) -> tuple[str, yaml.Node | None]:
+    """Return the text that the places of the nodes count in, and the first node."""
+    try:
+        return text, _root(text, alone=alone)
+    except yaml.scanner.ScannerError as error:
+        if not gosyntax.may_help(text, error):
+            raise
+    masked = gosyntax.masked(text)
+    node = _root(masked, alone=alone)
+    if node is not None:
+        gosyntax.unmask(node)
+    return masked, node
+
+
+def _root(text: str, *, alone: bool) -> yaml.Node | None:
+    try:
+        return _first_node(_Resolving(text), alone=alone)
+    except yaml.composer.ComposerError:
+        return _first_node(_Redefining(_Resolving(text)), alone=alone)
 
 
 def _first_node(loader: Any, *, alone: bool) -> yaml.Node | None:
@@ -284,8 +324,8 @@ class _Builder:
         """Refuse a tag that a comma follows at once: kubectl reads the comma as a part of the tag."""
         assert node.start_mark is not None  # noqa: S101 - every node that was read has a place
         assert node.end_mark is not None  # noqa: S101 - the same
-        written, behind = self._text[node.start_mark.index : node.end_mark.index], self._text[node.end_mark.index :][:1]
-        if behind == "," and "!" in written:
+        start, end = node.start_mark.index, node.end_mark.index
+        if self._text.startswith(",", end) and "!" in self._text[start:end]:
             raise UnreadableYAML(_line(node), "a space between a tag and a comma")
 
 
@@ -335,7 +375,7 @@ _FITS: dict[str, tuple[type, ...]] = {
 
 
 def _tagged(node: yaml.ScalarNode) -> Resolved:
-    short = node.tag.removeprefix(_STANDARD)
+    short = node.tag.removeprefix(_STANDARD) if node.tag.startswith(_STANDARD) else ""
     if short == "binary":
         return _decoded(node)
     if short in _FITS:
@@ -352,7 +392,7 @@ def _decoded(node: yaml.ScalarNode) -> str:
         data = b64decode(node.value.replace("\n", "").replace("\r", ""), validate=True)
     except ValueError:
         raise UnreadableYAML(_line(node), "base64 behind !!binary") from None
-    return data.decode("utf-8", "replace")
+    return re.sub("[\udc80-\udcff]", "\ufffd", data.decode("utf-8", "surrogateescape"))  # Go: one for each byte
 
 
 def _is_merge(node: yaml.Node) -> bool:

@@ -4,6 +4,7 @@ import pytest
 
 from sluiceway.adapters.kubectl.bases import Bases
 from sluiceway.adapters.kubectl.documents import RefusedManifest
+from tests.adapters.kubectl import saved
 
 
 def kustomization(root: Path, directory: str, content: str) -> None:
@@ -127,3 +128,59 @@ def test_a_literal_among_the_files_of_a_generator_is_known_and_a_path_is_none(tm
     bases = Bases()
     bases.follow(tmp_path, tmp_path)
     assert bases.secrets == ["p=fi/rst", "fi/rst", "q=second", "second"]
+
+
+@pytest.mark.parametrize(
+    "data",
+    [
+        b"# c\rresources:\r- ../..\r",
+        "# c\u2028resources: [../..]".encode(),
+        "resources: [../..]".encode("utf-16"),
+        "resources: [../..]".encode("utf-8-sig"),
+        b"Resources: [../..]",
+        b'namePrefix: "\\\'"\nresources: [../..]',
+        b"---\nresources: [../..]\n---\n# c\n",
+    ],
+)
+def test_a_kustomization_is_followed_however_it_is_saved(tmp_path: Path, data: bytes) -> None:
+    kustomization(tmp_path, "web", "")
+    (tmp_path / "web/kustomization.yaml").write_bytes(data)
+    assert "out of the repo" in refusal(tmp_path)[1]
+
+
+@pytest.mark.parametrize("before", ["namespace: a\n---\n", " namespace: a\n"])
+def test_a_kustomization_that_goes_on_behind_its_end_is_refused(tmp_path: Path, before: str) -> None:
+    kustomization(tmp_path, "web", f"{before}resources: [a.yaml]\n")
+    assert "would drop" in refusal(tmp_path)[1]
+
+
+def with_resource(root: Path, data: bytes) -> Bases:
+    kustomization(root, "web", "resources: [a.yaml]\n")
+    (root / "web/a.yaml").write_bytes(data)
+    bases = Bases()
+    bases.follow(root / "web", root)
+    return bases
+
+
+@pytest.mark.parametrize(("data", "cause"), saved.HALVED_BY_KUSTOMIZE.items())
+def test_a_resource_of_which_kustomize_reads_a_part_is_refused(tmp_path: Path, data: bytes, cause: str) -> None:
+    with pytest.raises(RefusedManifest, match=rf"web/a\.yaml:\d: kustomize would drop .*{cause}"):
+        with_resource(tmp_path, data)
+
+
+@pytest.mark.parametrize("data", saved.WHOLE_FOR_KUSTOMIZE)
+def test_a_resource_that_it_reads_whole_is_not(tmp_path: Path, data: bytes) -> None:
+    bases = with_resource(tmp_path, data)
+    bases.refuse_syntax()
+    assert bases.empty_files == []
+
+
+@pytest.mark.parametrize("data", [b"", b"---\n# c\n---\n"])
+def test_a_resource_that_holds_nothing_is_named(tmp_path: Path, data: bytes) -> None:
+    assert with_resource(tmp_path, data).empty_files == ["web/a.yaml"]
+
+
+def test_why_kustomize_could_not_read_a_resource_is_told(tmp_path: Path) -> None:
+    bases = with_resource(tmp_path, b"a: 1\n---\n```\nb: 1\n")
+    with pytest.raises(RefusedManifest, match=r"web/a\.yaml:3: .*Markdown fence"):
+        bases.refuse_syntax()

@@ -1,10 +1,7 @@
-from typing import Any
-
 import pytest
 
 from sluiceway.adapters.kubectl import documents
-from sluiceway.adapters.kubectl.documents import Document, Manifest, RefusedManifest
-from sluiceway.adapters.kubernetes.goyaml import RepeatedKey
+from sluiceway.adapters.kubectl.documents import Manifest, Reading, RefusedManifest
 
 CANARY = "c4n4ry-v4lue"
 
@@ -17,15 +14,15 @@ def json_map(name: str) -> str:
     return f'{{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {{"name": "{name}"}}}}'
 
 
-def objects(content: str, *, leads: bool = False) -> list[Manifest]:
-    return [
-        manifest
-        for document in documents.split("a.yaml", content)
-        for manifest in documents.read(document, leads=leads and document.line == 1)
-    ]
+def readings(content: str) -> list[Reading]:
+    return list(map(documents.read, documents.split("a.yaml", documents.decode("a.yaml", content.encode()))))
 
 
-def names(content: str, *, leads: bool = False) -> list[str]:
+def objects(content: str, *, leads: bool = True) -> list[Manifest]:
+    return [manifest for reading in readings(content if leads else f"---\n{content}") for manifest in reading.manifests]
+
+
+def names(content: str, *, leads: bool = True) -> list[str]:
     return [manifest.name for manifest in objects(content, leads=leads)]
 
 
@@ -79,6 +76,7 @@ def test_utf_8_is_read_with_and_without_a_byte_order_mark() -> None:
         "\ufeff# c\n",
         "---\n\ufeff# c\n",
         "null",
+        "---\n\n...\n",
         "~\n",
         "--- # c\n",
         "\r\n---\r\n",
@@ -134,9 +132,72 @@ def test_what_stands_behind_the_end_of_a_document_would_be_dropped_so_it_is_refu
     assert "drop it in silence" in problem
 
 
-def test_a_separator_between_carriage_returns_is_none_to_kubectl() -> None:
-    content = (config_map("a") + "---\n" + config_map("b")).replace("\n", "\r")
-    assert "drop it in silence" in refusal(content)[1]
+@pytest.mark.parametrize("end", ["\r", "\r\n", "\r\r\n"])
+def test_other_line_ends_give_the_same_objects_at_the_same_lines(end: str) -> None:
+    content = "# c\n---\n" + config_map("a", "data:\n  k: |\n    x\n\n    y\n") + "---\n# c\n" + config_map("b")
+    assert objects(content.replace("\n", end)) == objects(content)
+    assert [manifest.line for manifest in objects(content)] == [3, 13]
+
+
+@pytest.mark.parametrize("end", ["\r", "\x85", "\u2028", "\u2029"])
+def test_a_comment_ends_at_each_line_break_of_yaml(end: str) -> None:
+    assert names(f"# settings{end}{json_map('a')}") == ["a"]
+    assert names(("# c\n" + config_map("a")).replace("\n", end)) == ["a"]
+
+
+@pytest.mark.parametrize("end", ["\x85", "\u2028", "\u2029"])
+@pytest.mark.parametrize("before", ["# c$---$", "# c$---\n", "--- # c$", "---$# c$", "---$"])
+def test_a_separator_that_is_one_for_yaml_alone_is_refused(before: str, end: str) -> None:
+    line, problem = refusal("\n" + before.replace("$", end) + json_map("a"))
+    assert (line, f"line end U+{ord(end):04X}" in problem) == (2, True)
+
+
+@pytest.mark.parametrize(
+    "content", ["\xa0\n", "\x0c\n", "\x1c# c\n", "\u3000# c\n", "\t# c\n", "---\x1f\n", "...\na: 1"]
+)
+def test_what_is_white_space_for_python_alone_is_never_taken_for_nothing(content: str) -> None:
+    assert refusal(config_map("a") + "---\n" + content)[0] >= 5
+
+
+@pytest.mark.parametrize(
+    ("content", "line", "cause"),
+    [
+        (config_map("a", f"data:\n\tk: {CANARY}\n"), 5, "a tab"),
+        (config_map("a", f"data:\n  j: x\n\tk: {CANARY}\n"), 6, "a tab"),
+        (f"```yaml\n{config_map('a')}```\n", 1, "a Markdown fence"),
+        (f"Here it is:\n\n```yaml\n{config_map('a')}```\n", 3, "a Markdown fence"),
+        (f"{CANARY} of the shop\n\n{config_map('a')}", 1, "a title"),
+        (f"Settings\n---\n{config_map('a')}", 1, "a title"),
+        (config_map("a", f"data:\n\xa0\xa0k: {CANARY}\n"), 5, "a no-break space (U+00A0)"),
+        (config_map("a", f"data:\n  k:\xa0{CANARY}\n"), 5, "a no-break space (U+00A0)"),
+        (config_map("a", f"data:\n  k:\xa0{CANARY}\n  j: x\n"), 5, "a no-break space (U+00A0)"),
+        (json_map("a").replace(", ", ",\n\xa0\xa0"), 2, "a no-break space (U+00A0)"),
+        ("\u200b" + config_map("a"), 1, "an invisible character (U+200B)"),
+        ("# c\n\ufeff" + config_map("a"), 2, "a byte order mark"),
+        ("---\n\ufeff---\n" + config_map("a"), 2, "a byte order mark"),
+        (config_map("a", "<<<<<<< HEAD\na: 1\n=======\na: 2\n>>>>>>> b\n"), 4, "a merge conflict"),
+        (config_map("a", f"data:\n  k: {{{{ .{CANARY} }}}}\n"), 5, "a template"),
+        (config_map("a", f"data:\n  k: *{CANARY}\n"), 5, "an alias"),
+        (config_map("a", f'data:\n  k: "\\{CANARY}"\n'), 5, "a backslash"),
+        (config_map("a", "--- # c\x1c\n"), 4, "a control character"),
+        ("# " + "é" * 80 + "\n\x1b[0m" + config_map("a"), 2, "a control character"),
+    ],
+)
+def test_what_is_no_yaml_is_refused_with_its_cause(content: str, line: int, cause: str) -> None:
+    found, problem = refusal(content)
+    assert cause in problem
+    assert found == line
+    assert CANARY not in problem
+
+
+def test_a_no_break_space_in_a_value_is_a_letter() -> None:
+    data = "data:\n  a: \xa0x\xa0y\n  b: |\n    \xa0k:\xa0v\n  c: 'x\n    \xa0y'\n  d:\n  - Note:\xa0z\n"
+    assert objects(config_map("a", data))[0].tree["data"] == {
+        "a": "\xa0x\xa0y",
+        "b": "\xa0k:\xa0v\n",
+        "c": "x \xa0y",
+        "d": ["Note:\xa0z"],
+    }
 
 
 def test_an_end_of_document_is_nothing_of_its_own() -> None:
@@ -205,16 +266,16 @@ def test_text_that_is_no_yaml_is_refused_with_its_line_and_without_what_stands_t
     with pytest.raises(RefusedManifest) as caught:
         objects(f"# c\n---\n{config_map('a')}data: [{CANARY}\n")
     error = caught.value
-    assert (error.line, error.problem) == (7, "can't be read as YAML")
+    assert (error.line, error.problem) == (6, "can't be read as YAML: a `[` without its `]`, or a missing comma")
     assert CANARY not in f"{error!r} {error}"
 
 
 def test_neither_a_document_nor_a_manifest_shows_what_it_holds() -> None:
     content = config_map("a", f"data: {{k: {CANARY}}}\n")
     (document,) = documents.split("a.yaml", content)
-    (manifest,) = documents.read(document)
+    reading = documents.read(document)
     assert CANARY in document.text
-    assert CANARY not in f"{document!r} {manifest!r}"
+    assert CANARY not in f"{document!r} {reading!r}"
 
 
 # lists
@@ -249,6 +310,9 @@ def test_an_item_of_a_typed_list_has_its_kind_from_the_list() -> None:
             written_list("List", f'{{"kind": "List", "items": [{json_map("a")}]}}'),
             "list in a list",
         ),
+        (written_list("List", "{kind: Cart, items: null}"), "list in a list"),
+        (f"apiVersion: v1\nitems:\n- {json_map('a')}\n", "cut off"),
+        (config_map("a", "items: []\n"), "applies nothing"),
         (written_list("List", "1"), "no object"),
         (written_list("List", "null"), "no object"),
         (written_list("List", "[]"), "no object"),
@@ -285,25 +349,42 @@ def test_what_only_begins_like_json_is_read_as_yaml(*, leads: bool) -> None:
     assert manifest.tree["d"] == "NaN"
 
 
-@pytest.mark.parametrize(("between", "line"), [("", 1), (" ", 1), ("\n", 2), ("\n\n\t", 3), (",", 1)])
-def test_a_second_json_value_would_be_lost_so_it_is_refused(between: str, line: int) -> None:
-    found, problem = refusal(json_map("a") + between + json_map("b"))
-    assert (found, "second JSON value" in problem) == (line, True)
+@pytest.mark.parametrize(("between", "line"), [("", 1), (" ", 1), ("\n", 2), ("\n\n\t", 3), ("\nnull\n", 3)])
+def test_each_of_several_json_values_is_an_object(between: str, line: int) -> None:
+    found = objects(json_map("a") + between + json_map("b"))
+    assert [(manifest.name, manifest.line) for manifest in found] == [("a", 1), ("b", line)]
 
 
-@pytest.mark.parametrize("escape", [r"\/", r"\ud83d\ude00", r"\uD83D\uDE00", r"\\\/"])
-def test_an_escape_that_yaml_does_not_have_is_read_only_where_the_set_begins(escape: str) -> None:
+@pytest.mark.parametrize("more", [",{}", '{"cut": ', "a: 1", "# c\u2028{}", "... {}", "5"])
+def test_anything_else_behind_a_json_value_is_refused(more: str) -> None:
+    assert refusal(f"{json_map('a')}\n{more}")[0] == 2
+
+
+def test_what_jsonnet_prints_as_a_stream() -> None:
+    assert names(f"---\n{json_map('a')}\n---\n{json_map('b')}\n...\n") == ["a", "b"]
+
+
+@pytest.mark.parametrize("leads", [True, False])
+@pytest.mark.parametrize(
+    ("escape", "value"),
+    [
+        (r"\/", "/"),
+        (r"\\/", "\\/"),
+        (r"\uD83D\ude00", "😀"),
+        (r"\\ud83d", r"\ud83d"),
+        (r"cut \ud83d", "cut \ufffd"),
+        (r"\ude00\ud83d\ud83d\ude00", "\ufffd\ufffd😀"),
+    ],
+)
+def test_escapes_of_json_are_read_as_go_reads_them(escape: str, value: str, *, leads: bool) -> None:
     content = json_map("a").removesuffix("}") + f', "d": "{escape}"}}'
-    assert objects(content, leads=True)[0].tree["d"] in {"/", "😀", "\\/"}
-    line, problem = refusal(config_map("b") + "---\n" + content)
-    assert line == 5
-    assert "escape" in problem
+    assert objects(content, leads=leads)[0].tree["d"] == value
 
 
-@pytest.mark.parametrize("escape", [r"\\/", r"\\ud83d", r"\u00e9", r"\"", r"\\\\/"])
-def test_escapes_that_yaml_has_too(escape: str) -> None:
-    content = json_map("a").removesuffix("}") + f', "d": "{escape}"}}'
-    assert objects(content)[0].tree == objects(content, leads=True)[0].tree
+def test_json_behind_a_separator_of_its_own_file_has_the_line_breaks_of_yaml_as_for_kubectl() -> None:
+    content = json_map("a").removesuffix("}") + ', "d": "one \u2028 two"}'
+    assert objects(content)[0].tree["d"] == "one \u2028 two"
+    assert objects(content, leads=False)[0].tree["d"] == "one\u2028two"
 
 
 def test_nesting_is_bounded_in_json_too() -> None:
@@ -311,20 +392,12 @@ def test_nesting_is_bounded_in_json_too() -> None:
     assert "deep" in refusal('{"a": ' + deep + "}")[1]
 
 
-@pytest.mark.parametrize("leads", [True, False])
-def test_keys_that_stand_twice_are_noted_in_yaml_and_json(*, leads: bool) -> None:
-    def noted(content: str) -> list[RepeatedKey]:
-        found: list[RepeatedKey] = []
-        (document,) = documents.split("a.yaml", content)
-        documents.read(document, found, leads=leads)
-        return found
-
-    assert noted(config_map("a", "data:\n  k: 1\n  k: 2\n")) == [RepeatedKey(6, "k")]
-    twice: Any = json_map("a").removesuffix("}") + ',\n"d": {\n"k": 1,\n"k": 2}}'
-    assert noted(twice) == [RepeatedKey(4, "k")]
+def test_keys_that_stand_twice_are_noted_in_yaml_and_json() -> None:
+    assert readings(config_map("a", "data:\n  k: 1\n  k: 2\n"))[0].repeated == [6]
+    twice = json_map("a").removesuffix("}") + ',\n"d": {\n"k": 1,\n"k": 2}}'
+    assert readings(f"{json_map('b')}\n{twice}")[0].repeated == [5]
 
 
 def test_a_document_keeps_the_line_at_which_it_starts() -> None:
-    found = list(documents.split("a.yaml", "# c\n---\na: 1\n---\n---\n\nb: 1"))
-    assert [(document.line, document.text) for document in found] == [(3, "a: 1\n"), (6, "\nb: 1\n")]
-    assert isinstance(found[0], Document)
+    found = documents.split("a.yaml", "# c\n---\na: 1\n---\n---\n\nb: 1")
+    assert [(each.line, each.text) for each in found] == [(1, "# c\n"), (3, "a: 1\n"), (5, ""), (6, "\nb: 1\n")]

@@ -14,21 +14,19 @@ SET = "# first\na: 1\n---\na: 2\n---\n# nothing\n---\na: 3\n"
 
 
 def read(content: str) -> list[str]:
-    return [document.text for document in documents.split("the set", content)]
+    return [document.text for document in documents.split("the set", content) if document.separator]
 
 
 def test_documents_go_to_the_parts_in_turn_as_they_stand() -> None:
-    assert split(SET, 2) == ["---\n# first\na: 1\n---\na: 3\n", "---\na: 2\n"]
+    assert split(SET, 2) == ["---\n# first\na: 1\n---\na: 3\n", "---\na: 2\n---\n# nothing\n"]
 
 
 def test_no_part_is_empty() -> None:
     assert len(split(SET, 64)) == 3
 
 
-def test_only_a_set_that_begins_with_json_has_a_part_that_does() -> None:
-    first, second = split('{"a": 1}\n---\n{"b": 2}\n', 2)
-    assert (first, second) == ('{"a": 1}\n', '---\n{"b": 2}\n')
-    assert all(part.startswith("---\n") for part in split('a: 1\n---\n{"b": 2}\n', 2))
+def test_what_looks_like_nothing_is_in_a_part_all_the_same() -> None:
+    assert split("# c\n--- # d\n", 2) == ["---\n# c\n--- # d\n"]
 
 
 @given(st.lists(st.text("ab: -#{}\"'\n\r\t|é", min_size=1).filter(lambda text: "---" not in text)), st.integers(1, 9))

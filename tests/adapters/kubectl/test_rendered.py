@@ -3,19 +3,17 @@ import errno
 import hashlib
 import os
 import stat
-import tempfile
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
+from contextlib import suppress
 from pathlib import Path
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
 
-from sluiceway.adapters.kubectl import documents, rendered
+from sluiceway.adapters.kubectl import parts, rendered
 from sluiceway.adapters.kubectl.documents import RefusedManifest
 from sluiceway.adapters.kubectl.rendered import Rendered
 from sluiceway.adapters.kubernetes import goyaml
-from tests.adapters.kubectl.strategies import dump, objects
+from tests.adapters.kubectl import saved
 from tests.adapters.kubectl.test_documents import config_map, json_map
 
 CANARY = "c4n4ry-v4lue"
@@ -38,10 +36,10 @@ def refusal(root: Path, files: Mapping[str, str | bytes]) -> RefusedManifest:
 # joining
 
 
-def test_files_are_joined_byte_for_byte_in_code_unit_order(tmp_path: Path) -> None:
+def test_files_are_joined_in_code_unit_order(tmp_path: Path) -> None:
     first, second, third = config_map("a"), "# c\r\n" + config_map("b").replace("\n", "\r\n"), json_map("c")
     result = render(tmp_path, {"b.yml": second, "Z.yaml": first, "c.json": third, "notes.txt": "x"})
-    assert result.content == f"{first}---\n{second}---\n{third}\n".encode()
+    assert result.content == f"{first}---\n{second}---\n{third}\n".replace("\r", "").encode()
     assert [manifest.name for manifest in result.manifests] == ["a", "b", "c"]
     assert [manifest.place for manifest in result.manifests] == ["web/Z.yaml:1", "web/b.yml:2", "web/c.json:1"]
 
@@ -85,69 +83,54 @@ def test_what_kustomize_printed_is_taken_as_it_is() -> None:
     assert rendered.from_kustomize(b"", "k").manifests == ()
 
 
-def kubectl_documents(content: str) -> Iterator[str]:
-    """Split a stream as Go's ``YAMLReader`` does: a separator ends a document, one at its beginning belongs to it."""
-    chunk = ""
-    for line in content.split("\n"):
-        if line.startswith("---") and chunk:
-            yield chunk
-            chunk = ""
-            continue
-        chunk += line.removesuffix("\r") + "\n"
-    yield chunk
+def test_the_items_of_a_list_are_documents_of_their_own(tmp_path: Path) -> None:
+    listed = "apiVersion: v1\nkind: ConfigMapList\nitems:\n- {metadata: {name: a}, data: &d {k: }}\n- {data: *d}\n"
+    rest = '"data": {"k": null}, "apiVersion": "v1", "kind": "ConfigMap"}\n'
+    assert render(tmp_path, {"a.yaml": listed}).content.decode() == (
+        f'---\n{{"metadata": {{"name": "a"}}, {rest}---\n{{{rest}'
+    )
+
+
+def test_what_holds_no_object_for_us_is_in_the_set_for_kubectl_to_read(tmp_path: Path) -> None:
+    content = "# a\u2028# b\n--- # c\nnull\n---\napiVersion: v1\nkind: List\nitems: []\n"
+    assert render(tmp_path, {"a.yaml": content}).content == content.encode()
+    assert render(tmp_path, {"a.yaml": json_map("a") + " # d"}).content.endswith(b"\n---\n# d\n")
 
 
 def kubectl_objects(content: str) -> list[object]:
-    """Return what kubectl reads from a set: the first value of each document that is not null.
-
-    A byte order mark behind a separator is nothing to Go (tried), and moves what follows to libyaml.
-    """
-    trees = (goyaml.load(chunk.replace("---\n\ufeff", "---\n")) for chunk in kubectl_documents(content))
-    return [tree for tree in trees if tree is not None]
-
-
-blanks = st.sampled_from(["", "\n", "# c\n", "\n# c\n\n", "---\n", "---\n---\n", "--- # c\n", "# c\n---\n"])
-
-
-@st.composite
-def files_of_manifests(draw: st.DrawFn) -> list[bytes]:
-    """Draw a few files of manifests with all that may stand around them; names are given by number."""
-    files: list[bytes] = []
-    number = 0
-    for _ in range(draw(st.integers(1, 4))):
-        chunks = [draw(blanks)]
-        for _ in range(draw(st.integers(0, 2))):
-            tree = draw(objects(st.just({"data": {"k": draw(st.sampled_from(["a", "x\n\n", "--- y\n", "…"]))}})))
-            tree["metadata"]["name"] = f"n{number}"
-            number += 1
-            written = dump(tree) + draw(st.sampled_from(["", "...\n", "# c\n"]))
-            chunks += [written, draw(st.sampled_from(["---\n", "--- # c\n---\n"]))]
-        content = "".join(chunks[: draw(st.sampled_from([None, -1]))] or chunks) + draw(blanks)
-        if (
-            content[:3] != "---"
-            and (not files or not files[-1].rstrip().endswith((b"---", b"# c")))
-            and draw(st.booleans())
-        ):
-            content = f"\ufeff{content}"
-        content = content.replace("\n", draw(st.sampled_from(["\n", "\n", "\r\n"])))
-        files.append((content.rstrip("\r\n") if draw(st.booleans()) else content).encode())
-    return files
+    """Read a stream as Go's ``YAMLReader`` does: a separator ends a document, one at its beginning belongs to it."""
+    chunks = [""]
+    for line in content.removesuffix("\n").split("\n"):
+        if line.startswith("---") and chunks[-1]:
+            chunks.append("")
+        else:
+            chunks[-1] += line + "\n"
+    return [tree for tree in map(goyaml.load, chunks) if tree is not None]
 
 
-@settings(max_examples=40)
-@given(files_of_manifests())
-def test_the_set_gives_the_same_objects_as_its_files(files: list[bytes]) -> None:
-    with tempfile.TemporaryDirectory() as room:
-        result = render(Path(room), {f"{number}.yaml": content for number, content in enumerate(files)})
-    alone = [
-        (f"web/{number}.yaml", manifest.line, manifest.tree)
-        for number, content in enumerate(files)
-        for document in documents.split(f"web/{number}.yaml", content.decode())
-        for manifest in documents.read(document)
-    ]
-    assert [(manifest.file, manifest.line, manifest.tree) for manifest in result.manifests] == alone
-    assert kubectl_objects(result.content.decode()) == [tree for _file, _line, tree in alone]
-    assert [manifest.name for manifest in result.manifests] == [f"n{number}" for number in range(len(alone))]
+@pytest.mark.parametrize("seed", range(8))
+def test_however_objects_are_saved_the_trees_the_set_and_its_parts_hold_them(tmp_path: Path, seed: int) -> None:
+    files = saved.files(seed, 40)
+    stated = saved.spelled(tree for file in files for tree in file.trees)
+    result = render(tmp_path, {file.name: file.data for file in files})
+    content = result.content.decode()
+    assert saved.spelled(manifest.tree for manifest in result.manifests) == stated
+    assert saved.spelled(kubectl_objects(content)) == stated
+    assert sorted(saved.spelled(tree for part in parts.split(content, 3) for tree in kubectl_objects(part))) == sorted(
+        stated
+    )
+    assert not {"\r", "\ufeff"} & set(content)
+
+
+def test_a_file_with_stray_characters_is_refused_or_reads_the_same_wherever_it_stands() -> None:
+    taken = 0
+    for data in saved.damaged(1, 1500):
+        with suppress(RefusedManifest):
+            result = rendered.from_kustomize(data, "a.yaml")
+            taken += 1
+            for before in ("", "---\n", "---\n---\n"):
+                assert kubectl_objects(before + result.content.decode()) == [each.tree for each in result.manifests]
+    assert 300 < taken < 1200
 
 
 # one object twice
@@ -194,18 +177,14 @@ def test_objects_with_generated_names_may_look_alike(tmp_path: Path) -> None:
 
 def test_a_refusal_names_the_file_of_the_repo_and_its_line(tmp_path: Path) -> None:
     error = refusal(tmp_path, {"a.yaml": config_map("a"), "b.yaml": f"{config_map('b')}data: [{CANARY}"})
-    assert str(error) == "web/b.yaml:5: can't be read as YAML"
+    assert str(error) == "web/b.yaml:4: can't be read as YAML: a `[` without its `]`, or a missing comma"
 
 
-def test_a_json_file_with_two_values_is_refused_also_where_the_set_begins(tmp_path: Path) -> None:
-    assert "second JSON value" in refusal(tmp_path, {"a.json": json_map("a") + json_map("b")}).problem
-
-
-def test_an_escape_that_only_json_has_is_read_in_the_first_file_alone(tmp_path: Path) -> None:
-    escaped = json_map("a").removesuffix("}") + r', "d": "\/"}'
-    assert render(tmp_path, {"a.json": escaped, "b.yaml": config_map("b")}).manifests[0].tree["d"] == "/"
-    for before in ("", "# c\n", config_map("0")):
-        assert "escape" in refusal(tmp_path, {"0.yaml": before, "a.json": escaped}).problem
+def test_what_is_written_anew_is_bounded_in_depth_and_size(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(rendered, "SIZE_LIMIT", 2**20)
+    assert "too deep" in refusal(tmp_path, {"a.yaml": '{"a": ' + "[" * 300 + "]" * 300 + "}"}).problem
+    aliased = f"apiVersion: v1\nkind: List\nitems: [{{a: &a {'x' * 2**16}, b: [{'*a, ' * 20}]}}]\n"
+    assert "1 MiB" in refusal(tmp_path, {"a.yaml": aliased}).problem
 
 
 def test_a_directory_of_too_many_bytes_is_refused_before_it_is_read(
@@ -371,7 +350,7 @@ def test_files_that_hold_no_object_are_named(tmp_path: Path) -> None:
         "a.yaml": "",
         "b.yaml": config_map("b") + "---\n",
         "c.yaml": "# c\n---\n",
-        "d.yaml": "kind: List\nitems: []",
+        "d.yaml": "apiVersion: v1\nkind: List\nitems: []",
     }
     (tmp_path / "app").mkdir()
     for name, content in files.items():

@@ -139,6 +139,15 @@ VALUES: Final[dict[str, Any]] = {
     "'it''s'": "it's",
     r'"\x41\u00e9\U0001F600"': "Aé😀",
     r'"\0\a\b\e\t\n\r\N\_\L\P"': "\0\a\b\x1b\t\n\r\x85\xa0\u2028\u2029",
+    # what Go's parser takes and libyaml does not, beside what only looks like it
+    r'"it\'s"': "it's",
+    r"""["\'", "\\'", "\\\'", 'a\', b\'c, &q "\'", *q]""": ["'", "\\'", "\\'", "a\\", "b\\'c", "'", "'"],
+    "[fd00::, 10.1.2.3, a :, 'b:,', fd01::]": ["fd00::", "10.1.2.3", "a :", "b:,", "fd01::"],
+    '{a:, "b":, c: d:}': {"a:": None, "b": None, "c": "d:"},
+    # values that a reading by Python's rules would take for others
+    "+0xFFFFFFFFFFFFFFFF": "+0xFFFFFFFFFFFFFFFF",
+    "!!binary 4oI=": "\ufffd\ufffd",
+    "!<int> 5": "5",
     # tags: one that is not YAML's own makes a text, one of a collection means nothing
     "! 5": "5",
     "! y": "y",

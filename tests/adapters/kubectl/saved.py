@@ -1,0 +1,125 @@
+"""Known objects in files, as editors and programs save them. Seeded: the quick tests and the live ones see the same."""
+
+import json
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from random import Random
+from typing import Any
+
+import yaml
+
+from sluiceway.model.trees import Float
+
+_TEXTS = (
+    *("plain", "", "yes", "null", "~", "012", "1.5", "<<", "a: b", "# c", "it's", 'a "b"', "a/b", "\\/", "\\ud83d"),
+    *("two\nlines\n", "kept\n\n", "---\n...\n", "a\r\nb", "\ttab", "é😀", "a\xa0b", "\ufeffx", "\x7f\x9f", "\x00\x1b"),
+    *("one \u2028 two", "one \u2029--- two", "one \x85 two", "\uffff", "long" * 300),
+)
+_SCALARS = (*_TEXTS, None, True, 0, -7, 2**63 - 1, 0.25, 1.5e-9, 1.5e300)
+_COMMENTS = ("", "", "\n", "# c\n", "# c\x85", "# c\u2028", "# c\u2029")
+_SEPARATORS = ("---\n", "---\n", "--- # c\n", "---\n---\n", "...\n---\n", "---\n# c\n---\n", "---\n\ufeff", "---#c\n")
+_STRAY = (
+    *("\n", "\n", "\r", "\r\n", "\x85", "\u2028", "\u2029", " ", "\t", "\xa0", "\u3000", "\ufeff", "\x0c", "\x1c"),
+    *("# c", "# c", "---", "---", "---\n", "\n---\n", "...", "...\n", "null"),
+)
+
+
+@dataclass(frozen=True)
+class File:
+    """A file and what it states. ``for_kubectl`` says that kubectl reads all that from the file as it is."""
+
+    name: str
+    data: bytes
+    trees: list[Any]
+    for_kubectl: bool
+
+
+def spelled(trees: Iterable[Any]) -> list[str]:
+    """Return trees as texts that are equal only for equal values of equal types."""
+    return [json.dumps(_plain(tree), sort_keys=True) for tree in trees]
+
+
+def _plain(node: Any) -> Any:
+    if isinstance(node, dict):
+        return {key: _plain(child) for key, child in node.items()}
+    if isinstance(node, list):
+        return list(map(_plain, node))
+    return float(node) if isinstance(node, Float) else node
+
+
+def files(seed: int, count: int) -> list[File]:
+    """Return files in the order of their names."""
+    dice = Random(seed)  # noqa: S311 - no secret
+    return [_file(dice, f"f{number:05}") for number in range(count)]
+
+
+def _file(dice: Random, name: str) -> File:
+    trees = [_object(f"{name}-{number}", item=_node(dice, 2)) for number in range(dice.randint(0, 3))]
+    values = [{"apiVersion": "v1", "kind": "List", "items": trees}] if trees and dice.random() < 0.25 else trees
+    form = dice.choice(("yaml", "yaml", "json", "jsonnet"))
+    if form == "json":
+        text = dice.choice(("", "\n")).join(_json(dice, value) for value in values)
+    elif form == "jsonnet":
+        text = "---\n" + "\n---\n".join(json.dumps(value, indent=3) for value in values) + "\n...\n"
+    else:
+        text = dice.choice(_SEPARATORS).join(dice.choice(_COMMENTS) + _yaml(dice, value) for value in values)
+        text = dice.choice(("", "---\n", "# c\n---\n")) + text + dice.choice(("", "---", "---\n", "# c"))
+    end = dice.choice(("\n", "\n", "\r\n", "\r\r\n", "\r"))
+    only_ours = (end == "\r" and "---" in text) or (form == "jsonnet" and (r"\ude00" in text or "longlong" in text))
+    data = text.replace("\n", end).encode(dice.choice(("utf-8", "utf-8-sig")))
+    return File(f"{name}.yaml", data, trees, not only_ours)
+
+
+def _object(name: str, **more: Any) -> dict[str, Any]:
+    return {"apiVersion": "example.com/v1", "kind": "Asked", "metadata": {"name": name}, **more}
+
+
+def _node(dice: Random, depth: int) -> Any:
+    if not depth or dice.random() < 0.2:
+        return dice.choice(_SCALARS)
+    below = [_node(dice, depth - 1) for _ in range(dice.randint(0, 3))]
+    return below if dice.random() < 0.5 else {dice.choice(_TEXTS): node for node in below}
+
+
+def _json(dice: Random, value: Any) -> str:
+    text = json.dumps(value, ensure_ascii=dice.random() < 0.5, indent=dice.choice((None, 2, "\t")))
+    return text.replace("/", dice.choice(("/", "\\/")))
+
+
+def _yaml(dice: Random, value: Any) -> str:
+    style, indent = dice.choice((None, None, "|", '"')), dice.choice((2, 4))
+    return yaml.safe_dump(value, default_style=style, indent=indent, sort_keys=dice.random() < 0.5)
+
+
+def damaged(seed: int, count: int) -> Iterator[bytes]:
+    """Yield files with line breaks, spaces, comments and separators of all kinds strewn around their objects."""
+    dice = Random(seed)  # noqa: S311 - no secret
+    for number in range(count):
+        pieces = dice.choices(_STRAY, k=dice.randint(1, 5))
+        for name in "ab"[: dice.choice((1, 1, 2))]:
+            tree = _object(f"d{number}{name}")
+            forms = (json.dumps(tree), yaml.safe_dump(tree), yaml.safe_dump(tree) + "text: |+\n  x\n")
+            pieces.insert(dice.randint(0, len(pieces)), dice.choice(forms))
+        yield "".join(pieces).encode()
+
+
+_FIRST, _LAST = (yaml.safe_dump(_object(name)) for name in ("first", "last"))
+_BOTH = f"{_FIRST}---\n{_LAST}"
+
+HALVED_BY_KUSTOMIZE = {
+    _BOTH.replace("\n", "\r").encode(): "line end CR",
+    _BOTH.replace("\n", "\x85").encode(): "0085",
+    f"{_FIRST}--- # c\u2028{json.dumps(_object('last'))}\n".encode(): "2028",
+    _BOTH.encode("utf-16"): "UTF-16",
+    f"{_FIRST}...\n{_LAST}".encode(): "has ended",
+    f"{json.dumps(_object('first'))}\n{json.dumps(_object('last'))}\n".encode(): "has ended",
+}
+"""Resources whose object ``last`` kustomize drops without a word, and a word of our refusal."""
+
+WHOLE_FOR_KUSTOMIZE = (
+    _BOTH.replace("\n", "\r\r\n").encode(),
+    f"\ufeff{_FIRST}...\n---\n\ufeff{_LAST}".encode(),
+    f"# c\n---\n{_LAST}---\n".replace("\n", "\r").encode(),
+    _LAST.encode("utf-16"),
+    f"--- {json.dumps(_object('last'))}\n".encode(),
+)
