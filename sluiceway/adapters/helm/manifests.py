@@ -26,7 +26,7 @@ _TESTS = frozenset({"test", "test-success", "test-failure"})
 _SOURCE = "# Source: "
 _SOURCE_NAME = re.compile(FILE)
 _SEPARATOR = re.compile(r"^---[^\n]*\n?", re.MULTILINE)
-_NOTHING = re.compile(r"(?:[ \t]*(?:#[^\n]*)?(?:\n|\Z))*")
+_NOTHING = re.compile(r"(?:[ \t\r\n\x85\u2028\u2029]++|#[^\r\n\x85\u2028\u2029]*+)*+")
 
 
 class UnreadableManifest(Exception):

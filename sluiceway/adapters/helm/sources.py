@@ -68,6 +68,8 @@ def mapping_of(path: Path, root: Path) -> dict[str, Any] | Unread:
     try:
         tree = goyaml.load(text)
     except goyaml.UnreadableYAML as error:
+        if error.cause:
+            return Unread(f"can't be read as YAML: {error.cause.words}", error.cause.line)
         expected = "" if error.expected == "YAML" else f": expected {error.expected}"
         return Unread(f"can't be read as YAML{expected}", error.line)
     if tree is None:

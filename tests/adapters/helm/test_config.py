@@ -99,7 +99,7 @@ def wrong(tmp_path: Path) -> Path:
 def test_everything_that_is_wrong_is_told_at_once(wrong: Path) -> None:
     assert told(wrong) == [
         f"sluiceway.yaml:5 stacks[0].options.release: {RELEASE}",
-        "web/Chart.yaml:3 stacks[0].options.chart: can't be read as YAML",
+        "web/Chart.yaml:2 stacks[0].options.chart: can't be read as YAML: a `[` without its `]`, or a missing comma",
         f"sluiceway.yaml:8 stacks[0].options.version: {EXACT}",
         f"sluiceway.yaml:8 stacks[0].options.version: {NO_VERSION}",
         "sluiceway.yaml:11 stacks[0].options.valuesFiles[1]: holds `,`, at which helm splits the flag: rename the file",

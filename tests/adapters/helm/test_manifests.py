@@ -205,3 +205,9 @@ def test_any_text_is_read_or_refused(text: str) -> None:
         read(text)
     manifests.digests(text.encode(), "shop")
     manifests.secret_values(text.encode(), "shop")
+
+
+@pytest.mark.parametrize("end", ["\r", "\x85", "\u2028", "\u2029"])
+def test_a_comment_ends_at_each_line_break_of_yaml(end: str) -> None:
+    printed = "---\n# a$# b\n---\n# c$apiVersion: v1$kind: ConfigMap$metadata: {name: a}\n".replace("$", end)
+    assert [item.address for item in manifests.read(printed, "shop")] == ["ConfigMap/shop/a"]
