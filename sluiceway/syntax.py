@@ -103,10 +103,10 @@ def false_space(text: str) -> Cause | None:
     suspects = {(number, found.end(1)): found for number, found in matches if found}
     with suppress(yaml.YAMLError):
         for token in yaml.scan(text, _Loader) if suspects else ():
-            start = token.start_mark
-            found = suspects.get((start.line, start.column)) if getattr(token, "plain", False) else None
-            if found and found[2] in token.value:
-                return _no_space(start.line + 1, found)
+            if isinstance(token, yaml.ScalarToken) and token.plain:
+                found = suspects.get((token.start_mark.line, token.start_mark.column))
+                if found and found[2] in token.value:
+                    return _no_space(token.start_mark.line + 1, found)
     return None
 
 

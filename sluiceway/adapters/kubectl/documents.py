@@ -241,7 +241,7 @@ def _read_yaml(document: Document) -> Reading:
         content = _without_end(document)
     repeated: list[goyaml.RepeatedKey] = []
     try:
-        tree = goyaml.load(content, repeated=repeated, alone=True) if content else None
+        tree: Any = goyaml.load(content, repeated=repeated, alone=True) if content else None
     except goyaml.UnreadableYAML as error:
         raise unreadable(document, error) from None
     if isinstance(tree, str) and (cause := syntax.foreign(content)):

@@ -233,7 +233,7 @@ class _Builder:
     def _mapping(self, node: yaml.MappingNode, depth: int) -> dict[str, Any]:
         built: dict[str, Any] = {}
         merged: set[str] = set()
-        kinds: dict[str, set[type]] = {}
+        kinds: dict[str, set[str]] = {}
         for key_node, value_node in node.value:
             if key_node.value == "<<" and not self._refuse_tags and _is_merge(key_node):
                 added = self._merge(value_node, depth)
@@ -255,20 +255,20 @@ class _Builder:
     def _refuse_zeros(self, mapping: yaml.MappingNode) -> None:
         """Refuse ``-0.0`` and ``0.0`` as keys of one map: they are one key for Go, which keeps the later value."""
         kinds = self._kinds(mapping)
-        if float in kinds.get("-0", ()) and float in kinds.get("0", ()):
+        if "-0.0" in kinds.get("-0", ()) and "0.0" in kinds.get("0", ()):
             raise UnreadableYAML(_line(mapping), "no key that is another one as a number: kubectl keeps the later one")
 
-    def _kinds(self, mapping: yaml.MappingNode) -> dict[str, set[type]]:
-        """Return, by key of a map, what types the scalars have that it is written as."""
-        kinds: dict[str, set[type]] = {}
+    def _kinds(self, mapping: yaml.MappingNode) -> dict[str, set[str]]:
+        """Return, by key of a map, the scalars that it is written as, each as its ``repr``."""
+        kinds: dict[str, set[str]] = {}
         for node, _ in mapping.value:
             if self._refuse_tags or not _is_merge(node):
-                kinds.setdefault(self._key(node), set()).add(type(self._resolved(node)))
+                kinds.setdefault(self._key(node), set()).add(repr(self._resolved(node)))
         return kinds
 
-    def _meet_again(self, node: yaml.ScalarNode, key: str, kinds: set[type]) -> None:
+    def _meet_again(self, node: yaml.ScalarNode, key: str, kinds: set[str]) -> None:
         """Note a key that stands twice. Refuse two that are one text but not one value: Go keeps either, by chance."""
-        if len(kinds) > 1:
+        if len(kinds) > 1 or "nan" in kinds:
             raise UnreadableYAML(_line(node), "no key that is another one as text: kubectl keeps one of them by chance")
         self._note(node, [key])
 

@@ -316,6 +316,8 @@ BY_CHANCE: Final[tuple[str, ...]] = (
     '{y: a, "true": b}',
     '{.inf: a, ".inf": b}',
     "{-0.0: a, 0.0: b}",
+    "{1e300: a, .inf: b}",
+    "{.nan: a, .nan: b}",
 )
 """Values in which kubectl keeps one of two keys that are one text, by chance: Sluiceway refuses."""
 
