@@ -42,7 +42,7 @@ def plugin_version(root: Path) -> Command:
 
 def build_dependencies(chart: Path) -> Command:
     """Package what a local chart depends on into its ``charts`` directory."""
-    return Command(("helm", "dependency", "build", "."), chart)
+    return Command(("helm", "dependency", "build", "."), chart, cut=QUOTES, sieve=Quoted)
 
 
 @dataclass(frozen=True, slots=True)

@@ -82,12 +82,13 @@ def _once(session: Session, manifests: tuple[Manifest, ...]) -> Readings | Failu
     with in_parts(session.commands):
         diff, live = session.place.runner.start(session.commands.diff()), LiveSet.start(session, manifests)
         found = live.wait()
+        objects = () if isinstance(found, Failure) else found.objects
+        session.conceal_live(objects)  # before what the diff wrote is relayed: a refusal can quote an old value
         diffs = read_diff_outcome(diff.wait(), manifests)
     if isinstance(diffs, Failure):
-        return Failure(of_diff(session, diffs.reason, manifests, () if isinstance(found, Failure) else found.objects))
+        return Failure(of_diff(session, diffs.reason, manifests, objects))
     if isinstance(found, Failure):
         return found
-    session.conceal_live(found.objects)
     return Readings(tuple(diffs), tuple(found.objects), found.key)
 
 

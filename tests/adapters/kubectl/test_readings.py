@@ -223,6 +223,19 @@ def test_what_live_secrets_hold_is_concealed() -> None:
     assert "open" not in concealed
 
 
+def test_it_is_concealed_before_the_words_of_a_failed_diff_are_relayed(monkeypatch: pytest.MonkeyPatch) -> None:
+    concealed: set[str] = set()
+    known_at_wait: dict[int | None, set[str]] = {}
+
+    def wait(self: Answered) -> Outcome:
+        known_at_wait[self.outcome.exit_code] = set(concealed)
+        return self.outcome
+
+    monkeypatch.setattr(Answered, "wait", wait)
+    take(Answers([Outcome("exited", 2)], objects(live("Secret", data={"k": "Zmlyc3Q="}))), concealed.update)
+    assert "first" in known_at_wait[2]
+
+
 # written in between
 
 
