@@ -1,4 +1,4 @@
-"""Where errors and warnings of kubectl and helm quote values, which the job log must not have (decision 0125).
+"""Where errors and warnings of kubectl and helm quote values, which the job log must not have (decision 0123).
 
 They are told by their form, whoever wrote the sentence around them: the API server, a webhook, a chart or a library.
 """
