@@ -385,6 +385,7 @@ reasons:
   output-too-large:
     - "kubectl diff printed more than 128 MiB. Split the stack into smaller ones."
   preparation-failed:
+    - "PersistentVolumeClaim/shop/data: applied client-side and without managed fields, so a deploy would take out what can't be changed. Take the annotation off, and nothing is lost: `kubectl annotate KIND NAME kubectl.kubernetes.io/last-applied-configuration-`."
     - "The machine refused a file or a process: No space left on device. Run it again with --verbose to see where."
     - "envFile secrets.env: line 3: expected NAME=value. Each line is NAME=value, a comment, or blank."
     - "The recording has no answer for a command of this stack. The log says what was asked, and what is nearest to it."

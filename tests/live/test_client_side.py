@@ -513,3 +513,47 @@ def test_an_object_whose_defaults_are_refused_costs_the_others_nothing(repo: Rep
     assert f"Service/{space}/web was applied client-side before" in seen.notes
     assert f"Deployment.apps/{space}/web was" not in seen.notes
     assert len(seen.argv("apply")) == 3
+
+
+def test_what_only_new_objects_are_given_does_not_come_back(repo: Repo) -> None:
+    """The default class of an Ingress. A Job's labels, which it has from its template, do."""
+    version, default = "networking.k8s.io/v1", {"ingressclass.kubernetes.io/is-default-class": "true"}
+    named = {"name": repo.namespace, "annotations": default}
+    chosen = {"apiVersion": version, "kind": "IngressClass", "metadata": named, "spec": {"controller": "a.example/b"}}
+    spec = {"defaultBackend": {"service": {"name": "a", "port": {"number": 80}}}}
+    ingress = {"apiVersion": version, "kind": "Ingress", "metadata": {"name": "web"}, "spec": spec}
+    pod = {
+        "metadata": {"labels": {"a": "b"}},
+        "spec": {"restartPolicy": "Never", "containers": [{"name": "a", "image": "b"}]},
+    }
+    job = {"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "j"}, "spec": {"template": pod}}
+    repo.only()
+    repo.write("app/all.yaml", documents(ingress, job))
+    repo.by_hand(
+        "apply",
+        "-f-",
+        content=documents(chosen, {**ingress, "spec": {**spec, "ingressClassName": repo.namespace}}, job),
+    )
+    before = states(repo, [ingress, job])
+
+    done = repo.put_out()
+
+    repo.by_hand("delete", "-f-", content=documents(chosen))
+    after = states(repo, [ingress, job])
+    assert "spec.ingressClassName" in next(iter(done.changes.values()))
+    assert [set(keys) for keys in done.changes.values()] == [changed(before[name], after[name]) for name in before]
+
+
+def test_a_bound_claim_without_managed_fields_is_not_put_at_risk(repo: Repo) -> None:
+    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+    claim = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data"}, "spec": spec}
+    repo.only()
+    repo.write("app/all.yaml", documents(claim))
+    repo.by_hand("apply", "-f", "app")
+    repo.server.patch("v1", "PersistentVolumeClaim", repo.namespace, "data", {"spec": {"volumeName": "v"}})
+    untrack(repo, [claim])
+
+    assert "Take the annotation off" in repo.preview().row["reason"]["text"]
+    repo.by_hand("annotate", "-f", "app", "kubectl.kubernetes.io/last-applied-configuration-")
+    assert repo.deploy(None).row["outcome"] == "deployed"
+    assert repo.preview().notes == ""

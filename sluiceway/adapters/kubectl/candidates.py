@@ -145,8 +145,8 @@ def take_stock(session: Session, rendered: Rendered) -> Stocktaking | Failure:
     if isinstance(found, Failure):
         return found
     # A stack with a generator nearly always has a generated one: who else holds that is read when it is due.
-    ordinary = any(not pruning.generated_from(candidate.live) for candidate in found.live)
-    holders = read_holders(session, inventory, found.live) if ordinary else Holders()
+    later = pruning.generated_among(found.live, rendered.manifests)
+    holders = read_holders(session, inventory, found.live) if len(later) < len(found.live) else Holders()
     if isinstance(holders, Failure):
         return holders
     around = surroundings(session, inventory, rendered, holders)
@@ -160,8 +160,8 @@ def take_stock(session: Session, rendered: Rendered) -> Stocktaking | Failure:
     listed = {item.identity for item in inventory.listed}
     lacks_some = any(manifest.identity not in listed for manifest in rendered.manifests)
     lacks_some = lacks_some or inventory.lacks(session.target.inventory_metadata)
-    generated = tuple(candidate for candidate in judgement.deletes if pruning.generated_from(candidate.live))
-    deletes = tuple(candidate for candidate in judgement.deletes if not pruning.generated_from(candidate.live))
+    generated = tuple(candidate for candidate in judgement.deletes if candidate.live.address in later)
+    deletes = tuple(candidate for candidate in judgement.deletes if candidate.live.address not in later)
     return Stocktaking(inventory, replace(judgement, deletes=deletes), objects, going, notes, lacks_some, generated)
 
 

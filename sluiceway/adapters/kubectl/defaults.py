@@ -1,7 +1,7 @@
 """What the API server fills in of its own kinds where a manifest says nothing.
 
 Whoever created an object holds these as if they had stated them, and no note needs to tell of them. A default that is
-missing here makes a note longer, and nothing else.
+missing here is told although nobody stated it.
 """
 
 from typing import Any
@@ -23,6 +23,7 @@ _VALUES: dict[str, tuple[Any, ...]] = {
     "restartPolicy": ("Always",),
     "schedulerName": ("default-scheduler",),
     "scheme": ("HTTP",),
+    "service": ("",),
     "successThreshold": (1,),
     "terminationGracePeriodSeconds": (30,),
     "terminationMessagePath": ("/dev/termination-log",),
@@ -60,6 +61,7 @@ _VALUES: dict[str, tuple[Any, ...]] = {
     "volumeMode": ("Filesystem",),
     # the cluster's own set-up
     "failurePolicy": ("Fail",),
+    "finalizers": ("kubernetes", "kubernetes.io/pv-protection", "kubernetes.io/pvc-protection"),
     "matchPolicy": ("Equivalent",),
     "preemptionPolicy": ("PreemptLowerPriority",),
     "reinvocationPolicy": ("Never",),
@@ -70,9 +72,7 @@ _VALUES: dict[str, tuple[Any, ...]] = {
 }
 """By the name of the field."""
 
-_GIVEN = frozenset(
-    {"clusterIP", "clusterIPs", "healthCheckNodePort", "ipFamilies", "nodePort", "policyTypes", "listKind", "singular"}
-)
+_GIVEN = frozenset({"clusterIP", "clusterIPs", "healthCheckNodePort", "ipFamilies", "nodePort", "listKind", "singular"})
 """What is allocated, or follows from the rest, whatever its value."""
 
 _MARKS = frozenset(
@@ -82,6 +82,8 @@ _MARKS = frozenset(
 
 _FREE = frozenset({"annotations", "binaryData", "data", "labels", "nodeSelector"})
 """Maps whose keys are anybody's words."""
+
+_SAY_SOMETHING_EMPTY = frozenset({"egress", "emptyDir", "ingress", "selector", "tolerations"})
 
 _FOLLOWS = {"serviceAccount": "serviceAccountName", "targetPort": "port"}
 
@@ -95,14 +97,16 @@ def _is_default(tree: Any, path: Path) -> bool:
     value, beside = at_path(tree, path), mapping(at_path(tree, path[:-1]))
     name = next(step for step in reversed(path) if isinstance(step, str))
     if value in (None, {}, []):
-        return True
+        return name not in _SAY_SOMETHING_EMPTY
     if not _FREE.isdisjoint(path):
         return name in _MARKS
     if name == "imagePullPolicy":
         return bool(value == _pull_policy(text(beside.get("image"))))
     if name in _FOLLOWS:
         return same(value, beside.get(_FOLLOWS[name]))
-    return name in _GIVEN or any(same(value, default) for default in _VALUES.get(name, ()))
+    if name == "policyTypes":
+        return value == "Ingress" or bool(mapping(tree.get("spec")).get("egress"))
+    return (name in _GIVEN and value != "None") or any(same(value, default) for default in _VALUES.get(name, ()))
 
 
 def _pull_policy(image: str) -> str:

@@ -22,7 +22,7 @@ from sluiceway.adapters.kubernetes.patterns import NAME, listed
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
 
-_APPLIED = re.compile(r"(\S+/\S+) serverside-applied")
+_APPLIED = re.compile(r"^([^\s/]+/.+) serverside-applied\r?$", re.MULTILINE)  # a role's name may hold a space
 
 _LEFT = re.compile(
     r"^Warning: (?:failed to|server rejected) [^\n]{1,200} This is non-fatal and will be retried next time you apply\. "

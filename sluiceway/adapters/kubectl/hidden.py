@@ -8,7 +8,7 @@ from sluiceway.adapters.kubectl import migration
 from sluiceway.adapters.kubectl.answers import read_stream
 from sluiceway.adapters.kubectl.defaults import is_filled_in
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff
-from sluiceway.adapters.kubectl.managed_fields import UnreadableFields, entries_of
+from sluiceway.adapters.kubectl.managed_fields import MADE_UP, UnreadableFields, entries_of
 from sluiceway.adapters.kubectl.migration import Migration
 from sluiceway.adapters.kubectl.pairing import Pair, Pairing
 from sluiceway.adapters.kubectl.parts import in_parts
@@ -17,14 +17,17 @@ from sluiceway.adapters.kubectl.rendered import write_private
 from sluiceway.adapters.kubectl.session import Session
 from sluiceway.adapters.kubernetes.fold import LAST_APPLIED, LAST_APPLIED_PATH, differing, was_applied
 from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping
+from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.model.paths import Path
+from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
-from sluiceway.model.trees import MISSING
+from sluiceway.model.trees import MISSING, at_path, same
 
 MOST_PROBES = 20
 """How many dry runs a preview takes at most to learn defaults, where some objects are refused."""
 
-_MADE_UP = "before-first-apply"
+_FIXED = frozenset({("", "PersistentVolumeClaim"), ("", "Pod"), ("batch", "Job")})
+"""Kinds to whose spec the cluster adds what nobody may take out again."""
 
 
 @dataclass
@@ -48,6 +51,9 @@ def find_hidden(session: Session, pairing: Pairing) -> Hidden | Failure:
     if isinstance(pairs, Failure):
         return pairs
     migrations = _migrations(session, pairs, hidden)
+    stuck = [item.live.address for item in migrations if _would_jam(item)]
+    if stuck:
+        return Failure(_jammed(listed(stuck)))
     probes = _probe(session, [item for item in migrations if item.needs_probe])
     shown = {diff.live.address: diff for diff in pairing.readings.diffs if diff.live and diff.merged}
     for item in migrations:
@@ -72,7 +78,7 @@ def _with_managed_fields(session: Session, pairing: Pairing) -> list[Pair] | Fai
     entries = {diff.merged.address: diff.merged.metadata.get("managedFields") for diff in diffs if diff.merged}
 
     def tracked(live: LiveObject) -> LiveObject:
-        made_up = [entry for entry in items(entries.get(live.address)) if mapping(entry).get("manager") == _MADE_UP]
+        made_up = [entry for entry in items(entries.get(live.address)) if mapping(entry).get("manager") == MADE_UP]
         return LiveObject({**live.tree, "metadata": {**live.metadata, "managedFields": made_up}})
 
     return [replace(p, live=tracked(p.live)) if p.live and p.live.address in bare else p for p in pairing.pairs]
@@ -128,21 +134,31 @@ def _asked(session: Session, migrations: list[Migration]) -> dict[str, LiveObjec
 
 def _added_by_others(item: Migration) -> set[Path]:
     """Return what goes of an object without managed fields, and is neither a default nor was ever applied."""
-    if all(entry.manager != _MADE_UP for entry in entries_of(item.live)):
+    if all(entry.manager != MADE_UP for entry in entries_of(item.live)):
         return set()
     rest = item.doomed - migration.was_stated(item) - {LAST_APPLIED_PATH, LAST_APPLIED_PATH[:-1]}
     return {path for path in rest if not is_filled_in(item.live.tree, path)}
+
+
+def _would_jam(item: Migration) -> bool:
+    """Tell whether the stack would come to hold what it can't let go: the deploy would fail, and each preview since."""
+    return (item.live.group, item.live.kind) in _FIXED and any(path[0] == "spec" for path in _added_by_others(item))
+
+
+def _jammed(objects: str) -> Reason:
+    return Reason(
+        "preparation-failed",
+        f"{objects}: applied client-side and without managed fields, so a deploy would take out what can't be changed",
+        f"Take the annotation off, and nothing is lost: `kubectl annotate KIND NAME {LAST_APPLIED}-`.",
+        detail="immutable-field",
+        names={"objects": objects},
+    )
 
 
 def _settle(item: Migration, shown: ObjectDiff | None, probes: Mapping[str, LiveObject], hidden: Hidden) -> None:
     address = item.live.address
     probe = probes[address].tree if address in probes else MISSING
     by_others = _added_by_others(item)
-    if by_others:
-        hidden.notes.append(
-            f"{address} has no managed fields, so the deploy takes out what others added to it too. To keep that, "
-            f"state it, or take the annotation {LAST_APPLIED} off the object first"
-        )
     if item.needs_probe and probe is MISSING:
         item = item.only(migration.was_stated(item) | by_others | {LAST_APPLIED_PATH})
         hidden.notes.append(
@@ -158,3 +174,9 @@ def _settle(item: Migration, shown: ObjectDiff | None, probes: Mapping[str, Live
         hidden.after[address] = (before, migration.after_migration(item, merged, probe))
     else:
         hidden.alone[address] = migration.after_migration(item, item.live.tree, probe)
+    left = hidden.alone[address] if address in hidden.alone else hidden.after[address][1]
+    if any(not same(at_path(item.live.tree, path), at_path(left, path)) for path in by_others):
+        hidden.notes.append(
+            f"{address} has no managed fields, so the deploy takes out what others added to it too. To keep that, "
+            f"state it, or take the annotation {LAST_APPLIED} off the object first"
+        )

@@ -12,10 +12,10 @@ from dataclasses import dataclass, field
 from sluiceway.adapters.kubectl.defaults import is_filled_in
 from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.field_sets import compare
-from sluiceway.adapters.kubectl.managed_fields import Entry, UnreadableFields, entries_of, with_string_data
+from sluiceway.adapters.kubectl.managed_fields import MADE_UP, Entry, UnreadableFields, entries_of, with_string_data
 from sluiceway.adapters.kubectl.pairing import Pair
 from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, cut
-from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.adapters.kubernetes.scopes import is_built_in
 from sluiceway.model.order import sorted_unique
@@ -24,12 +24,19 @@ from sluiceway.model.trees import MISSING, at_path
 
 _DEPLOYERS = re.compile(
     r"kubectl-(?:create|replace|client-side-apply)|before-first-apply|helm|(?:helm|kustomize)-controller|argocd.*"
-    r"|kapp|Terraform|pulumi.*"
+    r"|kapp|HashiCorp|Terraform|pulumi.*"
 )
 """Field managers that put out whole objects."""
 
-_CONTROLLERS = frozenset({"kube-controller-manager", "clusterrole-aggregation-controller", "cert-manager-cainjector"})
+_CONTROLLERS = frozenset(
+    {"kube-controller-manager", "kube-scheduler", "clusterrole-aggregation-controller", "cert-manager-cainjector"}
+)
 """Field managers that only ever add to what others put out."""
+
+_LIKE_A_CONTROLLER = re.compile(r"controller|operator|injector|scaler")
+
+_BOUND = frozenset({("spec", "storageClassName"), ("spec", "volumeName"), ("spec", "claimRef")})
+"""What ties a claim to its volume: nobody should be told to take it out."""
 
 _CLIENT_SIDE: Path = tuple(f"f:{step}" for step in LAST_APPLIED_PATH)
 _UNTRACKED = ("certificates.k8s.io", "CertificateSigningRequest")
@@ -76,8 +83,9 @@ def _unheld(manifest: Manifest, live: LiveObject, own: Entry | None, others: lis
     if found.unheld and own is None:
         holders = listed(sorted_unique(_holder(entry) for entry in others if entry.manager not in _CONTROLLERS))
         yield f"the stack does not hold it yet{holders and f'; it is held by {holders}'}"
-    elif found.unheld:
-        yield f"the stack does not hold {_paths(live, found.unheld)} yet"
+    # Whoever fills a map that the manifest leaves empty takes it over.
+    elif filled := [path for path in found.unheld if at_path(manifest.tree, path) != {}]:
+        yield f"the stack does not hold {_paths(live, filled)} yet"
     if found.unstated:
         yield f"the stack still holds {_paths(live, found.unstated)}, which no manifest states"
 
@@ -105,17 +113,19 @@ def _kept_by(entry: Entry, manifest: Manifest, live: LiveObject, own: Entry | No
     """Return what an entry keeps as a former holder; what someone adds beside the stack is theirs."""
     stated = with_string_data(manifest.tree) if live.is_secret else manifest.tree
     found = compare(stated, entry.fields_in(live), live.tree, built_in=False)
-    paths = [path for path in found.unstated if not (is_built_in(live.group) and is_filled_in(live.tree, path))]
-    if not paths or _DEPLOYERS.fullmatch(entry.manager) or (found.shared and entry.operation == "Apply"):
+    if entry.manager == MADE_UP and not (found.shared or found.unheld):
+        return []  # a manifest that states nothing, applied twice
+    with_defaults = entry.operation == "Update" and is_built_in(live.group)
+    paths = [p for p in found.unstated if not (with_defaults and (p[:2] in _BOUND or is_filled_in(live.tree, p)))]
+    # Who made an object holds its maps themselves, also when all that is stated in them has changed hands.
+    made = entry.operation == "Update" and any(
+        "." in mapping(entry.fields.get(f"f:{key}")) for key in stated if stated[key]
+    )
+    if not paths or found.shared or made or _DEPLOYERS.fullmatch(entry.manager):
         return paths
     leaving = set(compare(stated, own.fields_in(live), live.tree, built_in=False).unstated) if own else set()
-    return [path for path in paths if path in leaving or _was_deployed(entry, path, shared=found.shared)]
-
-
-def _was_deployed(entry: Entry, path: Path, *, shared: int) -> bool:
-    if path[0] == "metadata" or path == ("spec", "replicas"):  # where controllers and autoscalers write
-        return entry.applied_by("kubectl")
-    return entry.operation == "Apply" or shared > 0
+    applies = entry.operation == "Apply" and not _LIKE_A_CONTROLLER.search(entry.manager)
+    return [path for path in paths if applies or path in leaving]
 
 
 def _holder(entry: Entry) -> str:

@@ -9,6 +9,9 @@ from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping, te
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, at_path, same
 
+MADE_UP = "before-first-apply"
+"""The manager that the API server gives all of an object without managed fields, when that is applied."""
+
 KEY_DEFAULTS = {"protocol": "TCP"}
 """The keys of the API's own keyed lists that have a default: one, of the ports of a container and of a Service."""
 

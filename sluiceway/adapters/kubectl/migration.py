@@ -51,6 +51,11 @@ already, or the apply is refused."""
 _ALLOCATED = frozenset({"clusterIP", "clusterIPs", "healthCheckNodePort", "nodePort"})
 """What a Service is given when it is made, and keeps as long as it needs one."""
 
+_ADMITTED: dict[tuple[str, str], Path] = {
+    ("networking.k8s.io", "Ingress"): ("spec", "ingressClassName"),
+    ("", "PersistentVolumeClaim"): ("spec", "storageClassName"),
+}
+
 _DEFINITION = "CustomResourceDefinition"
 
 _NO_DEFAULTS = (("metadata", "labels"), ("metadata", "annotations"))
@@ -178,6 +183,8 @@ def after_migration(migration: Migration, merged: Any, probe: Any) -> Any:
         if place is None:
             continue
         default = node_in(path, fields, live, probe)  # a null too: a Role without rules has ``rules: null``
+        if _only_when_made(migration.live, path):
+            default = MISSING
         if default is not MISSING and _is_allocated(migration.live, path):
             continue
         actions[place] = _Action(default, whole=path in migration.whole)
@@ -190,7 +197,16 @@ def after_migration(migration: Migration, merged: Any, probe: Any) -> Any:
 
 
 def _is_allocated(live: LiveObject, path: Path) -> bool:
+    if (live.group, live.kind) == ("batch", "Job"):  # one without labels has those of its template, its uid among them
+        return path[:2] == ("metadata", "labels") and same(
+            at_path(live.tree, path), at_path(live.tree, _TEMPLATE + path)
+        )
     return live.kind == "Service" and not live.group and path[-1] in _ALLOCATED
+
+
+def _only_when_made(live: LiveObject, path: Path) -> bool:
+    """Tell whether what the probe has at ``path`` is an admission's, which gives it to new objects alone."""
+    return path[:2] == ("metadata", "finalizers") or path == _ADMITTED.get((live.group, live.kind))
 
 
 def _counted(after: Any, merged: Any) -> Any:

@@ -10,12 +10,12 @@ from dataclasses import dataclass, field
 
 from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.inventory import Listed, quoted
-from sluiceway.adapters.kubectl.managed_fields import Entry, entries_of
+from sluiceway.adapters.kubectl.managed_fields import MADE_UP, Entry, entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping, text
 
 KEEP_ANNOTATION = "sluiceway.dev/prune"
 KEEP_VALUE = "disabled"
-_HASHED = re.compile(r"(.+)-(?:[2456789bcdfghkmt]{10}|(?=\d*[a-f])[0-9a-f]{8,64})")
+_HASHED = re.compile(r"(.+)-(?:([2456789bcdfghkmt]{10})|(?=\d*[a-f])[0-9a-f]{8,64})")
 """A name that ends in a hash, as kustomize and ``kubectl create --append-hash`` write one, or in hex."""
 _LAST = {"CustomResourceDefinition": 1, "Namespace": 2}
 
@@ -103,6 +103,13 @@ def generated_from(live: LiveObject) -> str | None:
     return found[1] if found else None
 
 
+def generated_among(candidates: Iterable[Candidate], manifests: Iterable[Manifest]) -> set[str]:
+    """Return the addresses of the generated ones. People end names in hex too: such a one needs a successor."""
+    stems = {(m.kind, found[1]) for m in manifests if (found := _HASHED.fullmatch(m.name))}
+    hashed = ((c.live, _HASHED.fullmatch(c.live.name)) for c in candidates if generated_from(c.live))
+    return {live.address for live, found in hashed if found and (found[2] or (live.kind, found[1]) in stems)}
+
+
 def judge(candidates: Iterable[Candidate], around: Surroundings) -> Judgement:
     """Sort the candidates into those that go and those that stay."""
     result = _Sorting()
@@ -166,7 +173,7 @@ def _not_ours(live: LiveObject, manager: str) -> str | None:
     entries = entries_of(live)
     if any(entry.applied_by(manager) for entry in entries):
         return None
-    if not entries:
+    if all(entry.manager == MADE_UP for entry in entries):
         return (
             f"it has no managed fields, so nothing shows that the field manager {manager} applied it. "
             "An object that sets a field of its own, a label for example, can be pruned; delete this one by hand"

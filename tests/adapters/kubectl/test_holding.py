@@ -39,6 +39,7 @@ def test_what_a_deploy_puts_in_order(entries: list[dict[str, Any]], said: list[s
         (applied(data("old"), "team-a"), True),
         (entry("kubectl-create", data("old")), True),
         (entry("some-tool", data("k", "old")), True),
+        (entry("some-tool", {"f:data": {".": {}, "f:old": {}}}), True),
         (entry("kubectl-patch", data("old")), False),
         (applied({"f:metadata": {"f:labels": {"f:x": {}}}}, "operator"), False),
         (applied(data("old"), "scaler", subresource="scale"), False),
@@ -64,6 +65,19 @@ def test_what_no_apply_can_hold_is_not_missed() -> None:
     assert holding([Pair(bare, live("ServiceAccount"))], OWN, set()) == Holding()
 
 
+def test_a_bare_object_that_was_applied_twice_has_no_former_holder() -> None:
+    now = live(metadata=held_by(entry("before-first-apply", data("k"))), data={"k": "1"})
+
+    assert holding([Pair(manifest(), now)], OWN, set()) == Holding()
+
+
+def test_an_empty_map_that_a_controller_filled_is_not_missed() -> None:
+    own = applied({"f:type": {}})
+    now = live("Secret", metadata=held_by(own, entry("kube-controller-manager", data("k"))), data={"k": ""}, type="t")
+
+    assert holding([Pair(manifest("Secret", data={}, type="t"), now)], OWN, set()) == Holding()
+
+
 def test_items_are_found_by_their_keys_with_any_default() -> None:
     item = {".": {}, "f:n": {}}
     fields = {"f:l": {'k:{"n":1,"zone":"a"}': item, 'k:{"n":2,"zone":"a"}': item}, "f:s": {'v:"a"': {}}}
@@ -79,6 +93,9 @@ def test_items_are_found_by_their_keys_with_any_default() -> None:
     [
         ({"replicas": 1}, True),
         ({"replicas": 2}, False),
+        ({"ingress": [{}]}, False),
+        ({"clusterIP": "None"}, False),
+        ({"policyTypes": ["Ingress", "Egress"]}, False),
         ({"labels": {"protocol": "TCP"}}, False),
         ({"imagePullPolicy": "Always", "image": "host:5000/a"}, True),
         ({"imagePullPolicy": "Always", "image": "a:1"}, False),

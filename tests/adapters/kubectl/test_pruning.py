@@ -373,3 +373,21 @@ def test_an_object_that_was_made_anew_or_applied_again_is_not_the_one_that_was_j
     for again in (applied(time="2"), applied({"f:x": {}}, time="1"), entry(OWN, {})):
         assert "applied it again" in str(pruning.changed_since(planned, at("u", again, other), OWN))
     assert "applied it again" in str(pruning.changed_since(planned, at("u"), OWN))
+
+
+@pytest.mark.parametrize(
+    ("kind", "name", "generated"),
+    [
+        ("ConfigMap", "other-k4b9tgf9m9", True),
+        ("Secret", "other-k4b9tgf9m9", True),
+        ("Service", "other-k4b9tgf9m9", False),
+        ("ConfigMap", "conf-3f9a12bc", True),
+        ("ConfigMap", "token-3f9a12bc", False),
+        ("ConfigMap", "conf-20260101", False),
+        ("ConfigMap", "conf-production", False),
+    ],
+)
+def test_what_is_generated_is_told_by_its_name(kind: str, name: str, generated: bool) -> None:
+    gone = Candidate(Listed("v1", kind, None, name), live(kind, name))
+
+    assert bool(pruning.generated_among([gone], [manifest(name="conf-00aa00aa")])) is generated
