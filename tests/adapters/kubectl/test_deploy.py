@@ -87,3 +87,14 @@ def test_an_object_of_the_same_name_in_another_namespace_stops_no_delete(tmp_pat
 
     with pytest.raises(AssertionError):  # it goes on, and reads what should go
         deploy(session, plan)
+
+
+def test_a_name_with_a_space_is_read_as_applied(tmp_path: Path) -> None:
+    role = Applied("role.rbac.authorization.k8s.io/a b", "Role.rbac.authorization.k8s.io/t/a b", created=True)
+    runner = Warned(applied=f"{role.word} serverside-applied\n".encode())
+    session = Session.at(Workplace(Stack("web", "web", "kubectl"), tmp_path, runner, tmp_path))
+    session.commands.manifests.write_bytes(b"")
+
+    result = deploy(session, KubectlPlan(session.commands, hashlib.sha256(b"").hexdigest(), (role,)))
+
+    assert result == Deployed((f"applied {role.address}",))
