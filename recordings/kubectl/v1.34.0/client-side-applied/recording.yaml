@@ -44,6 +44,8 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/app
     env:
       KUBERC: 'off'
@@ -101,6 +103,8 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/app
     env:
       KUBERC: 'off'
@@ -170,6 +174,8 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/app
     env:
       KUBERC: 'off'

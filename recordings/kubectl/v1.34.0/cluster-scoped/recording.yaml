@@ -41,8 +41,11 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/platform
     env:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 0
+    stdout: preview/3-get.stdout

@@ -43,11 +43,14 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/app
     env:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 0
+    stdout: deploy/3-get.stdout
   - argv:
     - kubectl
     - apply
@@ -97,6 +100,8 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/app
     env:
       KUBERC: 'off'
@@ -151,6 +156,8 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/app
     env:
       KUBERC: 'off'

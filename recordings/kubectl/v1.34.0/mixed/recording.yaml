@@ -43,6 +43,8 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/app
     env:
       KUBERC: 'off'
@@ -82,6 +84,8 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/tools
     env:
       KUBERC: 'off'

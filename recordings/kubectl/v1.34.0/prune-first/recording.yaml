@@ -56,11 +56,14 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/app
     env:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 0
+    stdout: preview/4-get.stdout
 - name: deploy
   does: deploy
   commands:
@@ -110,11 +113,14 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/app
     env:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 0
+    stdout: deploy/4-get.stdout
   - argv:
     - kubectl
     - apply
@@ -177,6 +183,8 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/app
     env:
       KUBERC: 'off'

@@ -43,9 +43,12 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/app
     env:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 1
+    stdout: preview/3-get.stdout
     stderr: preview/3-get.stderr

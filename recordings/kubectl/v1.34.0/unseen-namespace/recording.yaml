@@ -41,6 +41,8 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/platform
     env:
       KUBERC: 'off'

@@ -51,11 +51,14 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/tools
     env:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 0
+    stdout: preview/4-get.stdout
 - name: deploy
   does: deploy
   commands:
@@ -100,11 +103,14 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/tools
     env:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 0
+    stdout: deploy/4-get.stdout
   - argv:
     - kubectl
     - apply

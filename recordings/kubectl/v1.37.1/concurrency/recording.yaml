@@ -59,11 +59,14 @@ steps:
     - --output=json
     - -f
     - <tmp>/alone.yaml
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/many
     env:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 0
+    stdout: preview/4-get.stdout
 - name: deploy
   does: deploy
   commands:
@@ -115,11 +118,14 @@ steps:
     - --output=json
     - -f
     - <tmp>/alone.yaml
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/many
     env:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 0
+    stdout: deploy/4-get.stdout
   - argv:
     - kubectl
     - apply
@@ -183,6 +189,8 @@ steps:
     - --output=json
     - -f
     - <tmp>/alone.yaml
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/many
     env:
       KUBERC: 'off'

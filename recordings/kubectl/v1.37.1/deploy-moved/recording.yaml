@@ -43,8 +43,11 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/app
     env:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 0
+    stdout: deploy/3-get.stdout

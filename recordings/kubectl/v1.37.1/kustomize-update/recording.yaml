@@ -53,6 +53,8 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/tools
     env:
       KUBERC: 'off'

@@ -43,11 +43,14 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/app
     env:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 0
+    stdout: preview/3-get.stdout
   - argv:
     - kubectl
     - kustomize
@@ -81,8 +84,11 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/tools
     env:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 0
+    stdout: preview/6-get.stdout

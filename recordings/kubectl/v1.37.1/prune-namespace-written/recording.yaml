@@ -85,6 +85,8 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/app
     env:
       KUBERC: 'off'
@@ -169,6 +171,8 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/app
     env:
       KUBERC: 'off'
@@ -237,6 +241,8 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/app
     env:
       KUBERC: 'off'

@@ -43,11 +43,14 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/app
     env:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 0
+    stdout: preview/3-get.stdout
 - name: update
   does: preview
   commands:
@@ -84,6 +87,8 @@ steps:
     - --output=json
     - -f
     - <set>
+    - -f
+    - <tmp>/key.yaml
     cwd: <root>/app
     env:
       KUBERC: 'off'
