@@ -35,6 +35,7 @@ class Workplace:
     ``neighbours`` are the other stacks of the same ``sluiceway.yaml``. ``conceal`` takes values that must never be
     relayed; it is called before the command that could print them. ``seal_key`` is the key for :class:`Seals` that
     somebody chose; empty: the adapter finds one that whoever deploys can read too, and a reader of a row can't.
+    ``shared`` keeps what was read for the other stacks of the job whose tools run in the same environment.
     """
 
     stack: Stack
@@ -46,6 +47,7 @@ class Workplace:
     neighbours: tuple[Stack, ...] = ()
     conceal: Callable[[Iterable[str]], None] = lambda _values: None
     seal_key: str = field(default="", repr=False)
+    shared: dict[object, str] = field(default_factory=dict, repr=False, compare=False)
 
     @property
     def directory(self) -> Path:

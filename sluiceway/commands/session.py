@@ -53,6 +53,7 @@ class Session:
     concealed: Concealed = field(default_factory=Concealed)
     _added: dict[str, Mapping[str, str]] = field(default_factory=dict, repr=False)
     _missed: set[str] = field(default_factory=set, repr=False)
+    _read: dict[object, dict[object, str]] = field(default_factory=dict, repr=False)
 
     def job(self) -> Job:
         """Return the job over all stacks of the project."""
@@ -71,6 +72,7 @@ class Session:
             hindrance=self._hindrance,
             report_bug=self._report_bug,
             explain=self._explain,
+            shared=self._shared,
             # A recording answers for an environment that is not here.
             seal_key=_seal_key(self.settings.environ) if place.replay is None else "",
         )
@@ -92,6 +94,14 @@ class Session:
         root = self.project.place.root
         added = self._added.get(stack.id, {})
         return tool_environment(self.settings.environ, added, root=root, directory=root / stack.path)
+
+    def _shared(self, stack: Stack) -> dict[object, str]:
+        """Return what the stacks share that surely reach one cluster as one account. A recording answers for each."""
+        environment = self._environment(stack)
+        own = any(path and not path.startswith("/") for path in environment.get("KUBECONFIG", "").split(":"))
+        if own or self.project.place.replay is not None:
+            return {}
+        return self._read.setdefault(frozenset(environment.items()), {})
 
     def _replayer(
         self, replay: "Replay", stack: Stack, _minutes: float | None, private: Path

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 
 from sluiceway.model.changes import Change, Diff
 from sluiceway.model.reasons import Reason
+from sluiceway.model.sealing import Seals
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,6 +25,8 @@ class DriftFound:
 
     drift: tuple[Change, ...] = ()
     notes: tuple[str, ...] = ()
+    seals: Seals | None = None
+    """In place of the preview's, where a repair puts out objects that those don't cover."""
 
 
 @dataclass(frozen=True, slots=True)

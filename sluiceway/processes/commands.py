@@ -31,6 +31,7 @@ class Command:
     ``newer`` are the last words of ``argv`` that older recordings of the command lack: a replay of one goes without.
     Where it is all of them those lack the command, which then ends well and says nothing.
     ``sieve`` makes, for each run, what finds the values that no fixed text announces.
+    ``tuning`` are variables that change only the speed: those of the person go first, and no recording holds them.
     """
 
     argv: tuple[str, ...]
@@ -46,6 +47,7 @@ class Command:
     tried: bool = False
     newer: tuple[str, ...] = ()
     sieve: Callable[[], Sieve] | None = None
+    tuning: Mapping[str, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True)

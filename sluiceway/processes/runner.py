@@ -122,7 +122,7 @@ def find_tool(name: str, environment: Mapping[str, str]) -> str | None:
 
 def _changed(environment: Mapping[str, str], command: Command) -> dict[str, str]:
     kept = {name: value for name, value in environment.items() if not _is_any(name, command.without)}
-    return kept | dict(command.env)
+    return dict(command.tuning) | kept | dict(command.env)
 
 
 def _is_any(name: str, patterns: tuple[str, ...]) -> bool:

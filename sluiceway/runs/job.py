@@ -35,7 +35,7 @@ class Job:
     stack, a time limit in minutes (None: none) and a private directory. ``conceal`` takes values that must never be
     relayed. ``concurrency`` is how many stacks are previewed side by side, at least 1. ``observe`` sees each preview
     as the adapter returned it. ``interrupted`` tells whether someone asked the run to end. ``hindrance`` tells what
-    keeps a stack from any command of its tool, asked once a stack. ``seal_key`` is that of a
+    keeps a stack from any command of its tool, asked once a stack. ``seal_key`` and ``shared`` are those of a
     :class:`~sluiceway.adapters.base.Workplace`. ``report_bug`` is told of an exception that an
     adapter let through, and ``explain`` gives the reason for it. All of these, and ``clock`` (seconds, monotonic), are
     called from several threads.
@@ -57,6 +57,7 @@ class Job:
     hindrance: Callable[[Stack], Failure | None] = _unhindered
     explain: Callable[[Exception], Reason] = internal_error
     seal_key: str = field(default="", repr=False)
+    shared: Callable[[Stack], dict[object, str]] = lambda _stack: {}
     readiness: Readiness = field(default_factory=Readiness, repr=False, compare=False)
 
     def adapter(self, stack: Stack) -> Adapter:
@@ -83,4 +84,5 @@ class Job:
             neighbours=tuple(other for other in self.stacks if other.id != stack.id),
             conceal=self.conceal,
             seal_key=self.seal_key,
+            shared=self.shared(stack),
         )

@@ -112,7 +112,11 @@ def see(job: Job, stack: Stack, private: Path, *, keep: bool = False, drift: boo
     if isinstance(preview, Failure):
         return Seen(failed_row(stack, preview, drift=drift))
     row = _fresh_row(stack, preview)
-    row = _with_drift(job, row, stack, preview) if drift else row
+    if drift:
+        found = _drift(job, stack, preview)
+        if isinstance(found, DriftFound) and found.seals is not None:
+            preview = replace(preview, seals=found.seals)
+        row = _with_drift(row, stack, preview, found)
     return Seen(_with_note_on_values(row, preview), preview)
 
 
@@ -167,8 +171,7 @@ def _with_note_on_values(row: Row, preview: Preview) -> Row:
     return replace(row, notes=_joined(row, (f"an approval of this row does not cover values: {seals.why}",)))
 
 
-def _with_drift(job: Job, row: Row, stack: Stack, preview: Preview) -> Row:
-    found = _drift(job, stack, preview)
+def _with_drift(row: Row, stack: Stack, preview: Preview, found: DriftFound | CannotCheck | Failure) -> Row:
     if isinstance(found, Failure):
         return replace(
             row, hash=None, drift=(), drift_checked=False, drift_reason=found.reason, notes=_joined(row, found.notes)

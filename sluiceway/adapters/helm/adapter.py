@@ -70,6 +70,15 @@ class HelmAdapter:
             raise TypeError("a plan of another adapter")
         return deploy(place, plan, repair_drift=repair_drift)
 
+    def chance(self, place: Workplace, plan: Plan) -> Failure | None:
+        """Return what the chart renders otherwise than a moment ago, or None."""
+        from sluiceway.adapters.helm.deploy import chance
+        from sluiceway.adapters.helm.plan import HelmPlan
+
+        if not isinstance(plan, HelmPlan):
+            raise TypeError("a plan of another adapter")
+        return chance(place, plan)
+
     def propose(self, root: Path) -> list[Proposal]:
         """Return a release for each chart that no other one depends on."""
         from sluiceway.adapters.helm.proposals import propose

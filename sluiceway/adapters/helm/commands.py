@@ -30,6 +30,36 @@ RELEASE_TEMPLATE = (
 """Makes helm print what it stored for a release: a line with status and revision, then manifest and hooks."""
 
 
+_LESS_COLLECTING = {"GOGC": "200"}
+"""Helm and its plugin live for a moment, and spend a good part of it collecting garbage."""
+
+
+@dataclass(frozen=True, slots=True)
+class Way:
+    """How a chart is rendered. ``upgrade``: as for a release that is there already.
+
+    ``validate`` makes Helm 3 tell the chart the ``.Capabilities`` of the cluster and not its own; Helm 4 refuses it
+    next to ``--dry-run=server``, which tells them by itself. Without ``schemas`` the objects are not held against those
+    of the cluster, which takes longer than all the rest: the plugin's render does that.
+    """
+
+    upgrade: bool = False
+    validate: bool = False
+    schemas: bool = True
+
+    def flags(self) -> tuple[str, ...]:
+        """Return the flags of ``helm template`` that say so."""
+        asked = {
+            "--is-upgrade": self.upgrade,
+            "--validate": self.validate,
+            "--disable-openapi-validation": not self.schemas,
+        }
+        return tuple(flag for flag, given in asked.items() if given)
+
+
+PLAIN = Way()
+
+
 def helm_version(root: Path) -> Command:
     """Ask for helm's version; reaches no cluster."""
     return Command(("helm", "version", "--template={{.Version}}"), root)
@@ -66,14 +96,9 @@ class Commands:
         argv = self._diff_argv("--output=diff")
         return replace(self._run(argv, without=("HELM_DEBUG",)), shown=True)
 
-    def render(self, *, upgrade: bool = False, validate: bool = False) -> Command:
-        """Render the chart. ``upgrade`` renders it as for a release that is there already.
-
-        ``validate`` makes Helm 3 tell the chart the ``.Capabilities`` of the cluster and not its own; Helm 4 refuses it
-        next to ``--dry-run=server``, which tells them by itself.
-        """
-        flags = (*(("--is-upgrade",) if upgrade else ()), *(("--validate",) if validate else ()))
-        return self._command("template", *self.target.chart_flags(), *flags, "--dry-run=server", *self._values())
+    def render(self, way: Way = PLAIN) -> Command:
+        """Render the chart."""
+        return self._command("template", *self.target.chart_flags(), *way.flags(), "--dry-run=server", *self._values())
 
     def first_render(self) -> Command:
         """Render the chart plainly. That it wants another Kubernetes is an answer here: see ``rendering``."""
@@ -81,8 +106,25 @@ class Commands:
 
     def chart(self) -> Command:
         """Read the ``Chart.yaml`` of the chart that helm takes for a reference."""
-        version = (f"--version={self.target.version}",) if self.target.version else ()
-        return self._command("show", "chart", self.target.chart, *version)
+        return self._show("chart")
+
+    def crds(self) -> Command:
+        """Read the files in the ``crds`` directories of the chart and its subcharts."""
+        return _newer(self._show("crds"))
+
+    @property
+    def uids_chart(self) -> Path:
+        """The directory of the chart that reads uids (see ``lookup.py``)."""
+        return self.private / "uids"
+
+    def uids(self, *, validate: bool) -> Command:
+        """Render that chart."""
+        flags = (self.target.namespace_flag(), *Way(validate=validate).flags(), "--dry-run=server")
+        return _newer(self._run(("helm", "template", "uids", str(self.uids_chart), *flags), without=("HELM_DEBUG",)))
+
+    def which_helm(self) -> Command:
+        """Ask for helm's version before a render, which decides its flags."""
+        return _newer(self._command("version", "--short"))
 
     def release(self, revision: int | None = None) -> Command:
         """Read what helm stored for the release: for its last revision, or for the one named."""
@@ -118,6 +160,10 @@ class Commands:
         )
         return replace(self._run(argv), writes=True)
 
+    def _show(self, what: str) -> Command:
+        version = (f"--version={self.target.version}",) if self.target.version else ()
+        return self._command("show", what, self.target.chart, *version)
+
     def _diff(self, *flags: str) -> Command:
         return self._run(self._diff_argv(*flags), without=PLUGIN_VARIABLES)
 
@@ -146,8 +192,13 @@ class Commands:
             without=without,
             cut=QUOTES,
             sieve=Quoted,
+            tuning=_LESS_COLLECTING,
             cut_all=_WHOLE_DOCUMENT,
         )
 
     def _values(self) -> tuple[str, ...]:
         return self.target.values_flags()
+
+
+def _newer(command: Command) -> Command:
+    return replace(command, newer=command.argv)

@@ -5,7 +5,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm import manifests, versions
+from sluiceway.adapters.helm import crds, manifests, versions
+from sluiceway.adapters.helm.lookup import Denied, Lookup
 from sluiceway.adapters.helm.plan import HelmPlan
 from sluiceway.adapters.helm.recovery import left, way_out
 from sluiceway.adapters.helm.session import Session
@@ -40,7 +41,7 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
     All but the upgrade itself comes first: a render, a version or a metadata that can't be read deploys nothing.
     """
     session = Session.at(place)
-    stopped = _render_again(session, plan)
+    stopped = _render_again(session, plan) or _other_crds(session, plan) or _made_anew(session, plan)
     if stopped is not None:
         return stopped
     flags = _flags(session, repair_drift=repair_drift)
@@ -53,9 +54,47 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
     return Deployed(tuple(_done(plan)), tuple(_not_told(plan.changes, flags)))
 
 
+def chance(place: Workplace, plan: HelmPlan) -> Failure | None:
+    """Render the chart once more; return what is not as ``plan`` has it. A render that fails tells nothing."""
+    if plan.way.schemas:  # an older recording, which holds no render for this
+        return None
+    failure = _render_again(Session.at(place), plan)
+    return failure if failure is not None and failure.moved else None
+
+
+def _other_crds(session: Session, plan: HelmPlan) -> Failure | None:
+    """Return why a first install would not put out the kinds that the preview saw, or None."""
+    found = None if plan.crds is None else crds.finish(session, crds.start(session))
+    if isinstance(found, Reason):
+        return Failure(found, notes=(NOTHING,))
+    if found == plan.crds:
+        return None
+    reason = Reason("preparation-failed", "the chart's directory crds was changed since the preview", "Preview again.")
+    return Failure(reason, notes=(NOTHING,), moved=True)
+
+
+def _made_anew(session: Session, plan: HelmPlan) -> Failure | None:
+    """Return why helm would delete another object than the preview saw, or None: a person may take long to agree."""
+    if not plan.going:
+        return None
+    uids = Lookup.start(session, [named for _, named, _ in plan.going], validate=plan.way.validate).wait()
+    if not isinstance(uids, dict):
+        return Failure(uids.reason if isinstance(uids, Denied) else uids, notes=(NOTHING,))
+    objects = [address for address, named, uid in plan.going if uids[named] not in (uid, "")]
+    if not objects:
+        return None
+    reason = Reason(
+        "preparation-failed",
+        f"what the deploy would delete was made anew since the preview: {listed(objects)}",
+        "See whose it is now, and preview again.",
+        names={"objects": ", ".join(objects)},
+    )
+    return Failure(reason, notes=(NOTHING,), moved=True)
+
+
 def _render_again(session: Session, plan: HelmPlan) -> Failure | None:
     """Render the chart once more; return why nothing can be deployed, or None when it is what the preview saw."""
-    outcome = session.place.runner.run(session.commands.render(validate=plan.validated))
+    outcome = session.place.runner.run(session.commands.render(plan.way))
     if not answered(outcome):
         return Failure(session.failed(outcome, "helm template"), notes=(NOTHING,))
     session.conceal_secrets(outcome.stdout)

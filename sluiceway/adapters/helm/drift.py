@@ -12,6 +12,7 @@ from sluiceway.adapters.helm.manifests import HOOK
 from sluiceway.adapters.helm.naming import placed
 from sluiceway.adapters.helm.paths import covers, resolve
 from sluiceway.adapters.helm.release import UNINSTALLED, Release
+from sluiceway.adapters.helm.sealing import Sealing, at
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.structured import Entry
 from sluiceway.adapters.kubernetes import fold
@@ -23,6 +24,7 @@ from sluiceway.model.order import by_code_unit
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import DriftFound, Failure
+from sluiceway.model.sealing import Seals
 from sluiceway.model.trees import changed_paths
 from sluiceway.processes import Outcome
 
@@ -51,7 +53,22 @@ def drift(place: Workplace, preview: Preview) -> DriftFound | Failure:
         return DriftFound()
     if isinstance(checked, Reason):
         return Failure(checked)
-    return judge(checked, preview.diff.changes)
+    found = judge(checked, preview.diff.changes)
+    if isinstance(found, Failure) or preview.seals is None or preview.seals.digests is None:
+        return found
+    return _sealed(session, found, checked.release, preview.seals.digests)
+
+
+def _sealed(session: Session, found: DriftFound, last: Release, known: Mapping[str, str]) -> DriftFound | Failure:
+    """Seal what a repair puts back too. Of an object that the code does not change, that is what helm stored."""
+    repaired = at((change.address for change in found.drift if change.address not in known), last.items)
+    if not repaired:
+        return found
+    sealed = Sealing.start(session, (item for items in repaired.values() for item in items)).finish(repaired)
+    if isinstance(sealed, Reason):
+        return Failure(sealed)
+    digests = sealed.seals.digests
+    return replace(found, seals=sealed.seals if digests is None else Seals({**known, **digests}))
 
 
 def judge(checked: Checked, changes: Sequence[Change]) -> DriftFound | Failure:

@@ -6,6 +6,8 @@ from dataclasses import dataclass, field
 from types import TracebackType
 from typing import Self
 
+from sluiceway.adapters.helm.commands import PLAIN, Way
+from sluiceway.adapters.helm.lookup import Named
 from sluiceway.model.changes import Change
 from sluiceway.model.order import by_code_unit
 
@@ -23,8 +25,12 @@ class HelmPlan:
     changes: tuple[Change, ...]
     applied: tuple[str, ...] = ()
     """The addresses of all that a deploy puts out: the whole release, hooks included."""
-    validated: bool = False
-    """Whether the chart was rendered with ``--validate``, and has to be again."""
+    way: Way = PLAIN
+    """How the chart was rendered, and has to be again."""
+    crds: str | None = field(default=None, repr=False)
+    """The digest of the chart's ``crds`` directories; None for an upgrade, which leaves them alone."""
+    going: tuple[tuple[str, Named, str], ...] = field(default=(), repr=False)
+    """Address, name and uid of each object that is deleted."""
 
     def __enter__(self) -> Self:
         return self

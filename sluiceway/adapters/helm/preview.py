@@ -13,9 +13,12 @@ from sluiceway.adapters.helm.merge import Merged, merge
 from sluiceway.adapters.helm.readings import Readings, as_upgrade, take
 from sluiceway.adapters.helm.recovery import rollback, uninstall
 from sluiceway.adapters.helm.release import Release
+from sluiceway.adapters.helm.sealing import Sealed, Sealing, at
 from sluiceway.adapters.helm.session import Session
 from sluiceway.model.changes import Change, Diff, sort_changes
+from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
+from sluiceway.model.sealing import Seals
 
 if TYPE_CHECKING:
     from sluiceway.adapters.helm.plan import HelmPlan
@@ -37,21 +40,37 @@ def preview(place: Workplace, *, keep: bool = False) -> Preview | Failure:
             return readings
         merged = _merged(session, readings)
     changes = sort_changes([*merged.changes, *_of_the_release(session, readings.release)])
+    sealed = _sealed(session, readings, merged) if changes else Sealed(Seals({}))
+    if isinstance(sealed, Reason):
+        return Failure(sealed)
     return Preview(
         Diff(place.stack.id, changes),
         notes=tuple(_notes(session, readings, merged)),
         fingerprint=hashlib.sha256(readings.render).hexdigest(),
-        plan=_plan(session, changes, readings) if keep else None,
+        plan=_plan(session, changes, readings, sealed) if keep else None,
         shape=tuple(_shape(item) for item in readings.items),
+        seals=sealed.seals,
     )
 
 
-def _plan(session: Session, changes: tuple[Change, ...], readings: Readings) -> "HelmPlan":
+def _sealed(session: Session, readings: Readings, merged: Merged) -> Sealed | Reason:
+    """Seal what the chart renders for the row. Where the release itself is on it, that is all of its objects."""
+    cluster_kinds = manifests.clusterwide(readings.start.items if readings.start else ())
+    items = [manifests.placed(item, cluster_kinds) for item in readings.items if not item.only_a_test]
+    stated = at((change.address for change in merged.changes), items)
+    stated |= {change.address: items for change in _of_the_release(session, readings.release)}
+    return (readings.sealing or Sealing.start(session)).finish(stated, readings.crds)
+
+
+def _plan(session: Session, changes: tuple[Change, ...], readings: Readings, sealed: Sealed) -> "HelmPlan":
     from sluiceway.adapters.helm.plan import HelmPlan  # noqa: PLC0415 - only a deploy keeps one
 
     digests = manifests.digests(readings.render, session.target.namespace)
     applied = dict.fromkeys(item.address for item in readings.items if item.made_by(readings.event))
-    return HelmPlan(digests.whole, tuple(digests.objects.items()), changes, tuple(applied), readings.validated)
+    crds = readings.crds if readings.start is None else None
+    return HelmPlan(
+        digests.whole, tuple(digests.objects.items()), changes, tuple(applied), readings.way, crds, sealed.going
+    )
 
 
 def _merged(session: Session, readings: Readings) -> Merged:

@@ -3,10 +3,12 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
-from sluiceway.adapters.helm import manifests, references, release, rendering, structured, versions
+from sluiceway.adapters.helm import crds, manifests, references, release, rendering, structured, versions
+from sluiceway.adapters.helm.commands import PLAIN, Way
 from sluiceway.adapters.helm.comparison import Compared, compare, stands_twice
 from sluiceway.adapters.helm.manifests import Event, Item
 from sluiceway.adapters.helm.release import DEPLOYED, UNINSTALLED, Release
+from sluiceway.adapters.helm.sealing import Sealing
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.structured import Entry
 from sluiceway.adapters.kubernetes.ends import answered
@@ -32,8 +34,11 @@ class Readings:
     start: Release | None
     items: Sequence[Item] = field(repr=False)
     render: bytes = field(repr=False)
-    validated: bool = False
-    """Whether the render had to be told the cluster's version: see ``as_upgrade``."""
+    way: Way = PLAIN
+    crds: str = field(default="", repr=False)
+    """The digest of what a first install puts out besides the render."""
+    sealing: Sealing | None = None
+    """Begun where our own comparison shows a change."""
 
     @property
     def same_start(self) -> bool:
@@ -52,7 +57,7 @@ class Readings:
 def take(session: Session) -> Readings | Failure:
     """Read the release, render the chart and let the plugin compare them, side by side."""
     runner, commands = session.place.runner, session.commands
-    diff, plain, stored = runner.start(commands.diff()), rendering.start(session), runner.start(commands.release())
+    diff, version, stored = map(runner.start, (commands.diff(), commands.which_helm(), commands.release()))
     chart = references.start(session)
     last = _last(session, stored.wait())
     if isinstance(last, Reason):
@@ -60,30 +65,62 @@ def take(session: Session) -> Readings | Failure:
     start = _start(session, last)
     if isinstance(start, Reason):
         return Failure(start)
-    outcome, validated = rendering.finish(session, plain)
-    render = _rendered(session, outcome)
-    if isinstance(render, Reason):
-        return Failure(render)
-    other = references.other_version(session, chart)
-    if other is not None:
-        return Failure(other)
-    items = _items(session, render)
-    if isinstance(items, Reason):
-        return Failure(items)
-    entries = _entries(session, diff, has_twice=any(_any_twice(side) for side in (items, last.items if last else ())))
+    ours = _ours(session, version.wait(), chart, last, start)
+    if isinstance(ours, Reason):
+        return Failure(ours)
+    has_twice = any(_any_twice(side) for side in (ours.items, last.items if last else ()))
+    entries = _entries(session, diff, has_twice=has_twice)
     if isinstance(entries, Reason):
-        return Failure(_unnamed(entries, items))
-    before = start.items if start else ()
-    readings = Readings(entries, compare(before, items), last, start, items, render, validated)
+        return Failure(_unnamed(entries, ours.items))
+    readings = replace(ours, entries=entries)
     return readings if readings.same_start else as_upgrade(session, readings)
 
 
-def as_upgrade(session: Session, readings: Readings) -> Readings | Failure:
-    """Compare once more with the chart rendered as a deploy renders it, and as the plugin does.
+def _ours(
+    session: Session, version: Outcome, chart: Running | None, last: Release | None, start: Release | None
+) -> Readings | Reason:
+    """Read all but the plugin's diff, which runs meanwhile."""
+    kinds = crds.start(session) if start is None else None
+    rendered = rendering.as_deployed(session, version, upgrade=start is not None)
+    if isinstance(rendered, Reason):
+        return rendered
+    outcome, way = rendered
+    render = _rendered(session, outcome)
+    if isinstance(render, Reason):
+        return render
+    items = references.other_version(session, chart) or _items(session, render)
+    if isinstance(items, Reason):
+        return items
+    compared = compare(start.items if start else (), items)
+    sealing = _sealing(session, compared, way)
+    digest = _not_ours(session, compared, way) or crds.finish(session, kinds)
+    if isinstance(digest, Reason):
+        return digest
+    return Readings((), compared, last, start, items, render, way, digest, sealing)
 
-    The saved render is the plain one (``spec/helm.md``); a chart that asks ``.Release.IsUpgrade`` renders two things,
-    and so does one that asks ``.Capabilities``, for which ``helm template`` of Helm 3 has values of its own.
+
+def _sealing(session: Session, compared: Sequence[Compared], way: Way) -> Sealing | None:
+    if all(it.op == "same" for it in compared):
+        return None
+    changed, deleted = ([it.either for it in compared if it.op == op] for op in ("update", "delete"))
+    return Sealing.start(session, changed, deleted, validate=way.validate)
+
+
+def _not_ours(session: Session, compared: Sequence[Compared], way: Way) -> Reason | None:
+    """Let Helm 4 tell whether an object that an upgrade adds is somebody else's: it looks only for an install."""
+    if not way.upgrade or way.validate or not any(it.op == "create" and not it.either.hook for it in compared):
+        return None
+    render = _rendered(session, session.place.runner.run(session.commands.render(replace(way, upgrade=False))))
+    return render if isinstance(render, Reason) else None
+
+
+def as_upgrade(session: Session, readings: Readings) -> Readings | Failure:
+    """Compare once more with the chart rendered as a deploy renders it, where the first render was a plain one.
+
+    So it is in older recordings, which hold this second render where the two readings differ.
     """
+    if not readings.way.schemas:
+        return readings
     outcome = session.place.runner.run(session.commands.version())
     unfit = versions.unfit(outcome)
     if unfit is not None:
@@ -91,7 +128,7 @@ def as_upgrade(session: Session, readings: Readings) -> Readings | Failure:
     upgrade, validate = readings.start is not None, versions.major_of(outcome) == rendering.OWN_CAPABILITIES
     if not upgrade and not validate:
         return readings
-    render = _rendered(session, session.place.runner.run(session.commands.render(upgrade=upgrade, validate=validate)))
+    render = _rendered(session, session.place.runner.run(session.commands.render(Way(upgrade, validate))))
     if isinstance(render, Reason):
         return Failure(render)
     items = _items(session, render)

@@ -11,6 +11,7 @@ from sluiceway.adapters.helm import preview as previews
 from sluiceway.model.changes import Change, Diff
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure
+from sluiceway.model.sealing import Seals
 from sluiceway.processes import Outcome
 from tests.adapters.helm.answering import Answering, printed, world
 from tests.adapters.helm.made import Tree, config, history, manifest, said, stored, structured
@@ -23,6 +24,7 @@ ARGV = f"helm diff upgrade {CHART} --install --reset-values --dry-run=server"
 DIFF, RENDER, RELEASE = "helm diff upgrade", "helm template", "helm get all"
 AGAIN, HISTORY, VERSION = f"helm template {CHART} --is-upgrade", "helm history", "helm version"
 VALIDATED = f"helm template {CHART} --validate"
+WHICH, UIDS = "helm version --short", "helm template uids"
 PLAIN, LIVE, WHOLE = (
     f"{ARGV} --output=structured",
     f"{ARGV} --three-way-merge --no-hooks --output=structured",
@@ -45,6 +47,10 @@ class PreviewScene:
     release: Outcome | list[Outcome] = field(default_factory=lambda: printed(stored(OLD)))
     history: Outcome = field(default_factory=lambda: printed(history((1, "deployed"))))
     version: Outcome = field(default_factory=lambda: printed("v4.3.0"))
+    which: Outcome = field(default_factory=lambda: printed("v4.3.0+g0123456"))
+    """An older recording answers nothing here."""
+    uids: Outcome = field(default_factory=printed)
+    crds: Outcome = field(default_factory=printed)
     shows: bool = False
     values: str = ""
     directories: tuple[str, ...] = ()
@@ -61,6 +67,9 @@ class PreviewScene:
             RELEASE: self.release,
             HISTORY: self.history,
             VERSION: self.version,
+            WHICH: self.which,
+            UIDS: self.uids,
+            "helm show crds": self.crds,
         }
         there = world(self.root, answers, **options)
         (self.root / "stack" / "web" / "values.yaml").write_text(self.values)
@@ -108,6 +117,7 @@ class DriftScene:
     sides: list[tuple[Tree | None, Tree | None]] = field(default_factory=list)
     release: list[Tree] = field(default_factory=lambda: [OLD])
     state: str = "deployed"
+    seals: Seals | None = None
     code: list[Change] = field(default_factory=list)
     ends: dict[str, Outcome] = field(default_factory=dict)
     events: list[str] = field(default_factory=list)
@@ -126,7 +136,9 @@ class DriftScene:
         def conceal(values: Iterable[str]) -> None:
             self.events.extend(f"conceal {value}" for value in values)
 
-        return drifts.drift(replace(there.place, conceal=conceal), Preview(Diff("shop/web", tuple(self.code))))
+        return drifts.drift(
+            replace(there.place, conceal=conceal), Preview(Diff("shop/web", tuple(self.code)), seals=self.seals)
+        )
 
     def found(self) -> DriftFound:
         found = self.check()

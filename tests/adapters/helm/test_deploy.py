@@ -7,7 +7,8 @@ from pathlib import Path
 import pytest
 
 from sluiceway.adapters.helm import manifests
-from sluiceway.adapters.helm.deploy import deploy
+from sluiceway.adapters.helm.commands import Way
+from sluiceway.adapters.helm.deploy import chance, deploy
 from sluiceway.adapters.helm.plan import HelmPlan
 from sluiceway.model.changes import Change
 from sluiceway.model.results import Deployed, Failure
@@ -131,7 +132,7 @@ def test_a_repair_with_helm_3_reads_no_metadata(tmp_path: Path) -> None:
 
 def test_a_chart_that_was_rendered_for_the_clusters_version_is_again(tmp_path: Path) -> None:
     here = at(tmp_path, "v3.18.0")
-    assert isinstance(deploy(here.place, replace(plan(), validated=True), repair_drift=False), Deployed)
+    assert isinstance(deploy(here.place, replace(plan(), way=Way(validate=True)), repair_drift=False), Deployed)
     assert here.runner.lines[0] == TEMPLATE.replace(" --dry-run", " --validate --dry-run")
 
 
@@ -264,6 +265,23 @@ def test_a_metadata_that_cannot_be_read_deploys_nothing(tmp_path: Path, found: O
     assert here.runner.lines == [TEMPLATE, VERSION, METADATA]
     assert (result.reason.kind, result.notes) == (kind, NOT_DEPLOYED)
     assert CANARY not in f"{result!r} {result.reason.text}"
+
+
+def test_crds_that_were_changed_since_the_preview_deploy_nothing(tmp_path: Path) -> None:
+    here = at(tmp_path, show_crds=printed("kind: CustomResourceDefinition\n"))
+    (here.place.directory / "web" / "crds").mkdir()
+    result = deploy(here.place, replace(plan(), crds=""), repair_drift=False)
+    assert isinstance(result, Failure)
+    assert (result.moved, here.runner.lines) == (True, [TEMPLATE, "helm show crds ./web"])
+
+
+@pytest.mark.parametrize(
+    ("render", "detail"),
+    [(printed(RENDER.replace(CANARY, "drawn")), "random-render"), (printed(RENDER), None), (exited(), None)],
+)
+def test_only_two_unlike_renders_are_chance(tmp_path: Path, render: Outcome, detail: str | None) -> None:
+    found = chance(at(tmp_path, template=render).place, replace(plan(), way=Way(schemas=False)))
+    assert (found.reason.detail if found else None, found is None) == (detail, detail is None)
 
 
 # an upgrade that failed

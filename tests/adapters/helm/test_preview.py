@@ -41,7 +41,7 @@ def test_a_new_release_is_all_made(scene: PreviewScene) -> None:
     found = scene.row()
     assert found.diff.changes == (Change("ConfigMap/shop/a", "ConfigMap", "shop/a", "create"),)
     assert found.notes == ()
-    assert scene.started == ["diff upgrade", "template web", "get all"]
+    assert scene.started == ["diff upgrade", "version --short", "get all", "template web", "template uids"]
 
 
 def test_of_a_new_release_the_kinds_of_the_chart_are_told(scene: PreviewScene) -> None:
@@ -61,7 +61,7 @@ def test_an_uninstalled_release_is_made_anew_whatever_the_plugin_says(scene: Pre
     found = scene.row()
     assert found.diff.changes == (Change("ConfigMap/shop/a", "ConfigMap", "shop/a", "create"),)
     assert found.notes == ("the release web is uninstalled since revision 3: a deploy installs it anew",)
-    assert scene.started == ["diff upgrade", "template web", "get all", "version --template={{.Version}}"]
+    assert scene.started == ["diff upgrade", "version --short", "get all", "template web", "template uids"]
 
 
 def test_a_failed_release_is_compared_with_the_deployed_revision(scene: PreviewScene) -> None:
@@ -80,11 +80,10 @@ def test_a_failed_release_is_compared_with_the_deployed_revision(scene: PreviewS
     assert note.startswith(
         "the release web is failed since revision 3: revision 2 is deployed, and the row compares with"
     )
-    assert scene.runner.lines[3:] == [
+    assert scene.runner.lines[3:-1] == [
         "helm history web --namespace=shop --output=json",
         f"helm get all web --namespace=shop --revision=2 --template={RELEASE_TEMPLATE}",
-        "helm version --template={{.Version}}",
-        "helm template web ./web --namespace=shop --is-upgrade --dry-run=server",
+        "helm template web ./web --namespace=shop --is-upgrade --disable-openapi-validation --dry-run=server",
     ]
 
 
@@ -193,16 +192,16 @@ def test_a_plan_is_kept_only_when_it_is_asked_for(scene: PreviewScene) -> None:
     assert scene.row().plan is None
 
 
-def test_the_plan_is_of_the_plain_render_and_of_the_row(scene: PreviewScene) -> None:
+def test_the_plan_is_of_the_deploys_render_and_of_the_row(scene: PreviewScene) -> None:
     only_install = config("of-the-install")
     scene.render, scene.again = printed(manifest(NEW, only_install)), printed(manifest(NEW))
     scene.diff = printed(structured(said("MODIFY", NEW, "data.k")))
     found = scene.run(keep=True)
     assert isinstance(found, Preview)
     assert isinstance(found.plan, HelmPlan)
-    assert found.plan.is_of(manifest(NEW, only_install).encode())
+    assert found.plan.is_of(manifest(NEW).encode())
     assert found.plan.changes == found.diff.changes
-    assert dict(found.plan.objects).keys() == {"ConfigMap/shop/a", "ConfigMap/shop/of-the-install"}
+    assert dict(found.plan.objects).keys() == {"ConfigMap/shop/a"}
 
 
 def test_the_fingerprint_tells_renders_apart(scene: PreviewScene, tmp_path: Path) -> None:

@@ -13,7 +13,7 @@ from sluiceway.processes import Command, Outcome
 from sluiceway.processes.streams import Relayable
 from tests.adapters.helm.answering import exited, printed
 from tests.adapters.helm.made import MISSING, Tree, config, hook, made, manifest, said, stored, structured
-from tests.adapters.helm.scenes import CANARY, CHART, DIFF, NEW, OLD, PLAIN, RELEASE, RENDER, PreviewScene
+from tests.adapters.helm.scenes import AGAIN, CANARY, CHART, DIFF, NEW, OLD, PLAIN, RELEASE, RENDER, WHICH, PreviewScene
 
 
 @pytest.fixture
@@ -25,13 +25,14 @@ def scene(tmp_path: Path) -> PreviewScene:
 
 
 GET = f"helm get all web --namespace=shop --template={RELEASE_TEMPLATE}"
+RENDERS = "--disable-openapi-validation --dry-run=server"
 DIFFS = f"{PLAIN} --no-color"
 
 
-def test_three_commands_are_started_side_by_side_and_no_more(scene: PreviewScene) -> None:
+def test_a_stack_in_sync_takes_one_render_and_no_key(scene: PreviewScene) -> None:
     assert scene.row().diff.changes == ()
-    assert scene.runner.lines == [DIFFS, f"helm template {CHART} --dry-run=server", GET]
-    assert [event for event in scene.events if not event.startswith("conceal")] == [RELEASE, RENDER, DIFF]
+    assert scene.runner.lines == [DIFFS, WHICH, GET, f"{AGAIN} {RENDERS}"]
+    assert [event for event in scene.events if not event.startswith("conceal")] == [RELEASE, WHICH, AGAIN, DIFF]
 
 
 def test_version_and_values_files_are_handed_to_the_diff_and_the_render(scene: PreviewScene) -> None:
@@ -39,8 +40,9 @@ def test_version_and_values_files_are_handed_to_the_diff_and_the_render(scene: P
     chart, values = f"{CHART} --version=1.2.3", "--values=a.yaml --values=b.yaml"
     assert scene.runner.lines == [
         f"helm diff upgrade {chart} --install --reset-values --dry-run=server --output=structured --no-color {values}",
-        f"helm template {chart} --dry-run=server {values}",
+        WHICH,
         GET,
+        f"helm template {chart} --is-upgrade {RENDERS} {values}",
     ]
 
 
@@ -51,7 +53,7 @@ def test_each_runs_in_the_stacks_directory_with_a_private_temporary_directory(sc
         assert command.env == {"TMPDIR": str(scene.root / "private")}
         assert not command.writes
         assert not command.shown
-    assert [command.without for command in scene.runner.asked] == [PLUGIN_VARIABLES, (), ()]
+    assert [command.without for command in scene.runner.asked] == [PLUGIN_VARIABLES, (), (), ()]
 
 
 def test_that_a_release_is_not_there_is_an_answer_and_no_trouble(scene: PreviewScene) -> None:
@@ -64,8 +66,8 @@ def test_what_secrets_hold_is_concealed_before_the_diff_is_waited_for(scene: Pre
     scene.release, scene.render = printed(stored(old)), printed(manifest(new))
     scene.diff = printed(structured(said("MODIFY", new, "data.p")))
     scene.row()
-    assert scene.events.index("conceal old-one") < scene.events.index(RENDER)
-    assert scene.events.index(RENDER) < scene.events.index("conceal new-one") < scene.events.index(DIFF)
+    assert scene.events.index("conceal old-one") < scene.events.index(AGAIN)
+    assert scene.events.index(AGAIN) < scene.events.index("conceal new-one") < scene.events.index(DIFF)
 
 
 def test_what_the_charts_values_hold_is_concealed_before_anything_is_waited_for(scene: PreviewScene) -> None:
@@ -74,17 +76,18 @@ def test_what_the_charts_values_hold_is_concealed_before_anything_is_waited_for(
     assert scene.events[0] == "conceal of-a-file"
 
 
-# one more render
+# the render of a deploy; an older recording has the plain one, and that one only where the readings differ
 
 
 ONLY_INSTALL, ONLY_UPGRADE = config("of-the-install"), config("of-the-upgrade")
 
 
-def test_what_only_an_install_makes_is_no_change(scene: PreviewScene) -> None:
+def test_what_only_an_install_makes_is_no_change_in_an_older_recording(scene: PreviewScene) -> None:
+    scene.which = printed()
     scene.render, scene.again = printed(manifest(OLD, ONLY_INSTALL)), printed(manifest(OLD))
     found = scene.row()
     assert (found.diff.changes, found.notes) == ((), ())
-    assert scene.started[3:] == ["version --template={{.Version}}", "template web"]
+    assert scene.started[5:] == ["version --template={{.Version}}", "template web"]
     assert scene.runner.lines[-1] == "helm template web ./web --namespace=shop --is-upgrade --dry-run=server"
 
 
@@ -98,7 +101,7 @@ def test_what_only_an_upgrade_makes_is_one(scene: PreviewScene) -> None:
     assert found.notes == ()
 
 
-def test_what_the_plugin_loses_is_shown_after_one_more_render_and_told(scene: PreviewScene) -> None:
+def test_what_the_plugin_loses_is_shown_and_told(scene: PreviewScene) -> None:
     scene.render = printed(manifest(NEW))
     found = scene.row()
     assert [change.changed_keys for change in found.diff.changes] == [("data.k",)]
@@ -108,7 +111,7 @@ def test_what_the_plugin_loses_is_shown_after_one_more_render_and_told(scene: Pr
 def test_readings_that_agree_ask_for_no_more(scene: PreviewScene) -> None:
     scene.render, scene.diff = printed(manifest(NEW)), printed(structured(said("MODIFY", NEW, "data.k")))
     assert scene.changes() == ["update ConfigMap/shop/a data.k"]
-    assert len(scene.started) == 3
+    assert scene.started[3:] == ["template web", "template uids"]
 
 
 @pytest.mark.parametrize(
@@ -117,30 +120,36 @@ def test_readings_that_agree_ask_for_no_more(scene: PreviewScene) -> None:
         ("v3.18.0", printed(stored(OLD)), "--is-upgrade --validate "),
         ("v3.18.0", exited(MISSING), "--validate "),
         ("v4.3.0", printed(stored(OLD)), "--is-upgrade "),
-        ("v4.3.0", exited(MISSING), None),
+        ("v4.3.0", exited(MISSING), ""),
     ],
 )
 def test_helm_3_is_asked_to_tell_the_chart_what_the_cluster_can_do(
-    scene: PreviewScene, version: str, release: Outcome, flags: str | None
+    scene: PreviewScene, version: str, release: Outcome, flags: str
 ) -> None:
-    scene.version, scene.release = printed(version), release
-    scene.render = printed(manifest(OLD, config("other")))
+    scene.which, scene.release = printed(version), release
     scene.row()
-    renders = [line for line in scene.runner.lines if line.startswith(RENDER)][1:]
-    assert renders == ([f"helm template {CHART} {flags}--dry-run=server"] if flags else [])
+    assert [line for line in scene.runner.lines if line.startswith(f"{RENDER} web")] == [
+        f"{RENDER} {CHART} {flags}{RENDERS}"
+    ]
+
+
+def test_helm_4_is_asked_whose_the_objects_are_that_an_upgrade_adds(scene: PreviewScene) -> None:
+    scene.again, scene.render = printed(manifest(OLD, ONLY_UPGRADE)), exited()
+    assert scene.refusal().what == "helm template exited with code 1"
+    assert scene.runner.lines[-1] == f"{RENDER} {CHART} {RENDERS}"
 
 
 def test_what_helm_3_renders_only_without_the_cluster_is_no_change(scene: PreviewScene) -> None:
     """Tried: ``helm template --dry-run=server`` of Helm 3 has ``.Capabilities`` of its own (v1.20.0 and 57 APIs)."""
-    scene.version = printed("v3.18.0")
+    scene.which = printed("v3.18.0")
     scene.render, scene.again = printed(manifest(NEW)), printed(manifest(OLD))
     assert scene.row().diff.changes == ()
 
 
-def test_a_chart_that_prints_its_revision_is_rendered_twice_at_most(scene: PreviewScene) -> None:
+def test_a_chart_that_prints_its_revision_is_rendered_once(scene: PreviewScene) -> None:
     scene.diff = printed(structured(said("MODIFY", OLD, "data.k")))
     assert scene.row().diff.changes == ()
-    assert scene.started.count("template web") == 2
+    assert scene.started.count("template web") == 1
 
 
 # objects of one name
@@ -205,17 +214,17 @@ def test_a_plugin_that_drops_an_object_where_we_know_of_none_is_not_read(scene: 
         (Outcome("not-started", stderr="helm: not found on PATH"), "tool-missing"),
     ],
 )
-@pytest.mark.parametrize("name", ["diff", "render", "release", "history", "version", "again"])
+@pytest.mark.parametrize("name", ["diff", "render", "release", "history", "version", "again", "which", "uids"])
 def test_a_command_that_does_not_end_well_is_a_failure(
     scene: PreviewScene, name: str, outcome: Outcome, kind: Kind
 ) -> None:
     if name == "history":
         scene.release = printed(stored(OLD, state="failed"))
-    if name in ("again", "version"):
-        scene.render = printed(manifest(NEW))
+    if name in ("again", "version", "uids"):
+        scene.which, scene.render = printed(), printed(manifest(NEW))
     setattr(scene, name, outcome)
     reason = scene.refusal()
-    if name != "version" or outcome.ended != "exited":
+    if name not in ("version", "which") or outcome.ended != "exited":
         assert reason.kind == kind
 
 
@@ -251,7 +260,7 @@ def test_which_failure_is_told_and_that_nothing_more_is_waited_for(
         setattr(scene, name, exited())
     assert scene.refusal().what == f"{what} exited with code 1"
     waits = [event for event in scene.events if event.startswith("helm")]
-    assert waits[-1] == what
+    assert waits[-1].startswith(what)
 
 
 def test_an_unknown_step_is_never_in_sync(scene: PreviewScene) -> None:
@@ -271,14 +280,15 @@ KUBE_VERSION = (
 
 
 def test_helm_3_holds_a_charts_kube_version_against_its_own_and_is_told_the_clusters(scene: PreviewScene) -> None:
+    scene.which = printed()
     scene.render, scene.validated = exited(KUBE_VERSION), printed(manifest(OLD))
     scene.version = printed("v3.18.0")
     found = scene.run(keep=True)
     assert isinstance(found, Preview)
     assert isinstance(found.plan, HelmPlan)
-    assert (found.diff.changes, found.plan.validated) == ((), True)
-    assert scene.started[3:] == ["version --template={{.Version}}", "template web"]
-    assert [not_in_the_log(command, KUBE_VERSION) for command in (scene.runner.asked[1], scene.runner.asked[4])] == [
+    assert (found.diff.changes, found.plan.way.validate) == ((), True)
+    assert scene.started[4:] == ["version --template={{.Version}}", "template web"]
+    assert [not_in_the_log(command, KUBE_VERSION) for command in (scene.runner.asked[3], scene.runner.asked[5])] == [
         True,
         False,
     ]
@@ -293,7 +303,7 @@ def not_in_the_log(command: Command, stderr: str) -> bool:
 def test_a_chart_that_the_cluster_is_too_old_for_fails_and_the_log_has_helms_words(
     scene: PreviewScene, version: str
 ) -> None:
-    scene.render, scene.version = exited(KUBE_VERSION), printed(version)
+    scene.render, scene.which = exited(KUBE_VERSION), printed(version)
     assert "Kubernetes" in scene.refusal().text
     assert ("--validate" in scene.runner.lines[-1]) == (version == "v3.18.0")
     assert not not_in_the_log(scene.runner.asked[-1], KUBE_VERSION)

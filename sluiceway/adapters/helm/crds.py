@@ -1,0 +1,39 @@
+"""The ``crds`` directories of a chart: no render holds them, and a first install puts them out."""
+
+import hashlib
+import json
+import re
+
+from sluiceway.adapters.helm.manifests import decoded
+from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.model.reasons import Reason
+from sluiceway.processes import Running
+
+_BETWEEN = re.compile(r"^(?:#.*|--- *)$", re.MULTILINE)
+_TOP = re.compile(r"^(?=\S)", re.MULTILINE)
+
+
+def start(session: Session) -> Running | None:
+    """Ask for what they hold, those of its subcharts too; None for a local chart that can have none."""
+    chart = session.place.directory / session.target.chart
+    if session.target.is_local and not any((chart / name).is_dir() for name in ("crds", "charts")):
+        return None
+    return session.place.runner.start(session.commands.crds())
+
+
+def finish(session: Session, asked: Running | None) -> str | Reason:
+    """Return the digest of what they hold, empty for nothing. It is one over values: it never leaves the process."""
+    if asked is None:
+        return ""
+    outcome = asked.wait()
+    return digest(outcome.stdout) if answered(outcome) else session.failed(outcome, "helm show crds")
+
+
+def digest(printed: bytes) -> str:
+    """Digest the text under each top-level key, in whatever order these come.
+
+    It is not parsed: Helm 3 prints the files with nothing between them, and subcharts come in an order of chance.
+    """
+    blocks = sorted(filter(None, (block.rstrip() for block in _TOP.split(_BETWEEN.sub("", decoded(printed))))))
+    return hashlib.sha256(json.dumps(blocks).encode()).hexdigest() if blocks else ""

@@ -1,0 +1,105 @@
+"""What moves the seal of a release's row, and what does not."""
+
+from dataclasses import replace
+from itertools import permutations
+from pathlib import Path
+from tempfile import mkdtemp
+from typing import Any
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from sluiceway.adapters.helm import crds
+from sluiceway.model.sealing import UNSEALED, Seals
+from sluiceway.processes import Outcome
+from tests.adapters.helm.answering import printed
+from tests.adapters.helm.made import Tree, config, history, hook, made, manifest, stored
+from tests.adapters.helm.scenes import NEW, OLD, UIDS, DriftScene, PreviewScene
+
+THIRD = config("a", k="three")
+
+
+def uids(*found: str) -> Outcome:
+    return printed("".join(f'    uid: "{uid}"\n' for uid in found))
+
+
+def sealed(root: Path, before: list[Tree], after: list[Tree], *found: str, **more: Any) -> str:
+    scene = PreviewScene(Path(mkdtemp(dir=root)), release=printed(stored(*before)), render=printed(manifest(*after)))
+    row = replace(scene, uids=uids(*found), **more).row()
+    assert row.seals is not None
+    return row.seals.over(row.diff.changes)
+
+
+@pytest.mark.parametrize(
+    ("before", "one", "other"),
+    [
+        ([OLD], [NEW], [THIRD]),
+        ([], [NEW], [THIRD]),
+        ([hook(OLD)], [hook(NEW)], [hook(THIRD)]),
+        ([OLD, hook(OLD)], [NEW, hook(NEW)], [NEW, hook(THIRD)]),
+    ],
+)
+def test_a_value_moves_it_and_so_does_the_key(
+    tmp_path: Path, before: list[Tree], one: list[Tree], other: list[Tree]
+) -> None:
+    assert len({sealed(tmp_path, before, after, key) for after in (one, other) for key in ("key", "other")}) == 4
+
+
+def test_what_is_not_on_the_row_does_not(tmp_path: Path) -> None:
+    beside = config("b")
+    assert sealed(tmp_path, [OLD], [NEW], "key") == sealed(
+        tmp_path, [OLD, beside], [beside, NEW, hook(OLD, "test")], "key"
+    )
+
+
+def test_a_hook_that_takes_the_place_of_what_is_deleted_counts_and_so_does_the_uid(tmp_path: Path) -> None:
+    assert len({sealed(tmp_path, [OLD], [hook(it)], "key", uid) for it in (NEW, THIRD) for uid in "12"}) == 4
+
+
+def test_a_guess_of_a_secret_takes_the_uid_of_the_live_one(tmp_path: Path) -> None:
+    before, after = ([made("Secret", stringData={"p": value})] for value in ("one", "two"))
+    assert sealed(tmp_path, before, after, "key", "1") != sealed(tmp_path, before, after, "key", "2")
+
+
+def test_the_row_of_a_failed_release_covers_all_of_it(tmp_path: Path) -> None:
+    failed = printed(history((1, "failed")))
+    one, other = (
+        sealed(tmp_path, [], [it], "key", release=printed(stored(it, state="failed")), history=failed)
+        for it in (NEW, THIRD)
+    )
+    assert one != other
+
+
+def test_a_repair_covers_what_it_puts_back(tmp_path: Path) -> None:
+    def repair(tree: Tree) -> str:
+        scene = DriftScene(Path(mkdtemp(dir=tmp_path)), release=[tree], ends={UIDS: uids("key")}, seals=Seals({}))
+        scene.moves(OLD, tree, "data.k")
+        found = scene.found()
+        assert found.seals is not None
+        return found.seals.over(found.drift)
+
+    assert repair(NEW) == repair(NEW) != repair(THIRD)
+
+
+def test_without_a_key_nothing_is_sealed(tmp_path: Path) -> None:
+    assert sealed(tmp_path, [OLD], [NEW], "") == UNSEALED
+
+
+def test_the_key_is_concealed(tmp_path: Path) -> None:
+    scene = PreviewScene(tmp_path, render=printed(manifest(NEW)), uids=uids("the-key"))
+    assert "the-key" not in repr(scene.run(keep=True))
+    assert "conceal the-key" in scene.events
+
+
+@pytest.mark.parametrize("answer", [printed("something"), uids("one", "too many")])
+def test_an_answer_that_is_none_fails_the_preview(tmp_path: Path, answer: Outcome) -> None:
+    assert PreviewScene(tmp_path, render=printed(manifest(NEW)), uids=answer).refusal().kind == "unreadable-output"
+
+
+@given(st.lists(st.integers(0, 99), min_size=1, max_size=3), st.sampled_from(["", "\n", "---\n", "# a comment\r\n"]))
+def test_crds_count_in_any_order_and_each_of_them_counts(numbers: list[int], between: str) -> None:
+    files = [f"kind: K\nspec:\n  a: {number}\n" for number in numbers]
+    whole = crds.digest("".join(files).encode())
+    assert {crds.digest(between.join(order).encode()) for order in permutations(files)} == {whole}
+    assert crds.digest("".join(files).replace("a: ", "a: 1", 1).encode()) != whole
