@@ -215,7 +215,7 @@ ISSUES = {
     "issue-cleared": Issue(
         "A row whose tick was cleared",
         "A pending row with an empty box: tools, 1 update. A note says that a tick was on what the row showed before, "
-        "that it shows something else now, and which run found that.",
+        "that this or a value has changed, and which run found that.",
         _cleared,
     ),
 }

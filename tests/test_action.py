@@ -168,6 +168,7 @@ INSTALLED = ("install",)
 
 def test_no_tool_and_no_argument_has_the_token_and_a_repo_gives_no_module(runner: Runner) -> None:
     runner.kubectl("exit 0")
+    key = runner.job.environment["SLUICEWAY_SEAL_KEY"] = "0f" * 16
     (runner.root.parent / "json.py").write_text("raise SystemExit('the repo was run')\n")
     used = runner.job.uses(TOKEN, INSTALLED, root="all stacks", command="scan --shard 1/1 --rows rows.json")
 
@@ -177,7 +178,16 @@ def test_no_tool_and_no_argument_has_the_token_and_a_repo_gives_no_module(runner
     assert "-m sluiceway scan --root=all stacks" in seen
     assert f"GITHUB_RUN_ID={runner.job.environment['GITHUB_RUN_ID']}" in seen
     assert TOKEN not in seen + used.log
+    assert key not in seen + used.log
     assert runner.server.exchanges == []
+
+
+def test_the_jobs_seal_key_reaches_sluiceway(runner: Runner) -> None:
+    runner.job.environment["SLUICEWAY_SEAL_KEY"] = "too short"
+    used = runner.job.uses(TOKEN, INSTALLED, root="all stacks", command="scan --shard 1/1 --rows rows.json")
+
+    assert not used.well
+    assert "SLUICEWAY_SEAL_KEY needs 32 characters" in used.log
 
 
 @pytest.mark.parametrize(

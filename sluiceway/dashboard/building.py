@@ -193,15 +193,19 @@ def _sections(rows: Sequence[DashboardRow], settings: Settings, levels: Mapping[
             yield from (f"## {title}", texts(found))
     if found := [row for row in rows if row.state not in KNOWN_STATES]:
         yield from ("## In another state", texts(found))
-    if found := [row for row in rows if row.state == "in-sync"]:
+    if found := [row for row in rows if row.upkeep]:
+        yield from ("## In sync, with something to put in order", texts(found))
+    if found := [row for row in rows if row.state == "in-sync" and not row.upkeep]:
         lines = [row.text(levels[row.stack]) for row in found]
         yield from _in_sync(lines) if settings.in_sync_section else _unlisted(lines)
 
 
 def _in_sync(lines: Sequence[str]) -> list[str]:
+    noted = sum("\n" in line for line in lines)
+    notes = f", {noted} with notes" if noted else ""
     return [
         "## In sync",
-        f"<details><summary>{number(len(lines), 'stack')} in sync</summary>",
+        f"<details><summary>{number(len(lines), 'stack')} in sync{notes}</summary>",
         "\n".join(lines),
         "</details>",
     ]

@@ -9,6 +9,7 @@ from sluiceway.dashboard.names import named, said
 from sluiceway.model.changes import Change
 from sluiceway.model.order import by_code_unit, sorted_unique
 from sluiceway.model.reasons import Kind, Reason
+from sluiceway.model.sealing import NOT_COVERED
 from sluiceway.model.words import LOUD, as_read, does, holder, number, value
 
 _GONE = {"delete": "deleted", "replace": "replaced"}
@@ -113,7 +114,8 @@ def notes(texts: Sequence[str], *, listed: bool) -> Iterator[str]:
     if listed:
         yield from (f"- Note: {said(text)}" for text in texts)
     elif texts:
-        yield f"- {number(len(texts), 'note')}, not listed here."
+        open_values = " A tick does not cover values." if any(text.startswith(NOT_COVERED) for text in texts) else ""
+        yield f"- {number(len(texts), 'note')}, not listed here.{open_values}"
 
 
 def _loud(changes: Sequence[Change]) -> list[Change]:

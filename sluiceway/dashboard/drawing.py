@@ -23,6 +23,7 @@ from sluiceway.dashboard.settings import Settings, stamp
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
+from sluiceway.model.sealing import NOT_COVERED
 from sluiceway.model.words import LOUD, counted, number
 
 LEVELS = range(7)
@@ -100,7 +101,8 @@ def _working(state: str, stack: str, words: str, deployment: Deployment, failed:
 
 def _after(row: Row) -> Row:
     if row.outcome in {"deployed", "in-sync"}:
-        return replace(row, state="in-sync", hash=None, changes=(), drift=None, reason=None)
+        notes = tuple(note for note in row.notes if not note.startswith(NOT_COVERED))
+        return replace(row, state="in-sync", hash=None, changes=(), drift=None, reason=None, notes=notes, upkeep=False)
     return replace(row, hash=None) if row.outcome == "failed" or row.reason else row
 
 
@@ -120,6 +122,7 @@ class _Drawn:
             "destroys": destroys if destroys != deletes else None,
             "deletes": deletes,
             "drift": len(self.row.drift or ()),
+            "upkeep": int(self._upkeep),
         }
         known = {key: str(value) for key, value in found.items() if value}
         failure = failure_keys(self.failed, why=level < _NO_NOTES)
@@ -127,11 +130,15 @@ class _Drawn:
 
     @property
     def has_box(self) -> bool:
-        return self.settings.boxes and self.row.hash is not None and self.row.state in DEPLOYABLE
+        return self.settings.boxes and self.row.hash is not None and (self.row.state in DEPLOYABLE or self._upkeep)
+
+    @property
+    def _upkeep(self) -> bool:
+        return self.row.state == "in-sync" and self.row.upkeep
 
     def text(self, level: int, *, short: bool = False) -> str:
         marker = self.marker(level)
-        if self.row.state == "in-sync" and not self.settings.in_sync_section and not self.failed:
+        if self.row.state == "in-sync" and not (self.settings.in_sync_section or self.failed or self._upkeep):
             return row_text("", marker, short=short)
         line, body = parts = self._parts(level) if level else self._whole
         return row_text(line, marker, body, short=short or parts != self._whole)
@@ -148,7 +155,7 @@ class _Drawn:
         if drift := len(self.row.drift or ()):
             whole = f"{number(drift, 'object')} changed outside the code"
             facts.append(whole if level < _LEAST else f"{drift} drifted")
-        if self.preview_url and self.row.state != "in-sync" and level < _LINE_ONLY:
+        if self.preview_url and (self.row.state != "in-sync" or self._upkeep) and level < _LINE_ONLY:
             words = "log of the run" if self.row.state == "preview-failed" else "full preview"
             facts.append(link(words, self.preview_url))
         if self.failed and level >= _LINE_ONLY:

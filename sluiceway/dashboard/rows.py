@@ -142,9 +142,14 @@ class DashboardRow:
         return FailedDeploy(at, keys.get("failed-run", ""), keys.get("failed-why", "")) if at else None
 
     @property
+    def upkeep(self) -> bool:
+        """Whether the stack is in sync, and a deploy has something to put in order all the same."""
+        return self.state == "in-sync" and "upkeep" in self.marker.keys
+
+    @property
     def deployable(self) -> bool:
         """Whether a tick of this row is one: it has a box, a hash, and a state with something to deploy."""
-        return self.ticked is not None and self.hash is not None and self.state in DEPLOYABLE
+        return self.ticked is not None and self.hash is not None and (self.state in DEPLOYABLE or self.upkeep)
 
     @property
     def all_texts(self) -> tuple[str, ...]:

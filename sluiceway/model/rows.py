@@ -16,7 +16,7 @@ class Row:
 
     ``hash`` is set only with a fresh diff; ``reason`` only with a failure. ``drift`` and ``drift_checked`` are None
     where drift was not asked for. ``seconds`` is wall time. ``done`` holds ``applied <address>`` and
-    ``deleted <address>`` of a deploy.
+    ``deleted <address>`` of a deploy. ``upkeep``: a deploy has something to put in order even if no object changes.
     """
 
     stack: str
@@ -32,6 +32,7 @@ class Row:
     reason: Reason | None = None
     outcome: Outcome | None = None
     done: tuple[str, ...] = ()
+    upkeep: bool = False
 
 
 def counts(changes: tuple[Change, ...]) -> dict[str, int]:

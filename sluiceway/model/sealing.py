@@ -12,6 +12,9 @@ __all__ = ["UNSEALED", "Seals"]
 UNSEALED = "none"
 """The seal of a row whose values could not be covered: there was no key for them yet."""
 
+NOT_COVERED = "an approval of this row does not cover values"
+"""How the note of such a row begins."""
+
 
 @dataclass(frozen=True, slots=True)
 class Seals:

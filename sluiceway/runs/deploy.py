@@ -125,10 +125,17 @@ def moved(seen: Seen, approved: str, *, repair_drift: bool) -> str:
     """Return the note of a stack that no longer is what was approved, with what may be behind it."""
     row, seals = seen.row, seen.preview.seals if seen.preview else None
     note = f"{_NOT_AS_APPROVED.format(approved)}, and the stack now gives {row.hash}."
-    if seals is not None and approved == _hash(row, seal=""):
+    if seals is not None and is_from_before_values(row, approved):
         return f"{note} {VALUES_COUNT_NOW}"
+    if row.state == "in-sync" or approved == diff_hash(Diff(row.stack)):  # what is in sync has no seal
+        seals = None
     values = "" if seals is None else f" {VALUES_HINT if seals.digests is not None else NO_KEY_HERE}"
     return f"{note}{values}" if repair_drift else f"{note}{values} {REPAIR_HINT}"
+
+
+def is_from_before_values(row: Row, approved: str | None) -> bool:
+    """Tell whether ``approved`` is the hash that this row had when approvals did not cover values yet."""
+    return row.hash not in (None, approved) and approved == _hash(row, seal="")
 
 
 def tells_of_move(note: str, approved: str) -> bool:
@@ -159,13 +166,9 @@ def _deployed(job: Job, stack: Stack, terms: Terms, started: float) -> Row:
             if job.interrupted():
                 return _refused(seen.row, INTERRUPTED)
             return replace(seen.row, outcome="failed", notes=(*seen.row.notes, UNSEEN))
-        if seen.row.state == "in-sync" and not _upkeep(seen):
+        if seen.row.state == "in-sync" and not seen.row.upkeep:
             return replace(seen.row, outcome="in-sync")
         return _decided(job, stack, private, seen, terms)
-
-
-def _upkeep(seen: Seen) -> bool:
-    return seen.preview is not None and seen.preview.upkeep
 
 
 def _decided(job: Job, stack: Stack, private: Path, seen: Seen, terms: Terms) -> Row:

@@ -13,6 +13,7 @@ from sluiceway.model.order import by_code_unit
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import CannotCheck, DriftFound, Failure
 from sluiceway.model.rows import Row, State
+from sluiceway.model.sealing import NOT_COVERED
 from sluiceway.model.stacks import Stack
 from sluiceway.runs.job import Job
 
@@ -155,6 +156,7 @@ def _fresh_row(stack: Stack, preview: Preview) -> Row:
         hash=_hash(stack, preview, changes),
         changes=changes,
         notes=preview.notes,
+        upkeep=preview.upkeep,
     )
 
 
@@ -168,7 +170,7 @@ def _with_note_on_values(row: Row, preview: Preview) -> Row:
     seals = preview.seals
     if row.hash is None or row.state == "in-sync" or seals is None or seals.digests is not None:
         return row
-    return replace(row, notes=_joined(row, (f"an approval of this row does not cover values: {seals.why}",)))
+    return replace(row, notes=_joined(row, (f"{NOT_COVERED}: {seals.why}",)))
 
 
 def _with_drift(row: Row, stack: Stack, preview: Preview, found: DriftFound | CannotCheck | Failure) -> Row:

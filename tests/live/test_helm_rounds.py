@@ -162,4 +162,4 @@ def test_stacks_side_by_side_fail_alone(shop: HelmRepo) -> None:
     assert (seen.code, list(seen.rows)) == (1, names)
     assert {name for name, row in seen.rows.items() if row["state"] == "pending"} == {*names} - {"s2"}
     assert seen.rows["s2"]["reason"]["names"]["file"] == "s2/templates/all.yaml"
-    assert len(seen.argv("version")) == 1
+    assert seen.argv("version").count(("version", "--template={{.Version}}")) == 1

@@ -11,7 +11,7 @@ from sluiceway.commands.dashboard.finding import find
 from sluiceway.commands.dashboard.records import Standing, one_standing, own_statuses, rival, tell
 from sluiceway.commands.dashboard.result import DeploymentDocument, Fate
 from sluiceway.commands.dashboard.trouble import Halt, sure
-from sluiceway.commands.dashboard.writing import post, signed, write
+from sluiceway.commands.dashboard.writing import BEFORE_VALUES, post, signed, write
 from sluiceway.commands.reporting import report
 from sluiceway.commands.settings import Exit
 from sluiceway.dashboard import (
@@ -24,11 +24,12 @@ from sluiceway.dashboard import (
     replaced,
     with_recent,
 )
+from sluiceway.dashboard.names import said
 from sluiceway.github import Problem, State
 from sluiceway.model.markdown import code
 from sluiceway.model.rows import Outcome, Row
 from sluiceway.model.stacks import Stack
-from sluiceway.runs.deploy import Approved, deploy_stack, tells_of_move
+from sluiceway.runs.deploy import NO_KEY_HERE, VALUES_COUNT_NOW, VALUES_HINT, Approved, deploy_stack, tells_of_move
 from sluiceway.runs.preview import preview_stack
 
 _STATES: dict[Outcome, State] = {
@@ -45,6 +46,12 @@ _WORDS: dict[Outcome, str] = {
     "refused": "Interrupted: nothing was deployed.",
     "failed": "The deploy failed; the run's log and summary say why.",
 }
+_CAUSES = {
+    VALUES_HINT: VALUES_HINT,
+    VALUES_COUNT_NOW: BEFORE_VALUES,
+    NO_KEY_HERE: "The job that deploys can't read the key that covers values.",
+}
+"""What the note of a stack that moved may say is behind it, and the same for who ticked."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,12 +91,12 @@ def apply(desk: Desk, number: int) -> int:
 
 def _not_ours(desk: Desk, one: Standing) -> int:
     """Say why nothing is deployed: a job that was run again finds a record that has had its job."""
-    said = f"Record {one.id} of {one.ticket.stack} is not deployed again"
+    words = f"Record {one.id} of {one.ticket.stack} is not deployed again"
     if one.succeeded:
-        desk.notice(f"{said}: it was deployed.")
+        desk.notice(f"{words}: it was deployed.")
         return Exit.DONE
     stands = f"it ended as {one.state}. {one.description}" if not one.open else _owned(desk, one)
-    desk.fail(f"{said}: {stands}")
+    desk.fail(f"{words}: {stands}")
     return Exit.FAILED
 
 
@@ -137,7 +144,8 @@ def _deployed(desk: Desk, one: Standing, stack: Stack) -> int:
     with desk.session.ending.finishing():
         ended = _put_out(desk, one, stack)
         report(desk.session, [ended.row], "deploy")
-        note = _WORDS[ended.outcome]
+        cause = _cause(desk, ended)
+        note = f"Moved: nothing was deployed. {cause}" if cause else _WORDS[ended.outcome]
         desk.result.deployments.append(_document(one, ended.outcome, note))
         if ended.outcome in ("moved", "refused"):
             desk.fail(f"{stack.id}: {note}")
@@ -156,8 +164,10 @@ def _put_out(desk: Desk, one: Standing, stack: Stack) -> Ended:
     row = deploy_stack(desk.job, stack, approve=lambda _row: Approved(one.ticket.hash), repair_drift=one.ticket.drift)
     desk.session.progress.end(stack, row)
     stuck = row.outcome == "failed" or (row.outcome == "moved" and row.reason is not None)
-    # What failed half-way shows nothing that a person could approve: look at what is left.
-    shown = preview_stack(desk.job, stack, drift=one.ticket.drift) if stuck else row
+    # What failed half-way shows nothing that a person could approve: look at what is left. Likewise at what is left
+    # to put in order, which only a preview's notes tell.
+    again = stuck or (row.upkeep and row.state == "in-sync" and not desk.job.interrupted())
+    shown = preview_stack(desk.job, stack, drift=one.ticket.drift) if again else row
     return Ended(one, row, shown)
 
 
@@ -172,8 +182,19 @@ def _show(desk: Desk, ended: Ended, at: datetime) -> None:
     if ended.outcome == "moved":
         stack, words = ended.one.ticket.stack, "was not deployed: what a deploy would do is no longer what was ticked."
         run = f"([run {desk.facts.run}]({desk.facts.run_page}), record {ended.one.id})"
-        text = f"{code(stack)} {words} Its row shows what is known of it now. {run}"
+        cause = _cause(desk, ended)
+        text = " ".join(filter(None, (code(stack), words, said(cause), "Its row shows what is known of it now.", run)))
         post(desk, issue.number, text, f"{stack} {words}")
+
+
+def _cause(desk: Desk, ended: Ended) -> str:
+    """Return what may be behind a deploy that moved, whose row may well read as before; else nothing."""
+    if ended.outcome != "moved":
+        return ""
+    if ended.row.reason is not None:
+        return failed_why(ended.row.reason, desk.settings)
+    note = next((note for note in ended.row.notes if tells_of_move(note, ended.one.ticket.hash)), "")
+    return next((words for hint, words in _CAUSES.items() if hint in note), "")
 
 
 def _drawn(desk: Desk, board: Board, ended: Ended, at: datetime) -> Board:
@@ -183,9 +204,8 @@ def _drawn(desk: Desk, board: Board, ended: Ended, at: datetime) -> Board:
     row = passed(ticket.stack, ended.shown.tool) if is_passed else _for_tickers(ended)
     fresh = draw(row, desk.settings, preview_url=desk.facts.run_page, failed=_failure(desk, board, ended, at))
     if ended.outcome == "moved":
-        fresh = cleared(
-            fresh, signed(desk, "What was ticked is no longer what a deploy would do: it was not deployed.")
-        )
+        words = f"What was ticked is no longer what a deploy would do: it was not deployed. {_cause(desk, ended)}"
+        fresh = cleared(fresh, signed(desk, words.rstrip()))
     board = replaced(board, fresh)
     if ended.outcome != "deployed":
         return board

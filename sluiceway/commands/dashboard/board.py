@@ -9,11 +9,12 @@ from sluiceway.commands.dashboard.desk import Desk
 from sluiceway.commands.dashboard.meanwhile import Meanwhile
 from sluiceway.commands.dashboard.records import Standing, all_standing, one_standing, working_row
 from sluiceway.commands.dashboard.settle import end_dead, open_by_stack, with_shown
-from sluiceway.commands.dashboard.writing import stale_noted
+from sluiceway.commands.dashboard.writing import BEFORE_VALUES, signed, stale_noted, with_notes
 from sluiceway.dashboard import Board, DashboardRow, FailedDeploy, Root, draw, scanned
 from sluiceway.dashboard.rows import WORKING
 from sluiceway.github import State
 from sluiceway.model.rows import Row
+from sluiceway.runs.deploy import is_from_before_values
 
 
 @dataclass
@@ -33,6 +34,7 @@ class Publishing:
     meanwhile: Meanwhile
     kept: set[str] = field(default_factory=set)
     _stale: set[str] = field(default_factory=set)
+    _early: set[str] = field(default_factory=set)
     _newest: int = 0
     _records: dict[int, Standing] = field(default_factory=dict)
 
@@ -66,7 +68,12 @@ class Publishing:
             after = replace(after, root=replace(after.root, full_scan_at=self.at))
         self._stale |= set(found.stale)
         unticked = {stack for stack in self._stale if not (row := after.rows.get(stack)) or not row.ticked}
-        return stale_noted(desk, after, unticked)
+        hashes = {stack: board.rows[stack].hash for stack in found.stale}
+        self._early |= {
+            row.stack for row in self.rows if row.stack in hashes and is_from_before_values(row, hashes[row.stack])
+        }
+        after = with_notes(after, dict.fromkeys(unticked & self._early, signed(desk, BEFORE_VALUES)))
+        return stale_noted(desk, after, unticked - self._early)
 
     def _root(self, board: Board, own: Age) -> Root:
         """Return whose scan the board is: a later one's, where that has seen a later commit."""

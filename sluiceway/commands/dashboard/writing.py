@@ -165,7 +165,12 @@ def _our_place(desk: Desk, edits: Sequence[Edit], draft: _Draft) -> int | None:
     return next(mine, None)
 
 
-STALE = "A tick was on what this row showed before. It shows something else now: look at it again, then tick it."
+STALE = (
+    "A tick was on what this row showed before. That, or a value that it does not show, has changed: "
+    "look at it again, then tick it."
+)
+
+BEFORE_VALUES = "The tick is from before ticks covered values too: tick again."
 
 GONE = "A tick was on what its row showed before. That row has no box now, or is gone."
 
