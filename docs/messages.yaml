@@ -391,6 +391,8 @@ reasons:
     - "The recording has no answer for a command of this stack. The log says what was asked, and what is nearest to it."
     - "The run was interrupted before this stack was looked at. Run it again."
     - "the version 1.2.0 of repo/web is not there: helm takes 1.2.1 in its place. State the version that is there in options.version."
+    - "the chart's directory crds was changed since the preview. Preview again."
+    - "what the deploy would delete was made anew since the preview: ConfigMap/shop/old. See whose it is now, and preview again."
     - "app: the 9000 objects of the manifests make an inventory of more than 1 MiB, which no ConfigMap holds. Split the stack, or take prune out of it."
     - "app: the rendered set is not the one that was previewed any more; nothing was deployed. Preview again."
     - "app: what the manifests render to, or the inventory, changed between the preview and the drift check. Check again."

@@ -3,7 +3,9 @@
 import hashlib
 import json
 import re
+from pathlib import Path
 
+from sluiceway.adapters.helm import charts
 from sluiceway.adapters.helm.manifests import decoded
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.kubernetes.ends import answered
@@ -16,10 +18,15 @@ _TOP = re.compile(r"^(?=\S)", re.MULTILINE)
 
 def start(session: Session) -> Running | None:
     """Ask for what they hold, those of its subcharts too; None for a local chart that can have none."""
-    chart = session.place.directory / session.target.chart
-    if session.target.is_local and not any((chart / name).is_dir() for name in ("crds", "charts")):
+    if session.target.is_local and not _may_have(session.place.directory / session.target.chart, session.place.root):
         return None
     return session.place.runner.start(session.commands.crds())
+
+
+def _may_have(chart: Path, root: Path) -> bool:
+    """Tell it alike before and after the dependencies are built: a recording holds the files as they were before."""
+    there = any((chart / name).is_dir() for name in ("crds", "charts"))
+    return there or any(found.lists_dependencies for found in charts.tree(chart, root).values())
 
 
 def finish(session: Session, asked: Running | None) -> str | Reason:

@@ -61,17 +61,13 @@ steps:
     stdout: preview/5-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/6-template.stdout
+    stdout: preview/6-version.stdout
   - argv:
     - helm
     - get
@@ -96,6 +92,34 @@ steps:
     stdout: preview/7-get.stdout
   - argv:
     - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/8-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/9-template.stdout
+  - argv:
+    - helm
     - diff
     - upgrade
     - worker
@@ -110,19 +134,16 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/8-diff.stdout
+    stdout: preview/10-diff.stdout
   - argv:
     - helm
-    - template
-    - worker
-    - ./
-    - --namespace=shop
-    - --dry-run=server
+    - version
+    - --short
     cwd: <root>/charts/worker
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/9-template.stdout
+    stdout: preview/11-version.stdout
   - argv:
     - helm
     - get
@@ -144,4 +165,31 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/10-get.stdout
+    stdout: preview/12-get.stdout
+  - argv:
+    - helm
+    - template
+    - worker
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    cwd: <root>/charts/worker
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/13-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
+    cwd: <root>/charts/worker
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/14-template.stdout
