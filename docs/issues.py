@@ -117,6 +117,10 @@ def _failed() -> str:
     return _drawn(_row(f"{KUBECTL}/conflict:preview", "app")).text()
 
 
+def _upkeep() -> str:
+    return _drawn(_row(f"{KUBECTL}/prune-turned-on:preview", "app")).text()
+
+
 def _in_sync() -> str:
     return _drawn(_row(f"{KUBECTL}/no-changes:preview", "app")).text()
 
@@ -204,6 +208,11 @@ ISSUES = {
         "A row without a box: app, with a link to the run. It says why: another field manager, autoscaler, holds "
         "spec.replicas. Then it says what can be done.",
         _failed,
+    ),
+    "issue-upkeep": Issue(
+        "A row in sync with a box",
+        "A row with an empty box and no counts: app. A note says that the stack's inventory is behind.",
+        _upkeep,
     ),
     "issue-in-sync": Issue("A row in sync", "A row without a box that has nothing but the stack's id, app.", _in_sync),
     "issue-last-failed": Issue(
