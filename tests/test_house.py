@@ -48,7 +48,7 @@ CANARY = re.compile("CAN" + "ARY|Q0FOQV" + "JZ")
 def files() -> tuple[Path, ...]:
     """Return every file of the project: none that a tool left there."""
     below = (path for room in ROOMS for path in (ROOT / room).rglob("*") if path.is_file())
-    above = (path for path in ROOT.iterdir() if path.is_file())
+    above = (path for path in ROOT.iterdir() if path.is_file() and path.name != ".git")
     return tuple(path for path in (*above, *below) if "__pycache__" not in path.parts)
 
 

@@ -121,13 +121,13 @@ def test_what_is_exported_holds_for_later_commands(reader: Reader) -> None:
     assert reader.follow(page) == page
 
 
-def test_a_page_is_rewritten_with_the_hashes_of_now(tmp_path: Path) -> None:
+def test_a_page_keeps_its_hashes_and_the_printed_ones_are_typed(tmp_path: Path) -> None:
     old, new = "a" * 16, "b" * 16
-    page = f"```console\n$ cat shown\n  Hash: {old}\n$ echo {old}\nold\n```\n"
+    page = f"```console\n$ cat shown\n  Hash: {old}\n$ echo {old} | cut -c1\nold\n```\n"
     reader = Reader(tmp_path / "repo", {}, {}, rewrites=True)
     (tmp_path / "repo" / "shown").write_text(f"  Hash: {new}\n", encoding="utf-8")
 
-    assert reader.follow(page) == f"```console\n$ cat shown\n  Hash: {new}\n$ echo {new}\n{new}\n```\n"
+    assert reader.follow(page) == page.replace("old", "b")
 
 
 @pytest.mark.parametrize("rewrites", [True, False])

@@ -87,6 +87,15 @@ def test_a_recorded_command_is_answered_with_what_was_printed(shelf: Shelf) -> N
     assert replay.leftovers() == ()
 
 
+def test_a_recording_from_before_a_command_grew_still_answers(shelf: Shelf) -> None:
+    shelf.write(recorded("tool", "get", stdout="out"))
+    shelf.print("out", b"as then")
+    replay = shelf.open()
+    assert shelf.run(replay, shelf.command(replay, "tool", "get", "key", newer=("key",))).stdout == b"as then"
+    lacking = shelf.run(replay, shelf.command(replay, "tool", "key", newer=("tool", "key")))
+    assert (lacking.exit_code, lacking.stdout) == (0, b"")
+
+
 def test_stdout_is_shown_line_by_line_only_where_the_command_shows_it(shelf: Shelf) -> None:
     shelf.write(recorded("tool", stdout="out"))
     shelf.print("out", b"\x1b[31mred\x1b[0m\nplain\n")

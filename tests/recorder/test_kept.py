@@ -162,6 +162,7 @@ def test_no_canary_and_nothing_volatile_is_in_a_snapshot() -> None:
 PRINTED = {
     "kubectl": [
         "CANARY-settings-greeting", "CANARY-web-banner", "CANARY-service-note", "CANARY-clock-banner",
+        "CANARY-migrate-target",
         "Q0FOQVJZLWNyZWRlbnRpYWxzLXRva2Vu",
     ],
     "helm": [
@@ -184,6 +185,7 @@ def test_the_canaries_are_where_they_should_be_missed(tool: str) -> None:
     assert [canary for canary in PRINTED[tool] if canary not in printed] == []
 
 
-def test_a_canary_that_a_tool_says_itself_is_relayed() -> None:
+def test_an_error_is_relayed_without_the_object_that_it_quotes() -> None:
     relayed = "".join(line for file, version in PLAYED for line in played(file, version)[2].relayed)
-    assert "CANARY-migrate-target" in relayed
+    assert "field is immutable" in relayed
+    assert "CANARY-migrate-target" not in relayed

@@ -162,7 +162,7 @@ def test_deploy_takes_the_hashes_of_that_command() -> None:
     several = [replace(PENDING, stack="web"), replace(PENDING, stack="db=1", hash="f" * 16)]
     words = shlex.split(deploy_command(*several))
     given_hashes = [words[index + 1] for index, word in enumerate(words) if word == "--hash"]
-    assert hashes(given_hashes, words[2:4]) == {"web": HASH, "db=1": "f" * 16}
+    assert hashes(given_hashes, words[2:4], str) == {"web": HASH, "db=1": "f" * 16}
 
 
 def test_of_too_many_stacks_none_is_picked() -> None:
