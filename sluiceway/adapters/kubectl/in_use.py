@@ -42,7 +42,9 @@ def judge_generated(
     due, notes = [], []
     for candidate in stock.generated:
         if user := users.get(candidate.live.address):
-            notes.append(_kept(candidate, f"it is generated, and {user} reads it, as it runs now. {_AFTERWARDS}"))
+            notes.append(
+                _kept(candidate, f"it is generated, and the pods that {user} had so far read it. {_AFTERWARDS}")
+            )
         elif not busy or candidate.live.address in replaced:
             notes.append(_kept(candidate, f"it is generated, and pods may still read it. {_LATER}"))
         else:
@@ -66,8 +68,8 @@ def still_needed(deletes: Sequence[Candidate], pairing: Pairing) -> Iterator[str
     for address in (candidate.live.address for candidate in deletes):
         if address in users:
             yield (
-                f"{address} is deleted while {users[address]} refers to it, as it runs now: until a rollout is over, "
-                "the old pods may need it. Taking it out one deploy later is safer"
+                f"{address} is deleted, and {users[address]} referred to it so far: until a rollout is over, the old "
+                "pods may need it. Taking it out one deploy later is safer"
             )
 
 
