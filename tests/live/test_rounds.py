@@ -164,10 +164,10 @@ def test_a_kustomization_is_what_kubectl_makes_of_it(repo: Repo) -> None:
     overlay["secretGenerator"][0]["literals"] = [f"p={SECRET}-2"]
     repo.write("app/kustomization.yaml", json.dumps(overlay))
     seen = repo.preview()
-    assert sorted(seen.changes.values()) == ["create", "delete"]
-    assert seen.changes[old] == "delete"
+    assert sorted(seen.changes.values()) == ["create"]
+    assert f"{old} is no longer in the manifests and is kept for now" in seen.notes
     repo.deploy(seen.row["hash"])
-    assert len(repo.server.names("v1", "Secret", repo.namespace)) == 1
+    assert len(repo.server.names("v1", "Secret", repo.namespace)) == 2
     assert repo.preview().row["state"] == "in-sync"
 
 
