@@ -112,3 +112,13 @@ def test_a_job_that_deleted_itself_is_no_drift(repo: Repo) -> None:
 
     assert (seen.changes, seen.drift) == ({f"Job.batch/{repo.namespace}/j": "create"}, {})
     assert "deletes itself when it is done" in seen.notes
+
+
+def test_a_delete_warns_of_the_pods_that_read_the_object(repo: Repo) -> None:
+    repo.only(prune=True)
+    reads = deployment(container={"envFrom": [{"configMapRef": {"name": "conf"}}]})
+    repo.write("app/all.yaml", documents(config_map("conf"), reads))
+    repo.put_out()
+    repo.write("app/all.yaml", documents(deployment()))
+
+    assert f"conf is deleted, and Deployment.apps/{repo.namespace}/web referred to it" in repo.preview().notes

@@ -87,7 +87,7 @@ def _unheld(manifest: Manifest, live: LiveObject, own: Entry | None, others: lis
     elif filled := [path for path in found.unheld if at_path(manifest.tree, path) != {}]:
         yield f"the stack does not hold {_paths(live, filled)} yet"
     if found.unstated:
-        yield f"the stack still holds {_paths(live, found.unstated)}, which no manifest states"
+        yield f"the stack still holds {_paths(live, found.unstated)}, which no manifest states (the value stays)"
 
 
 def _left(manifest: Manifest, live: LiveObject, own: Entry | None, others: list[Entry]) -> Iterator[str]:

@@ -68,8 +68,8 @@ def still_needed(deletes: Sequence[Candidate], pairing: Pairing) -> Iterator[str
     for address in (candidate.live.address for candidate in deletes):
         if address in users:
             yield (
-                f"{address} is deleted, and {users[address]} referred to it so far: until a rollout is over, the old "
-                "pods may need it. Taking it out one deploy later is safer"
+                f"{address} is deleted, and {users[address]} referred to it so far: its pods may need it, at least "
+                "until a rollout is over. Taking it out one deploy later is safer"
             )
 
 

@@ -26,7 +26,7 @@ def held(*entries: dict[str, Any], kind: str = "ConfigMap") -> Holding:
         ([], ["the stack does not hold it yet"]),
         ([entry(OWN, data("k"))], ["the stack does not hold it yet; it is held by kubectl (Update)"]),
         ([applied(data()), entry("edit", data("k"))], ["the stack does not hold data.k yet"]),
-        ([applied(data("k", "old"))], ["the stack still holds data.old, which no manifest states"]),
+        ([applied(data("k", "old"))], ["the stack still holds data.old, which no manifest states (the value stays)"]),
     ],
 )
 def test_what_a_deploy_puts_in_order(entries: list[dict[str, Any]], said: list[str]) -> None:
