@@ -46,17 +46,13 @@ steps:
     stdout: deploy/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/4-template.stdout
+    stdout: deploy/4-version.stdout
   - argv:
     - helm
     - get
@@ -85,6 +81,9 @@ steps:
     - web
     - ./
     - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
     - --dry-run=server
     - --values=values-shop.yaml
     cwd: <root>/charts/web
@@ -94,13 +93,41 @@ steps:
     stdout: deploy/6-template.stdout
   - argv:
     - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/7-template.stdout
+  - argv:
+    - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/8-template.stdout
+  - argv:
+    - helm
     - version
     - --template={{.Version}}
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/7-version.stdout
+    stdout: deploy/9-version.stdout
   - argv:
     - helm
     - upgrade
@@ -116,7 +143,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/8-upgrade.stdout
+    stdout: deploy/10-upgrade.stdout
 - name: after
   does: drift
   commands:
@@ -154,17 +181,13 @@ steps:
     stdout: after/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: after/4-template.stdout
+    stdout: after/4-version.stdout
   - argv:
     - helm
     - get
@@ -189,6 +212,22 @@ steps:
     stdout: after/5-get.stdout
   - argv:
     - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: after/6-template.stdout
+  - argv:
+    - helm
     - diff
     - upgrade
     - web
@@ -204,7 +243,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: after/6-diff.stdout
+    stdout: after/7-diff.stdout
   - argv:
     - helm
     - diff
@@ -224,7 +263,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: after/7-diff.stdout
+    stdout: after/8-diff.stdout
   - argv:
     - helm
     - diff
@@ -265,4 +304,4 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: after/9-get.stdout
+    stdout: after/10-get.stdout

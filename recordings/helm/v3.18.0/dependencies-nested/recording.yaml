@@ -61,16 +61,13 @@ steps:
     stdout: preview/5-diff.stdout
   - argv:
     - helm
-    - template
-    - worker
-    - ./
-    - --namespace=shop
-    - --dry-run=server
+    - version
+    - --short
     cwd: <root>/charts/worker
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/6-template.stdout
+    stdout: preview/6-version.stdout
   - argv:
     - helm
     - get
@@ -93,6 +90,41 @@ steps:
       TMPDIR: <tmp>
     exit: 1
     stderr: preview/7-get.stderr
+  - argv:
+    - helm
+    - show
+    - crds
+    - ./
+    cwd: <root>/charts/worker
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+  - argv:
+    - helm
+    - template
+    - worker
+    - ./
+    - --namespace=shop
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    cwd: <root>/charts/worker
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/9-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
+    cwd: <root>/charts/worker
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/10-template.stdout
 - name: deploy
   does: deploy
   commands:
@@ -145,16 +177,13 @@ steps:
     stdout: deploy/5-diff.stdout
   - argv:
     - helm
-    - template
-    - worker
-    - ./
-    - --namespace=shop
-    - --dry-run=server
+    - version
+    - --short
     cwd: <root>/charts/worker
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/6-template.stdout
+    stdout: deploy/6-version.stdout
   - argv:
     - helm
     - get
@@ -179,16 +208,62 @@ steps:
     stderr: deploy/7-get.stderr
   - argv:
     - helm
+    - show
+    - crds
+    - ./
+    cwd: <root>/charts/worker
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+  - argv:
+    - helm
     - template
     - worker
     - ./
+    - --namespace=shop
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    cwd: <root>/charts/worker
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/9-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
     - --namespace=shop
     - --dry-run=server
     cwd: <root>/charts/worker
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/8-template.stdout
+    stdout: deploy/10-template.stdout
+  - argv:
+    - helm
+    - template
+    - worker
+    - ./
+    - --namespace=shop
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    cwd: <root>/charts/worker
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/11-template.stdout
+  - argv:
+    - helm
+    - show
+    - crds
+    - ./
+    cwd: <root>/charts/worker
+    env:
+      TMPDIR: <tmp>
+    exit: 0
   - argv:
     - helm
     - version
@@ -197,7 +272,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/9-version.stdout
+    stdout: deploy/13-version.stdout
   - argv:
     - helm
     - upgrade
@@ -212,7 +287,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/10-upgrade.stdout
+    stdout: deploy/14-upgrade.stdout
 - name: after
   does: preview
   commands:
@@ -265,16 +340,13 @@ steps:
     stdout: after/5-diff.stdout
   - argv:
     - helm
-    - template
-    - worker
-    - ./
-    - --namespace=shop
-    - --dry-run=server
+    - version
+    - --short
     cwd: <root>/charts/worker
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: after/6-template.stdout
+    stdout: after/6-version.stdout
   - argv:
     - helm
     - get
@@ -297,3 +369,18 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: after/7-get.stdout
+  - argv:
+    - helm
+    - template
+    - worker
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    cwd: <root>/charts/worker
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: after/8-template.stdout

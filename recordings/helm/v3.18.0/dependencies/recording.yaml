@@ -63,16 +63,13 @@ steps:
     stdout: preview/4-diff.stdout
   - argv:
     - helm
-    - template
-    - worker
-    - ./
-    - --namespace=shop
-    - --dry-run=server
+    - version
+    - --short
     cwd: <root>/charts/worker
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/5-template.stdout
+    stdout: preview/5-version.stdout
   - argv:
     - helm
     - get
@@ -95,6 +92,41 @@ steps:
       TMPDIR: <tmp>
     exit: 1
     stderr: preview/6-get.stderr
+  - argv:
+    - helm
+    - show
+    - crds
+    - ./
+    cwd: <root>/charts/worker
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+  - argv:
+    - helm
+    - template
+    - worker
+    - ./
+    - --namespace=shop
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    cwd: <root>/charts/worker
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/8-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
+    cwd: <root>/charts/worker
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/9-template.stdout
 - name: changed
   does: preview
   commands:
@@ -139,16 +171,13 @@ steps:
     stdout: changed/4-diff.stdout
   - argv:
     - helm
-    - template
-    - worker
-    - ./
-    - --namespace=shop
-    - --dry-run=server
+    - version
+    - --short
     cwd: <root>/charts/worker
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: changed/5-template.stdout
+    stdout: changed/5-version.stdout
   - argv:
     - helm
     - get
@@ -171,3 +200,30 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: changed/6-get.stdout
+  - argv:
+    - helm
+    - template
+    - worker
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    cwd: <root>/charts/worker
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: changed/7-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
+    cwd: <root>/charts/worker
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: changed/8-template.stdout

@@ -46,17 +46,13 @@ steps:
     stdout: deploy/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/4-template.stdout
+    stdout: deploy/4-version.stdout
   - argv:
     - helm
     - get
@@ -85,6 +81,9 @@ steps:
     - web
     - ./
     - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
     - --dry-run=server
     - --values=values-shop.yaml
     cwd: <root>/charts/web
@@ -94,13 +93,41 @@ steps:
     stdout: deploy/6-template.stdout
   - argv:
     - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/7-template.stdout
+  - argv:
+    - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/8-template.stdout
+  - argv:
+    - helm
     - version
     - --template={{.Version}}
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/7-version.stdout
+    stdout: deploy/9-version.stdout
   - argv:
     - helm
     - upgrade
@@ -116,7 +143,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 1
-    stderr: deploy/8-upgrade.stderr
+    stderr: deploy/10-upgrade.stderr
 - name: after
   does: preview
   commands:
@@ -154,17 +181,13 @@ steps:
     stdout: after/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: after/4-template.stdout
+    stdout: after/4-version.stdout
   - argv:
     - helm
     - get
@@ -187,3 +210,31 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: after/5-get.stdout
+  - argv:
+    - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: after/6-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: after/7-template.stdout

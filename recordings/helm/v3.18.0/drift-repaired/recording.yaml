@@ -45,17 +45,13 @@ steps:
     stdout: deploy/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/4-template.stdout
+    stdout: deploy/4-version.stdout
   - argv:
     - helm
     - get
@@ -80,22 +76,20 @@ steps:
     stdout: deploy/5-get.stdout
   - argv:
     - helm
-    - diff
-    - upgrade
+    - template
     - web
     - ./
     - --namespace=shop
-    - --install
-    - --reset-values
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
     - --dry-run=server
-    - --output=structured
-    - --no-color
     - --values=values-shop.yaml
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/6-diff.stdout
+    stdout: deploy/6-template.stdout
   - argv:
     - helm
     - diff
@@ -106,8 +100,6 @@ steps:
     - --install
     - --reset-values
     - --dry-run=server
-    - --three-way-merge
-    - --no-hooks
     - --output=structured
     - --no-color
     - --values=values-shop.yaml
@@ -128,7 +120,7 @@ steps:
     - --dry-run=server
     - --three-way-merge
     - --no-hooks
-    - --output=diff
+    - --output=structured
     - --no-color
     - --values=values-shop.yaml
     cwd: <root>/charts/web
@@ -136,6 +128,26 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: deploy/8-diff.stdout
+  - argv:
+    - helm
+    - diff
+    - upgrade
+    - web
+    - ./
+    - --namespace=shop
+    - --install
+    - --reset-values
+    - --dry-run=server
+    - --three-way-merge
+    - --no-hooks
+    - --output=diff
+    - --no-color
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/9-diff.stdout
   - argv:
     - helm
     - get
@@ -157,20 +169,35 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/9-get.stdout
+    stdout: deploy/10-get.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/11-template.stdout
   - argv:
     - helm
     - template
     - web
     - ./
     - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
     - --dry-run=server
     - --values=values-shop.yaml
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/10-template.stdout
+    stdout: deploy/12-template.stdout
   - argv:
     - helm
     - version
@@ -179,7 +206,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/11-version.stdout
+    stdout: deploy/13-version.stdout
   - argv:
     - helm
     - upgrade
@@ -195,7 +222,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/12-upgrade.stdout
+    stdout: deploy/14-upgrade.stdout
 - name: repaired
   does: drift
   commands:
@@ -233,17 +260,13 @@ steps:
     stdout: repaired/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: repaired/4-template.stdout
+    stdout: repaired/4-version.stdout
   - argv:
     - helm
     - get
@@ -268,6 +291,22 @@ steps:
     stdout: repaired/5-get.stdout
   - argv:
     - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: repaired/6-template.stdout
+  - argv:
+    - helm
     - diff
     - upgrade
     - web
@@ -283,7 +322,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: repaired/6-diff.stdout
+    stdout: repaired/7-diff.stdout
   - argv:
     - helm
     - diff
@@ -303,7 +342,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: repaired/7-diff.stdout
+    stdout: repaired/8-diff.stdout
   - argv:
     - helm
     - diff
@@ -344,4 +383,4 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: repaired/9-get.stdout
+    stdout: repaired/10-get.stdout

@@ -46,17 +46,13 @@ steps:
     stdout: drift/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/4-template.stdout
+    stdout: drift/4-version.stdout
   - argv:
     - helm
     - get
@@ -81,22 +77,20 @@ steps:
     stdout: drift/5-get.stdout
   - argv:
     - helm
-    - diff
-    - upgrade
+    - template
     - web
     - ./
     - --namespace=shop
-    - --install
-    - --reset-values
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
     - --dry-run=server
-    - --output=structured
-    - --no-color
     - --values=values-shop.yaml
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/6-diff.stdout
+    stdout: drift/6-template.stdout
   - argv:
     - helm
     - diff
@@ -107,8 +101,6 @@ steps:
     - --install
     - --reset-values
     - --dry-run=server
-    - --three-way-merge
-    - --no-hooks
     - --output=structured
     - --no-color
     - --values=values-shop.yaml
@@ -129,7 +121,7 @@ steps:
     - --dry-run=server
     - --three-way-merge
     - --no-hooks
-    - --output=diff
+    - --output=structured
     - --no-color
     - --values=values-shop.yaml
     cwd: <root>/charts/web
@@ -137,6 +129,26 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: drift/8-diff.stdout
+  - argv:
+    - helm
+    - diff
+    - upgrade
+    - web
+    - ./
+    - --namespace=shop
+    - --install
+    - --reset-values
+    - --dry-run=server
+    - --three-way-merge
+    - --no-hooks
+    - --output=diff
+    - --no-color
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/9-diff.stdout
   - argv:
     - helm
     - get
@@ -158,4 +170,16 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/9-get.stdout
+    stdout: drift/10-get.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/11-template.stdout

@@ -46,17 +46,13 @@ steps:
     stderr: preview/3-diff.stderr
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/4-template.stdout
+    stdout: preview/4-version.stdout
   - argv:
     - helm
     - get
@@ -79,3 +75,19 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: preview/5-get.stdout
+  - argv:
+    - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/6-template.stdout

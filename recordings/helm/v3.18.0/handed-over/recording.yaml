@@ -46,17 +46,13 @@ steps:
     stdout: drift/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/4-template.stdout
+    stdout: drift/4-version.stdout
   - argv:
     - helm
     - get
@@ -81,22 +77,20 @@ steps:
     stdout: drift/5-get.stdout
   - argv:
     - helm
-    - diff
-    - upgrade
+    - template
     - web
     - ./
     - --namespace=shop
-    - --install
-    - --reset-values
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
     - --dry-run=server
-    - --output=structured
-    - --no-color
     - --values=values-shop.yaml
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/6-diff.stdout
+    stdout: drift/6-template.stdout
   - argv:
     - helm
     - diff
@@ -107,8 +101,6 @@ steps:
     - --install
     - --reset-values
     - --dry-run=server
-    - --three-way-merge
-    - --no-hooks
     - --output=structured
     - --no-color
     - --values=values-shop.yaml
@@ -129,7 +121,7 @@ steps:
     - --dry-run=server
     - --three-way-merge
     - --no-hooks
-    - --output=diff
+    - --output=structured
     - --no-color
     - --values=values-shop.yaml
     cwd: <root>/charts/web
@@ -137,6 +129,26 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: drift/8-diff.stdout
+  - argv:
+    - helm
+    - diff
+    - upgrade
+    - web
+    - ./
+    - --namespace=shop
+    - --install
+    - --reset-values
+    - --dry-run=server
+    - --three-way-merge
+    - --no-hooks
+    - --output=diff
+    - --no-color
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/9-diff.stdout
   - argv:
     - helm
     - get
@@ -158,7 +170,19 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/9-get.stdout
+    stdout: drift/10-get.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/11-template.stdout
 - name: deploy
   does: deploy
   commands:
@@ -196,17 +220,13 @@ steps:
     stdout: deploy/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/4-template.stdout
+    stdout: deploy/4-version.stdout
   - argv:
     - helm
     - get
@@ -231,22 +251,20 @@ steps:
     stdout: deploy/5-get.stdout
   - argv:
     - helm
-    - diff
-    - upgrade
+    - template
     - web
     - ./
     - --namespace=shop
-    - --install
-    - --reset-values
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
     - --dry-run=server
-    - --output=structured
-    - --no-color
     - --values=values-shop.yaml
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/6-diff.stdout
+    stdout: deploy/6-template.stdout
   - argv:
     - helm
     - diff
@@ -257,8 +275,6 @@ steps:
     - --install
     - --reset-values
     - --dry-run=server
-    - --three-way-merge
-    - --no-hooks
     - --output=structured
     - --no-color
     - --values=values-shop.yaml
@@ -279,7 +295,7 @@ steps:
     - --dry-run=server
     - --three-way-merge
     - --no-hooks
-    - --output=diff
+    - --output=structured
     - --no-color
     - --values=values-shop.yaml
     cwd: <root>/charts/web
@@ -287,6 +303,26 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: deploy/8-diff.stdout
+  - argv:
+    - helm
+    - diff
+    - upgrade
+    - web
+    - ./
+    - --namespace=shop
+    - --install
+    - --reset-values
+    - --dry-run=server
+    - --three-way-merge
+    - --no-hooks
+    - --output=diff
+    - --no-color
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/9-diff.stdout
   - argv:
     - helm
     - get
@@ -308,20 +344,35 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/9-get.stdout
+    stdout: deploy/10-get.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/11-template.stdout
   - argv:
     - helm
     - template
     - web
     - ./
     - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
     - --dry-run=server
     - --values=values-shop.yaml
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/10-template.stdout
+    stdout: deploy/12-template.stdout
   - argv:
     - helm
     - version
@@ -330,7 +381,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/11-version.stdout
+    stdout: deploy/13-version.stdout
   - argv:
     - helm
     - upgrade
@@ -346,7 +397,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/12-upgrade.stdout
+    stdout: deploy/14-upgrade.stdout
 - name: repaired
   does: drift
   commands:
@@ -384,17 +435,13 @@ steps:
     stdout: repaired/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: repaired/4-template.stdout
+    stdout: repaired/4-version.stdout
   - argv:
     - helm
     - get
@@ -419,6 +466,22 @@ steps:
     stdout: repaired/5-get.stdout
   - argv:
     - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: repaired/6-template.stdout
+  - argv:
+    - helm
     - diff
     - upgrade
     - web
@@ -434,7 +497,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: repaired/6-diff.stdout
+    stdout: repaired/7-diff.stdout
   - argv:
     - helm
     - diff
@@ -454,7 +517,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: repaired/7-diff.stdout
+    stdout: repaired/8-diff.stdout
   - argv:
     - helm
     - diff
@@ -495,4 +558,4 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: repaired/9-get.stdout
+    stdout: repaired/10-get.stdout

@@ -45,17 +45,13 @@ steps:
     stdout: preview/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/4-template.stdout
+    stdout: preview/4-version.stdout
   - argv:
     - helm
     - get
@@ -80,23 +76,27 @@ steps:
     stdout: preview/5-get.stdout
   - argv:
     - helm
-    - version
-    - --template={{.Version}}
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: preview/6-version.stdout
-  - argv:
-    - helm
     - template
     - web
     - ./
     - --namespace=shop
     - --is-upgrade
     - --validate
+    - --disable-openapi-validation
     - --dry-run=server
     - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/6-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
@@ -139,17 +139,13 @@ steps:
     stdout: deploy/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/4-template.stdout
+    stdout: deploy/4-version.stdout
   - argv:
     - helm
     - get
@@ -174,23 +170,27 @@ steps:
     stdout: deploy/5-get.stdout
   - argv:
     - helm
-    - version
-    - --template={{.Version}}
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/6-version.stdout
-  - argv:
-    - helm
     - template
     - web
     - ./
     - --namespace=shop
     - --is-upgrade
     - --validate
+    - --disable-openapi-validation
     - --dry-run=server
     - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/6-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
@@ -202,6 +202,9 @@ steps:
     - web
     - ./
     - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
     - --dry-run=server
     - --values=values-shop.yaml
     cwd: <root>/charts/web
@@ -271,17 +274,13 @@ steps:
     stdout: after/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: after/4-template.stdout
+    stdout: after/4-version.stdout
   - argv:
     - helm
     - get
@@ -304,3 +303,19 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: after/5-get.stdout
+  - argv:
+    - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: after/6-template.stdout

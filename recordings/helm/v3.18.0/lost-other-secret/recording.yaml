@@ -46,17 +46,13 @@ steps:
     stdout: text/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: text/4-template.stdout
+    stdout: text/4-version.stdout
   - argv:
     - helm
     - get
@@ -81,23 +77,27 @@ steps:
     stdout: text/5-get.stdout
   - argv:
     - helm
-    - version
-    - --template={{.Version}}
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: text/6-version.stdout
-  - argv:
-    - helm
     - template
     - web
     - ./
     - --namespace=shop
     - --is-upgrade
     - --validate
+    - --disable-openapi-validation
     - --dry-run=server
     - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: text/6-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
@@ -140,17 +140,13 @@ steps:
     stdout: number/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: number/4-template.stdout
+    stdout: number/4-version.stdout
   - argv:
     - helm
     - get
@@ -175,23 +171,27 @@ steps:
     stdout: number/5-get.stdout
   - argv:
     - helm
-    - version
-    - --template={{.Version}}
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: number/6-version.stdout
-  - argv:
-    - helm
     - template
     - web
     - ./
     - --namespace=shop
     - --is-upgrade
     - --validate
+    - --disable-openapi-validation
     - --dry-run=server
     - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: number/6-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>

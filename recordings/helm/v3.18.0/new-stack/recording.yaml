@@ -45,17 +45,13 @@ steps:
     stdout: preview/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/4-template.stdout
+    stdout: preview/4-version.stdout
   - argv:
     - helm
     - get
@@ -78,6 +74,33 @@ steps:
       TMPDIR: <tmp>
     exit: 1
     stderr: preview/5-get.stderr
+  - argv:
+    - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/6-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/7-template.stdout
 - name: drift
   does: drift
   commands:
@@ -115,17 +138,13 @@ steps:
     stdout: drift/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/4-template.stdout
+    stdout: drift/4-version.stdout
   - argv:
     - helm
     - get
@@ -150,6 +169,33 @@ steps:
     stderr: drift/5-get.stderr
   - argv:
     - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/6-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/7-template.stdout
+  - argv:
+    - helm
     - diff
     - upgrade
     - web
@@ -165,7 +211,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/6-diff.stdout
+    stdout: drift/8-diff.stdout
   - argv:
     - helm
     - diff
@@ -185,7 +231,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/7-diff.stdout
+    stdout: drift/9-diff.stdout
   - argv:
     - helm
     - diff
@@ -205,7 +251,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/8-diff.stdout
+    stdout: drift/10-diff.stdout
   - argv:
     - helm
     - get
@@ -227,4 +273,4 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 1
-    stderr: drift/9-get.stderr
+    stderr: drift/11-get.stderr

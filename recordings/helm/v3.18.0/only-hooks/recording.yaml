@@ -44,16 +44,13 @@ steps:
     stdout: preview/3-diff.stdout
   - argv:
     - helm
-    - template
-    - notice
-    - ./
-    - --namespace=shop
-    - --dry-run=server
+    - version
+    - --short
     cwd: <root>/charts/notice
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/4-template.stdout
+    stdout: preview/4-version.stdout
   - argv:
     - helm
     - get
@@ -76,6 +73,32 @@ steps:
       TMPDIR: <tmp>
     exit: 1
     stderr: preview/5-get.stderr
+  - argv:
+    - helm
+    - template
+    - notice
+    - ./
+    - --namespace=shop
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    cwd: <root>/charts/notice
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/6-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
+    cwd: <root>/charts/notice
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/7-template.stdout
 - name: deploy
   does: deploy
   commands:
@@ -112,16 +135,13 @@ steps:
     stdout: deploy/3-diff.stdout
   - argv:
     - helm
-    - template
-    - notice
-    - ./
-    - --namespace=shop
-    - --dry-run=server
+    - version
+    - --short
     cwd: <root>/charts/notice
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/4-template.stdout
+    stdout: deploy/4-version.stdout
   - argv:
     - helm
     - get
@@ -150,6 +170,8 @@ steps:
     - notice
     - ./
     - --namespace=shop
+    - --validate
+    - --disable-openapi-validation
     - --dry-run=server
     cwd: <root>/charts/notice
     env:
@@ -158,13 +180,39 @@ steps:
     stdout: deploy/6-template.stdout
   - argv:
     - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
+    cwd: <root>/charts/notice
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/7-template.stdout
+  - argv:
+    - helm
+    - template
+    - notice
+    - ./
+    - --namespace=shop
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    cwd: <root>/charts/notice
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/8-template.stdout
+  - argv:
+    - helm
     - version
     - --template={{.Version}}
     cwd: <root>/charts/notice
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/7-version.stdout
+    stdout: deploy/9-version.stdout
   - argv:
     - helm
     - upgrade
@@ -179,7 +227,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/8-upgrade.stdout
+    stdout: deploy/10-upgrade.stdout
 - name: drift
   does: drift
   commands:
@@ -216,16 +264,13 @@ steps:
     stdout: drift/3-diff.stdout
   - argv:
     - helm
-    - template
-    - notice
-    - ./
-    - --namespace=shop
-    - --dry-run=server
+    - version
+    - --short
     cwd: <root>/charts/notice
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/4-template.stdout
+    stdout: drift/4-version.stdout
   - argv:
     - helm
     - get
@@ -250,6 +295,21 @@ steps:
     stdout: drift/5-get.stdout
   - argv:
     - helm
+    - template
+    - notice
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    cwd: <root>/charts/notice
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/6-template.stdout
+  - argv:
+    - helm
     - diff
     - upgrade
     - notice
@@ -264,7 +324,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/6-diff.stdout
+    stdout: drift/7-diff.stdout
   - argv:
     - helm
     - diff
@@ -283,7 +343,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/7-diff.stdout
+    stdout: drift/8-diff.stdout
   - argv:
     - helm
     - diff
@@ -323,4 +383,4 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/9-get.stdout
+    stdout: drift/10-get.stdout

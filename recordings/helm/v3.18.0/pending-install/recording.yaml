@@ -45,17 +45,13 @@ steps:
     stdout: preview/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/4-template.stdout
+    stdout: preview/4-version.stdout
   - argv:
     - helm
     - get
@@ -91,23 +87,27 @@ steps:
     stdout: preview/6-history.stdout
   - argv:
     - helm
-    - version
-    - --template={{.Version}}
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: preview/7-version.stdout
-  - argv:
-    - helm
     - template
     - web
     - ./
     - --namespace=shop
     - --is-upgrade
     - --validate
+    - --disable-openapi-validation
     - --dry-run=server
     - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/7-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
@@ -150,17 +150,13 @@ steps:
     stdout: deploy/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/4-template.stdout
+    stdout: deploy/4-version.stdout
   - argv:
     - helm
     - get
@@ -196,23 +192,27 @@ steps:
     stdout: deploy/6-history.stdout
   - argv:
     - helm
-    - version
-    - --template={{.Version}}
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/7-version.stdout
-  - argv:
-    - helm
     - template
     - web
     - ./
     - --namespace=shop
     - --is-upgrade
     - --validate
+    - --disable-openapi-validation
     - --dry-run=server
     - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/7-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
@@ -224,6 +224,9 @@ steps:
     - web
     - ./
     - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
     - --dry-run=server
     - --values=values-shop.yaml
     cwd: <root>/charts/web

@@ -46,17 +46,13 @@ steps:
     stdout: preview/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/4-template.stdout
+    stdout: preview/4-version.stdout
   - argv:
     - helm
     - get
@@ -115,23 +111,27 @@ steps:
     stdout: preview/7-get.stdout
   - argv:
     - helm
-    - version
-    - --template={{.Version}}
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: preview/8-version.stdout
-  - argv:
-    - helm
     - template
     - web
     - ./
     - --namespace=shop
     - --is-upgrade
     - --validate
+    - --disable-openapi-validation
     - --dry-run=server
     - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/8-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
@@ -174,17 +174,13 @@ steps:
     stdout: deploy/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/4-template.stdout
+    stdout: deploy/4-version.stdout
   - argv:
     - helm
     - get
@@ -243,23 +239,27 @@ steps:
     stdout: deploy/7-get.stdout
   - argv:
     - helm
-    - version
-    - --template={{.Version}}
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/8-version.stdout
-  - argv:
-    - helm
     - template
     - web
     - ./
     - --namespace=shop
     - --is-upgrade
     - --validate
+    - --disable-openapi-validation
     - --dry-run=server
     - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/8-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
@@ -271,6 +271,9 @@ steps:
     - web
     - ./
     - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
     - --dry-run=server
     - --values=values-shop.yaml
     cwd: <root>/charts/web
@@ -351,17 +354,13 @@ steps:
     stdout: rolled-back/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: rolled-back/4-template.stdout
+    stdout: rolled-back/4-version.stdout
   - argv:
     - helm
     - get
@@ -390,6 +389,9 @@ steps:
     - web
     - ./
     - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
     - --dry-run=server
     - --values=values-shop.yaml
     cwd: <root>/charts/web
@@ -399,13 +401,41 @@ steps:
     stdout: rolled-back/6-template.stdout
   - argv:
     - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: rolled-back/7-template.stdout
+  - argv:
+    - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: rolled-back/8-template.stdout
+  - argv:
+    - helm
     - version
     - --template={{.Version}}
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: rolled-back/7-version.stdout
+    stdout: rolled-back/9-version.stdout
   - argv:
     - helm
     - upgrade
@@ -421,4 +451,4 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: rolled-back/8-upgrade.stdout
+    stdout: rolled-back/10-upgrade.stdout

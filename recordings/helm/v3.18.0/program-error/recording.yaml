@@ -45,17 +45,13 @@ steps:
     stderr: not-rendered/3-diff.stderr
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
-    exit: 1
-    stderr: not-rendered/4-template.stderr
+    exit: 0
+    stdout: not-rendered/4-version.stdout
   - argv:
     - helm
     - get
@@ -78,6 +74,21 @@ steps:
       TMPDIR: <tmp>
     exit: 1
     stderr: not-rendered/5-get.stderr
+  - argv:
+    - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 1
+    stderr: not-rendered/6-template.stderr
 - name: not-yaml
   does: preview
   commands:
@@ -115,17 +126,13 @@ steps:
     stderr: not-yaml/3-diff.stderr
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
-    exit: 1
-    stderr: not-yaml/4-template.stderr
+    exit: 0
+    stdout: not-yaml/4-version.stdout
   - argv:
     - helm
     - get
@@ -148,3 +155,18 @@ steps:
       TMPDIR: <tmp>
     exit: 1
     stderr: not-yaml/5-get.stderr
+  - argv:
+    - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 1
+    stderr: not-yaml/6-template.stderr

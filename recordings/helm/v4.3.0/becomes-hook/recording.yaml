@@ -46,17 +46,13 @@ steps:
     stdout: preview/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/4-template.stdout
+    stdout: preview/4-version.stdout
   - argv:
     - helm
     - get
@@ -81,22 +77,26 @@ steps:
     stdout: preview/5-get.stdout
   - argv:
     - helm
-    - version
-    - --template={{.Version}}
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: preview/6-version.stdout
-  - argv:
-    - helm
     - template
     - web
     - ./
     - --namespace=shop
     - --is-upgrade
+    - --disable-openapi-validation
     - --dry-run=server
     - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/6-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
@@ -139,17 +139,13 @@ steps:
     stdout: drift/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/4-template.stdout
+    stdout: drift/4-version.stdout
   - argv:
     - helm
     - get
@@ -174,22 +170,26 @@ steps:
     stdout: drift/5-get.stdout
   - argv:
     - helm
-    - version
-    - --template={{.Version}}
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: drift/6-version.stdout
-  - argv:
-    - helm
     - template
     - web
     - ./
     - --namespace=shop
     - --is-upgrade
+    - --disable-openapi-validation
     - --dry-run=server
     - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/6-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
@@ -312,17 +312,13 @@ steps:
     stdout: deploy/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/4-template.stdout
+    stdout: deploy/4-version.stdout
   - argv:
     - helm
     - get
@@ -347,22 +343,26 @@ steps:
     stdout: deploy/5-get.stdout
   - argv:
     - helm
-    - version
-    - --template={{.Version}}
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/6-version.stdout
-  - argv:
-    - helm
     - template
     - web
     - ./
     - --namespace=shop
     - --is-upgrade
+    - --disable-openapi-validation
     - --dry-run=server
     - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/6-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
@@ -374,6 +374,8 @@ steps:
     - web
     - ./
     - --namespace=shop
+    - --is-upgrade
+    - --disable-openapi-validation
     - --dry-run=server
     - --values=values-shop.yaml
     cwd: <root>/charts/web
@@ -383,13 +385,25 @@ steps:
     stdout: deploy/8-template.stdout
   - argv:
     - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/9-template.stdout
+  - argv:
+    - helm
     - version
     - --template={{.Version}}
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/9-version.stdout
+    stdout: deploy/10-version.stdout
   - argv:
     - helm
     - upgrade
@@ -405,7 +419,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/10-upgrade.stdout
+    stdout: deploy/11-upgrade.stdout
 - name: after
   does: preview
   commands:
@@ -443,17 +457,13 @@ steps:
     stdout: after/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: after/4-template.stdout
+    stdout: after/4-version.stdout
   - argv:
     - helm
     - get
@@ -476,3 +486,18 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: after/5-get.stdout
+  - argv:
+    - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: after/6-template.stdout

@@ -46,17 +46,13 @@ steps:
     stdout: drift/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/4-template.stdout
+    stdout: drift/4-version.stdout
   - argv:
     - helm
     - get
@@ -81,6 +77,33 @@ steps:
     stdout: drift/5-get.stdout
   - argv:
     - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/6-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/7-template.stdout
+  - argv:
+    - helm
     - diff
     - upgrade
     - web
@@ -96,7 +119,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/6-diff.stdout
+    stdout: drift/8-diff.stdout
   - argv:
     - helm
     - diff
@@ -116,7 +139,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/7-diff.stdout
+    stdout: drift/9-diff.stdout
   - argv:
     - helm
     - diff
@@ -136,7 +159,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/8-diff.stdout
+    stdout: drift/10-diff.stdout
   - argv:
     - helm
     - get
@@ -158,4 +181,4 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/9-get.stdout
+    stdout: drift/11-get.stdout

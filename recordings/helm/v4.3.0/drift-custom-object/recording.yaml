@@ -45,17 +45,13 @@ steps:
     stdout: drift/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/4-template.stdout
+    stdout: drift/4-version.stdout
   - argv:
     - helm
     - get
@@ -80,6 +76,21 @@ steps:
     stdout: drift/5-get.stdout
   - argv:
     - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/6-template.stdout
+  - argv:
+    - helm
     - diff
     - upgrade
     - web
@@ -95,7 +106,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/6-diff.stdout
+    stdout: drift/7-diff.stdout
   - argv:
     - helm
     - diff
@@ -115,7 +126,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/7-diff.stdout
+    stdout: drift/8-diff.stdout
   - argv:
     - helm
     - diff
@@ -156,7 +167,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/9-get.stdout
+    stdout: drift/10-get.stdout
 - name: deploy
   does: deploy
   commands:
@@ -194,17 +205,13 @@ steps:
     stdout: deploy/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/4-template.stdout
+    stdout: deploy/4-version.stdout
   - argv:
     - helm
     - get
@@ -229,6 +236,21 @@ steps:
     stdout: deploy/5-get.stdout
   - argv:
     - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/6-template.stdout
+  - argv:
+    - helm
     - diff
     - upgrade
     - web
@@ -244,7 +266,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/6-diff.stdout
+    stdout: deploy/7-diff.stdout
   - argv:
     - helm
     - diff
@@ -264,7 +286,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/7-diff.stdout
+    stdout: deploy/8-diff.stdout
   - argv:
     - helm
     - diff
@@ -305,7 +327,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/9-get.stdout
+    stdout: deploy/10-get.stdout
 - name: repaired
   does: drift
   commands:
@@ -343,17 +365,13 @@ steps:
     stdout: repaired/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: repaired/4-template.stdout
+    stdout: repaired/4-version.stdout
   - argv:
     - helm
     - get
@@ -378,6 +396,21 @@ steps:
     stdout: repaired/5-get.stdout
   - argv:
     - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: repaired/6-template.stdout
+  - argv:
+    - helm
     - diff
     - upgrade
     - web
@@ -393,7 +426,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: repaired/6-diff.stdout
+    stdout: repaired/7-diff.stdout
   - argv:
     - helm
     - diff
@@ -413,7 +446,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: repaired/7-diff.stdout
+    stdout: repaired/8-diff.stdout
   - argv:
     - helm
     - diff
@@ -454,4 +487,4 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: repaired/9-get.stdout
+    stdout: repaired/10-get.stdout

@@ -46,17 +46,13 @@ steps:
     stdout: drift/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/4-template.stdout
+    stdout: drift/4-version.stdout
   - argv:
     - helm
     - get
@@ -81,22 +77,19 @@ steps:
     stdout: drift/5-get.stdout
   - argv:
     - helm
-    - diff
-    - upgrade
+    - template
     - web
     - ./
     - --namespace=shop
-    - --install
-    - --reset-values
+    - --is-upgrade
+    - --disable-openapi-validation
     - --dry-run=server
-    - --output=structured
-    - --no-color
     - --values=values-shop.yaml
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/6-diff.stdout
+    stdout: drift/6-template.stdout
   - argv:
     - helm
     - diff
@@ -107,8 +100,6 @@ steps:
     - --install
     - --reset-values
     - --dry-run=server
-    - --three-way-merge
-    - --no-hooks
     - --output=structured
     - --no-color
     - --values=values-shop.yaml
@@ -129,7 +120,7 @@ steps:
     - --dry-run=server
     - --three-way-merge
     - --no-hooks
-    - --output=diff
+    - --output=structured
     - --no-color
     - --values=values-shop.yaml
     cwd: <root>/charts/web
@@ -137,6 +128,26 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: drift/8-diff.stdout
+  - argv:
+    - helm
+    - diff
+    - upgrade
+    - web
+    - ./
+    - --namespace=shop
+    - --install
+    - --reset-values
+    - --dry-run=server
+    - --three-way-merge
+    - --no-hooks
+    - --output=diff
+    - --no-color
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/9-diff.stdout
   - argv:
     - helm
     - get
@@ -158,7 +169,19 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/9-get.stdout
+    stdout: drift/10-get.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/11-template.stdout
 - name: deploy
   does: deploy
   commands:
@@ -196,17 +219,13 @@ steps:
     stdout: deploy/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/4-template.stdout
+    stdout: deploy/4-version.stdout
   - argv:
     - helm
     - get
@@ -231,22 +250,19 @@ steps:
     stdout: deploy/5-get.stdout
   - argv:
     - helm
-    - diff
-    - upgrade
+    - template
     - web
     - ./
     - --namespace=shop
-    - --install
-    - --reset-values
+    - --is-upgrade
+    - --disable-openapi-validation
     - --dry-run=server
-    - --output=structured
-    - --no-color
     - --values=values-shop.yaml
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/6-diff.stdout
+    stdout: deploy/6-template.stdout
   - argv:
     - helm
     - diff
@@ -257,8 +273,6 @@ steps:
     - --install
     - --reset-values
     - --dry-run=server
-    - --three-way-merge
-    - --no-hooks
     - --output=structured
     - --no-color
     - --values=values-shop.yaml
@@ -279,7 +293,7 @@ steps:
     - --dry-run=server
     - --three-way-merge
     - --no-hooks
-    - --output=diff
+    - --output=structured
     - --no-color
     - --values=values-shop.yaml
     cwd: <root>/charts/web
@@ -287,6 +301,26 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: deploy/8-diff.stdout
+  - argv:
+    - helm
+    - diff
+    - upgrade
+    - web
+    - ./
+    - --namespace=shop
+    - --install
+    - --reset-values
+    - --dry-run=server
+    - --three-way-merge
+    - --no-hooks
+    - --output=diff
+    - --no-color
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/9-diff.stdout
   - argv:
     - helm
     - get
@@ -308,20 +342,34 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/9-get.stdout
+    stdout: deploy/10-get.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/11-template.stdout
   - argv:
     - helm
     - template
     - web
     - ./
     - --namespace=shop
+    - --is-upgrade
+    - --disable-openapi-validation
     - --dry-run=server
     - --values=values-shop.yaml
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/10-template.stdout
+    stdout: deploy/12-template.stdout
   - argv:
     - helm
     - version
@@ -330,7 +378,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/11-version.stdout
+    stdout: deploy/13-version.stdout
   - argv:
     - helm
     - get
@@ -342,7 +390,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/12-get.stdout
+    stdout: deploy/14-get.stdout
   - argv:
     - helm
     - upgrade
@@ -358,7 +406,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/13-upgrade.stdout
+    stdout: deploy/15-upgrade.stdout
 - name: repaired
   does: drift
   commands:
@@ -396,17 +444,13 @@ steps:
     stdout: repaired/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: repaired/4-template.stdout
+    stdout: repaired/4-version.stdout
   - argv:
     - helm
     - get
@@ -431,6 +475,21 @@ steps:
     stdout: repaired/5-get.stdout
   - argv:
     - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: repaired/6-template.stdout
+  - argv:
+    - helm
     - diff
     - upgrade
     - web
@@ -446,7 +505,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: repaired/6-diff.stdout
+    stdout: repaired/7-diff.stdout
   - argv:
     - helm
     - diff
@@ -466,7 +525,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: repaired/7-diff.stdout
+    stdout: repaired/8-diff.stdout
   - argv:
     - helm
     - diff
@@ -507,4 +566,4 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: repaired/9-get.stdout
+    stdout: repaired/10-get.stdout

@@ -45,17 +45,13 @@ steps:
     stdout: preview/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/4-template.stdout
+    stdout: preview/4-version.stdout
   - argv:
     - helm
     - get
@@ -78,6 +74,21 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: preview/5-get.stdout
+  - argv:
+    - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/6-template.stdout
 - name: drift
   does: drift
   commands:
@@ -115,17 +126,13 @@ steps:
     stdout: drift/3-diff.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --dry-run=server
-    - --values=values-shop.yaml
+    - version
+    - --short
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/4-template.stdout
+    stdout: drift/4-version.stdout
   - argv:
     - helm
     - get
@@ -150,6 +157,21 @@ steps:
     stdout: drift/5-get.stdout
   - argv:
     - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/6-template.stdout
+  - argv:
+    - helm
     - diff
     - upgrade
     - web
@@ -165,7 +187,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/6-diff.stdout
+    stdout: drift/7-diff.stdout
   - argv:
     - helm
     - diff
@@ -185,7 +207,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/7-diff.stdout
+    stdout: drift/8-diff.stdout
   - argv:
     - helm
     - diff
@@ -226,4 +248,4 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/9-get.stdout
+    stdout: drift/10-get.stdout
