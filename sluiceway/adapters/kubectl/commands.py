@@ -25,6 +25,9 @@ NOT_SERVED = "Error from server (NotFound): the server could not find the reques
 KEY_DENIED = f'Error from server (Forbidden): configmaps "{KEY_OBJECT}" is forbidden: '
 """How the answer begins where the account may not read the key of the seals."""
 
+_LESS_COLLECTING = {"GOGC": "400"}
+"""kubectl lives for a moment, and spends a good part of it collecting garbage."""
+
 _KUSTOMIZE_QUOTES = (
     *("patch: ", "jsonOp: ", "- |", "- '", '- "'),  # a patch that stands in the kustomization, several lines of it
     *("literal sources [", "apiVersion: "),  # what a generator is told, an object in the place of a file's name
@@ -36,7 +39,9 @@ _KUSTOMIZE_QUOTES = (
 
 def version(root: Path) -> Command:
     """Ask the client for its version; reaches no cluster."""
-    return Command(("kubectl", "version", "--client", "--output=json"), root, env={"KUBERC": "off"})
+    return Command(
+        ("kubectl", "version", "--client", "--output=json"), root, env={"KUBERC": "off"}, tuning=_LESS_COLLECTING
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -133,7 +138,7 @@ class Commands:
             "get", "pods", *self.target.context_flags(), f"--namespace={namespace}",
             "--field-selector=spec.nodeName!=,status.phase!=Succeeded,status.phase!=Failed", "--output=json",
         )  # fmt: skip
-        return replace(command, answers=frozenset({"Error from server (Forbidden): pods is forbidden: *"}))
+        return replace(command, tuning={}, answers=frozenset({"Error from server (Forbidden): pods is forbidden: *"}))
 
     def probe_defaults(self) -> Command:
         """Ask what the API server makes of objects that are not there yet; a dry run."""
@@ -229,6 +234,7 @@ class Commands:
             env={"KUBERC": "off", "TMPDIR": str(self.private), **(env or {})},
             placeholders=self._placeholders(),
             writes=writes,
+            tuning=_LESS_COLLECTING,
             cut=QUOTES,
             sieve=Quoted,
         )
