@@ -125,7 +125,7 @@ def test_what_sluiceway_showed_must_be_alike_too(repo: Repo, session: Open, monk
 def test_recorded_processes_see_nothing_of_the_person(
     repo: Repo, session: Open, stage: SaidStage, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    for name in ("KUBECONFIG", "KUBERC", "KUBECTL_EXTERNAL_DIFF", "LANG", "HTTPS_PROXY"):
+    for name in ("KUBECONFIG", "KUBERC", "KUBECTL_EXTERNAL_DIFF", "LANG", "HTTPS_PROXY", "GOGC"):
         monkeypatch.setenv(name, "of-the-person")
     repo.kubectl(script=f"/usr/bin/env > {tmp_path}/env-$1")
     take(session("  - outside: [kubectl, scale]\n  - preview: arranged\n  - check_version: recorded\n"))
@@ -135,7 +135,7 @@ def test_recorded_processes_see_nothing_of_the_person(
         found = dict(line.split("=", 1) for line in (tmp_path / name).read_text().splitlines())
         for of_the_shell in ("PWD", "OLDPWD", "SHLVL", "_"):
             found.pop(of_the_shell, None)
-        of_the_adapter = found.keys() & {"KUBERC", "KUBECTL_EXTERNAL_DIFF"}
+        of_the_adapter = found.keys() & {"GOGC", "KUBERC", "KUBECTL_EXTERNAL_DIFF"}
         assert found.keys() - of_the_adapter == {"HOME", "LC_ALL", "PATH", "TMPDIR", "TZ", "KUBECONFIG"}
         assert (found["LC_ALL"], found["TZ"]) == ("C", "UTC")
         assert found["KUBECONFIG"] == str(stage.directory / "kubeconfig")
