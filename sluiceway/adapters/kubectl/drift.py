@@ -6,9 +6,8 @@ from sluiceway.adapters.base import Preview
 from sluiceway.adapters.kubectl import drifting
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.inventory import is_inventory
-from sluiceway.adapters.kubectl.parts import in_parts
 from sluiceway.adapters.kubectl.preview import SavedSet, save_set
-from sluiceway.adapters.kubectl.readings import RETAKES, read_diff_outcome
+from sluiceway.adapters.kubectl.readings import RETAKES, diff_with_managed_fields
 from sluiceway.adapters.kubectl.session import Session
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.reasons import Reason
@@ -68,15 +67,12 @@ def _found(session: Session, saved: SavedSet, preview: Preview) -> DriftFound | 
 def _diffs(session: Session, saved: SavedSet) -> list[ObjectDiff] | Failure:
     if not saved.rendered.manifests and saved.stock is None:
         return []
-    name = saved.stock.inventory.name if saved.stock else ""
     diffs: list[ObjectDiff] = []
     for _attempt in range(1 + RETAKES):
-        with in_parts(session.commands):
-            outcome = session.place.runner.run(session.commands.diff(managed_fields=True))
-        result = read_diff_outcome(outcome, saved.rendered.manifests)
+        result = diff_with_managed_fields(session, saved.rendered.manifests)
         if isinstance(result, Failure):
             return result
-        diffs = [diff for diff in result if not is_inventory(diff.either, name)]
+        diffs = [diff for diff in result if not is_inventory(diff.either, saved.inventory)]
         if not any(diff.raced for diff in diffs):
             break
     return diffs

@@ -4,6 +4,7 @@ import re
 from collections.abc import Mapping
 from dataclasses import replace
 
+from sluiceway.adapters.kubectl.managed_fields import MADE_UP
 from sluiceway.adapters.kubectl.misbuilt import MISBUILT
 from sluiceway.adapters.kubernetes.access import ACCESS, LOGIN_FAILED
 from sluiceway.adapters.kubernetes.conflicts import read
@@ -173,9 +174,8 @@ _OBJECT = re.compile(
 
 _INVENTORY = re.compile(r"ConfigMap sluiceway-[0-9a-f]{16}")
 _TAKE_IT_BACK = "Someone edited the stack's inventory. Set forceConflicts: true until a deploy took it back."
-_NOBODY = "before-first-apply"
 _TAKE_IT_OVER = (
-    f"There is no such manager: {_NOBODY} stands for all that an object without managed fields held. "
+    f"There is no such manager: {MADE_UP} stands for all that an object without managed fields held. "
     "Only forceConflicts: true takes the field; set it for one deploy."
 )
 
@@ -212,7 +212,7 @@ def _reason(match: Match, outcome: Outcome, doing: str, *, before: str) -> Reaso
         names = _conflict_names(match.rest, objects[-1] if objects else None)
         if _INVENTORY.fullmatch(names.get("object", "")):
             step = _TAKE_IT_BACK
-        elif _NOBODY in names.get("manager", "").split(", "):
+        elif MADE_UP in names.get("manager", "").split(", "):
             step = _TAKE_IT_OVER
     return Reason(
         "tool-error",

@@ -11,8 +11,7 @@ from sluiceway.adapters.kubectl.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.managed_fields import MADE_UP, UnreadableFields, entries_of
 from sluiceway.adapters.kubectl.migration import Migration
 from sluiceway.adapters.kubectl.pairing import Pair, Pairing
-from sluiceway.adapters.kubectl.parts import in_parts
-from sluiceway.adapters.kubectl.readings import read_diff_outcome
+from sluiceway.adapters.kubectl.readings import diff_with_managed_fields
 from sluiceway.adapters.kubectl.rendered import write_private
 from sluiceway.adapters.kubectl.session import Session
 from sluiceway.adapters.kubernetes.fold import LAST_APPLIED, LAST_APPLIED_PATH, differing, was_applied
@@ -70,9 +69,7 @@ def _with_managed_fields(session: Session, pairing: Pairing) -> list[Pair] | Fai
     bare = {p.live.address for p in pairing.pairs if p.live and was_applied(p.live) and not entries_of(p.live)}
     if not bare:
         return list(pairing.pairs)
-    with in_parts(session.commands):
-        outcome = session.place.runner.run(session.commands.diff(managed_fields=True))
-    diffs = read_diff_outcome(outcome, tuple(pair.manifest for pair in pairing.pairs))
+    diffs = diff_with_managed_fields(session, tuple(pair.manifest for pair in pairing.pairs))
     if isinstance(diffs, Failure):
         return diffs
     entries = {diff.merged.address: diff.merged.metadata.get("managedFields") for diff in diffs if diff.merged}

@@ -92,6 +92,13 @@ def _once(session: Session, manifests: tuple[Manifest, ...]) -> Readings | Failu
     return Readings(tuple(diffs), tuple(found.objects), found.key)
 
 
+def diff_with_managed_fields(session: Session, manifests: tuple[Manifest, ...]) -> list[ObjectDiff] | Failure:
+    """Diff the written set once more, with who holds what on both sides."""
+    with in_parts(session.commands):
+        outcome = session.place.runner.run(session.commands.diff(managed_fields=True))
+    return read_diff_outcome(outcome, manifests)
+
+
 def read_diff_outcome(outcome: Outcome, manifests: tuple[Manifest, ...]) -> list[ObjectDiff] | Failure:
     """Read what ``kubectl diff`` ended with: 0 no differences, 1 differences, above 1 an error (record 0060)."""
     if outcome.ended != "exited" or outcome.exit_code not in (0, 1) or (outcome.exit_code == 1 and not outcome.stdout):
