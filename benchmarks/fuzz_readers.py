@@ -23,9 +23,9 @@ from sluiceway.adapters.helm import failures as helm_failures
 from sluiceway.adapters.helm import said as helm_said
 from sluiceway.adapters.helm.paths import resolve
 from sluiceway.adapters.helm.sources import Unread
-from sluiceway.adapters.kubectl import answers, diff_output, documents, inventory, managed_fields, rendered
+from sluiceway.adapters.kubectl import answers, diff_output, documents, inventory, rendered
 from sluiceway.adapters.kubectl import failures as kubectl_failures
-from sluiceway.adapters.kubernetes import fold, goyaml
+from sluiceway.adapters.kubernetes import fold, goyaml, managed_fields
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.config import reading
 from sluiceway.model.reasons import Reason

@@ -424,4 +424,5 @@ reasons:
     - "The output can't be read: line 12 of kubectl diff: expected a header. Nothing was concluded from it. Run the command by hand to see the output, and report it."
     - "kubectl prints no version: expected clientVersion.gitVersion. Check that the kubectl on PATH is kubectl, 1.34.0 or newer."
     - "helm prints no version: expected one like v3.18.0. Check that the helm on PATH is helm, v3.18.0 or newer."
+    - "this account may not get Secret shop/web. Give it that right: what a deploy would do to the object can't be told without."
     - "The inventory ConfigMap/shop/sluiceway-0123456789abcdef can't be read: line 2 expected a JSON object. Someone edited it. Put the line right; or delete the ConfigMap, and nothing it lists is ever pruned."

@@ -122,6 +122,17 @@ class Commands:
         flags = (self.target.namespace_flag(), *Way(validate=validate).flags(), "--dry-run=server")
         return _newer(self._run(("helm", "template", "uids", str(self.uids_chart), *flags), without=("HELM_DEBUG",)))
 
+    @property
+    def live_chart(self) -> Path:
+        """The directory of the chart that reads live objects (see ``lookup.py``)."""
+        return self.private / "live"
+
+    def live(self) -> Command:
+        """Render that chart: a dry run of an install tells it the kinds of the cluster, alike with every helm."""
+        flags = (self.target.namespace_flag(), "--dry-run=server", "--disable-openapi-validation")
+        argv = ("helm", "install", "sluiceway-live", str(self.live_chart), *flags)
+        return _newer(self._run(argv, without=("HELM_DEBUG",)))
+
     def which_helm(self) -> Command:
         """Ask for helm's version before a render, which decides its flags."""
         return _newer(self._command("version", "--short"))

@@ -5,11 +5,11 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm import crds, manifests, versions
-from sluiceway.adapters.helm.lookup import Denied, Lookup
+from sluiceway.adapters.helm import crds, lookup, manifests, versions
 from sluiceway.adapters.helm.plan import HelmPlan
 from sluiceway.adapters.helm.recovery import left, way_out
 from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.helm.uids import Denied, Lookup
 from sluiceway.adapters.kubernetes.ends import answered
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.model.changes import Change
@@ -44,6 +44,9 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
     stopped = _render_again(session, plan) or _other_crds(session, plan) or _made_anew(session, plan)
     if stopped is not None:
         return stopped
+    live = lookup.read(session, [*plan.live.objects, *plan.live.denied])
+    if isinstance(live, Reason):
+        return Failure(live, notes=(NOTHING,))
     flags = _flags(session, repair_drift=repair_drift)
     if isinstance(flags, Reason):
         return Failure(flags, notes=(NOTHING,))

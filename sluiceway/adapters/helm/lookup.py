@@ -1,40 +1,60 @@
-"""The uids of live objects, read by a small chart of ours: a job that deploys with helm need not have kubectl."""
+"""Live objects, read by a small chart of ours: a job that deploys with helm need not have kubectl."""
 
 import json
 import re
-from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import NamedTuple
 
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.kubernetes.ends import answered
-from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.goscalars import JSON
+from sluiceway.adapters.kubernetes.objects import LiveObject, place_of
 from sluiceway.adapters.kubernetes.sealing import KEY_OBJECT
+from sluiceway.adapters.kubernetes.secrets import values_of_secret
 from sluiceway.model.reasons import Reason, unreadable
-from sluiceway.processes import Command, Running
+from sluiceway.processes import Outcome
 
-_CHART = "apiVersion: v2\nname: uids\nversion: 1.0.0\n"
-# A hook, which helm holds against no schema and no owner. `lookup` fails for a kind that is no longer served.
-_TEMPLATE = """\
+_CHART = "apiVersion: v2\nname: live\nversion: 1.0.0\n"
+# A hook, which helm holds against no schema and no owner. `lookup` fails for a kind that is not served. Helm reads what
+# it rendered as YAML, which has no place for some characters that JSON leaves as they are.
+_HEAD = r"""{{- define "one" }}
+{{- $name := index .wanted .number }}
+{{- $found := dict "name" $name }}
+{{- if or (eq (first $name) "v1") (.served.Has (slice $name 0 2 | join "/")) }}
+{{- $live := lookup (index $name 0) (index $name 1) (index $name 2) (index $name 3) }}
+{{- with $live.metadata }}
+{{- $entries := list }}
+{{- range .managedFields }}
+{{- if ne (get . "subresource") "status" }}{{ $entries = append $entries . }}{{ end }}
+{{- end }}
+{{- $_ := set (unset (unset . "resourceVersion") "generation") "managedFields" $entries }}
+{{- end }}
+{{- $_ := set $found "object" (omit $live "status") }}
+{{- end }}
+{{- $text := toJson $found }}
+{{- range $code := concat (untilStep 127 160 1) (list 65279 65534 65535) }}
+{{- $text = replace (printf "%c" $code) (printf "\\u%04x" $code) $text }}
+{{- end }}
+{{- $text }}
+{{- end }}
+{{- $all := dict "wanted" (.Files.Get "wanted.json" | fromJsonArray) "served" .Capabilities.APIVersions -}}
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: uids, annotations: {helm.sh/hook: test}}
+metadata: {name: live, annotations: {helm.sh/hook: test}}
 data:
   found: |
-{{- range .Files.Get "wanted.json" | fromJsonArray }}
-{{- $live := dict }}
-{{- if or (eq .apiVersion "v1") ($.Capabilities.APIVersions.Has (print .apiVersion "/" .kind)) }}
-{{- $live = lookup .apiVersion .kind .namespace .name }}
-{{- end }}
-    uid: {{ dig "metadata" "uid" "" $live | quote }}
-{{- end }}
 """
-_UID = re.compile(r'^    uid: "([^"\n]*)"$', re.MULTILINE)
-_FORBIDDEN = re.compile(r'error calling lookup: \S{1,320} "([^"\n]{1,253})" is forbidden: ')
-_DOING = "helm template of the chart that reads uids"
+_ONE = '    {{ include "one" (set $all "number" %d) }}\n'
+"""A line for each object: helm's error names the line."""
+
+_FOUND = re.compile(r"^    (\{.*)$", re.MULTILINE)
+_LINE = re.compile(r"live/templates/live\.yaml:([0-9]{1,9}):")
+_FORBIDDEN = re.compile(r'error calling lookup: \S{1,320} "[^\n]{1,253}" is forbidden: ')
+_DOING = "helm template of the chart that reads live objects"
 
 
-@dataclass(frozen=True, slots=True)
-class Named:
+class Named(NamedTuple):
     """What names a live object; ``namespace`` is empty for one of the cluster."""
 
     api_version: str
@@ -49,52 +69,92 @@ class Named:
 
 
 @dataclass(frozen=True, slots=True)
-class Denied:
-    """The account may not read one of the objects; ``key``: it is the one whose uid is the key of the seals."""
+class Live:
+    """What the cluster holds under some names, without ``status``: None where it holds nothing.
 
-    key: bool
-    reason: Reason
+    ``unserved`` are those whose kind it does not serve in that version, ``denied`` those that the account may not read.
+    """
+
+    objects: Mapping[Named, LiveObject | None] = field(default_factory=dict)
+    unserved: frozenset[Named] = frozenset()
+    denied: Mapping[Named, Reason] = field(default_factory=dict)
+
+    def get(self, named: Named) -> LiveObject | None:
+        """Return the object; None where there is none, or that is not known."""
+        return self.objects.get(named)
+
+    def knows(self, named: Named) -> bool:
+        """Tell whether the cluster was asked for it, and answered."""
+        return named in self.objects
 
 
-@dataclass(frozen=True, slots=True)
-class Lookup:
-    """The reading of some uids, which runs."""
+def read(session: Session, wanted: Iterable[Named]) -> Live | Reason:
+    """Read objects with one run of helm, and one more for each kind that the account may not read."""
+    left = [named for named in dict.fromkeys(wanted) if _can_be(named)]
+    denied: dict[Named, Reason] = {}
+    while left:
+        _write_chart(session, left)
+        command = session.commands.live()
+        outcome = session.place.runner.run(replace(command, tried=True))
+        refused = _refused(outcome, left)
+        if outcome.ended == "exited" and not answered(outcome) and not refused:
+            outcome = session.place.runner.run(command)  # this time helm's words reach the job log
+        if answered(outcome):
+            return _found(session, outcome.stdout, denied)
+        if not refused:
+            return session.failed(outcome, _DOING)
+        denied |= {named: _denied(named) for named in refused}
+        left = [named for named in left if named not in denied]
+    return Live(denied=denied)
 
-    session: Session
-    wanted: Sequence[Named]
-    command: Command
-    running: Running
 
-    @classmethod
-    def start(cls, session: Session, wanted: Sequence[Named], *, validate: bool = False) -> "Lookup":
-        """Begin to read. ``validate`` is for Helm 3, which else doesn't know what kinds the cluster serves."""
-        chart = session.commands.uids_chart
-        for directory in (chart, chart / "templates"):
-            directory.mkdir(0o700, parents=True, exist_ok=True)
-        names = [
-            {"apiVersion": it.api_version, "kind": it.kind, "namespace": it.namespace, "name": it.name} for it in wanted
-        ]
-        for file, text in {
-            "Chart.yaml": _CHART,
-            "templates/uids.yaml": _TEMPLATE,
-            "wanted.json": json.dumps(names),
-        }.items():
-            (chart / file).touch(0o600)
-            (chart / file).write_text(text, encoding="utf-8")
-        command = session.commands.uids(validate=validate and any(it.api_version != "v1" for it in wanted))
-        return cls(session, wanted, command, session.place.runner.start(replace(command, tried=True)))
+def _denied(named: Named) -> Reason:
+    return Reason(
+        "tool-error",
+        f"this account may not get {named.kind} {place_of(named.namespace, named.name)}",
+        "Give it that right: what a deploy would do to the object can't be told without.",
+        detail="denied",
+        names={"kind": named.kind, "object": named.name},
+    )
 
-    def wait(self) -> dict[Named, str] | Denied | Reason:
-        """Return the uid of each object, empty for one that is not there."""
-        outcome = self.running.wait()
-        if outcome.ended == "exited" and not answered(outcome) and not _FORBIDDEN.search(outcome.stderr):
-            outcome = self.session.place.runner.run(self.command)  # this time helm's words reach the job log
-        if not answered(outcome):
-            reason, denied = self.session.failed(outcome, _DOING), _FORBIDDEN.search(outcome.stderr)
-            return Denied(denied[1] == KEY_OBJECT, reason) if denied else reason
-        if not outcome.stdout:  # a recording that is older than this reading
-            return dict.fromkeys(self.wanted, "")
-        uids = _UID.findall(outcome.stdout.decode("utf-8", "replace"))
-        if len(uids) != len(self.wanted):
-            return unreadable(_DOING, "a uid for each object")
-        return dict(zip(self.wanted, uids, strict=True))
+
+def _can_be(named: Named) -> bool:
+    """Tell whether an object can have that name: ``lookup`` lists all for an empty one, and fails for the others."""
+    return named.name not in ("", ".", "..") and not any(sign in named.namespace + named.name for sign in "/%")
+
+
+def _write_chart(session: Session, wanted: Sequence[Named]) -> None:
+    chart = session.commands.live_chart
+    for directory in (chart, chart / "templates"):
+        directory.mkdir(0o700, parents=True, exist_ok=True)
+    template = _HEAD + "".join(_ONE % number for number in range(len(wanted)))
+    for file, text in (("Chart.yaml", _CHART), ("templates/live.yaml", template), ("wanted.json", json.dumps(wanted))):
+        (chart / file).touch(0o600)
+        (chart / file).write_text(text, encoding="utf-8")
+
+
+def _refused(outcome: Outcome, wanted: Sequence[Named]) -> list[Named]:
+    """Return the object that may not be read, and the others of its kind and namespace. The key has its own right."""
+    line = _LINE.search(outcome.stderr) if _FORBIDDEN.search(outcome.stderr) else None
+    number = int(line[1]) - _HEAD.count("\n") - 1 if line else -1
+    if not 0 <= number < len(wanted):
+        return []
+    first = wanted[number]
+    return [
+        it for it in wanted[number:] if it[:3] == first[:3] and (it.name == KEY_OBJECT) == (first.name == KEY_OBJECT)
+    ]
+
+
+def _found(session: Session, printed: bytes, denied: Mapping[Named, Reason]) -> Live | Reason:
+    """Read what the chart rendered. A recording that is older than this reading has nothing: then nothing is known."""
+    try:
+        answers = map(JSON.decode, _FOUND.findall(printed.decode("utf-8", "replace")))
+        trees = {Named(*answer["name"]): answer.get("object") for answer in answers}
+        objects = {named: LiveObject({**tree}) if tree else None for named, tree in trees.items()}
+    except (ValueError, TypeError, KeyError, RecursionError):
+        trees, objects = {}, {}
+    if printed and not trees:
+        return unreadable(_DOING, "a line for each object")
+    secrets = (live for live in objects.values() if live and live.is_secret)
+    session.place.conceal(value for live in secrets for value in values_of_secret(live.tree))
+    return Live(objects, frozenset(named for named, tree in trees.items() if tree is None), denied)

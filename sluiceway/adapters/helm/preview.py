@@ -69,7 +69,16 @@ def _plan(session: Session, changes: tuple[Change, ...], readings: Readings, sea
     applied = dict.fromkeys(item.address for item in readings.items if item.made_by(readings.event))
     crds = readings.crds if readings.start is None else None
     return HelmPlan(
-        digests.whole, tuple(digests.objects.items()), changes, tuple(applied), readings.way, crds, sealed.going
+        digests.whole,
+        tuple(digests.objects.items()),
+        changes,
+        tuple(applied),
+        readings.way,
+        crds,
+        sealed.going,
+        items=readings.items,
+        stored=readings.start.items if readings.start else (),
+        live=readings.live,
     )
 
 

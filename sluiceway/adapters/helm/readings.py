@@ -1,11 +1,12 @@
 """One reading of a release for a preview: the plugin's diff, and side by side with it what we compare ourselves."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-from sluiceway.adapters.helm import crds, manifests, references, release, rendering, structured, versions
+from sluiceway.adapters.helm import crds, lookup, manifests, references, release, rendering, structured, versions
 from sluiceway.adapters.helm.commands import PLAIN, Way
 from sluiceway.adapters.helm.comparison import Compared, compare, stands_twice
+from sluiceway.adapters.helm.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Event, Item
 from sluiceway.adapters.helm.release import DEPLOYED, UNINSTALLED, Release
 from sluiceway.adapters.helm.sealing import Sealing
@@ -39,6 +40,8 @@ class Readings:
     """The digest of what a first install puts out besides the render."""
     sealing: Sealing | None = None
     """Begun where our own comparison shows a change."""
+    live: Live = field(default_factory=Live, repr=False)
+    """What the cluster holds of the release and of the render; read only where a deploy has something to do."""
 
     @property
     def same_start(self) -> bool:
@@ -96,7 +99,18 @@ def _ours(
     digest = _not_ours(session, compared, way) or crds.finish(session, kinds)
     if isinstance(digest, Reason):
         return digest
-    return Readings((), compared, last, start, items, render, way, digest, sealing)
+    readings = Readings((), compared, last, start, items, render, way, digest, sealing)
+    if readings.same_start and all(it.op == "same" for it in compared):
+        return readings
+    live = lookup.read(session, _wanted(readings))
+    return live if isinstance(live, Reason) else replace(readings, live=live)
+
+
+def _wanted(readings: Readings) -> Iterator[Named]:
+    """Yield what has to be known of the cluster to tell what a deploy does."""
+    stored = readings.start.items if readings.start else ()
+    sides = (side for it in readings.compared for side in (it.before, it.after) if side)
+    yield from (Named.of(item.object) for item in (*readings.items, *stored, *sides) if not item.only_a_test)
 
 
 def _sealing(session: Session, compared: Sequence[Compared], way: Way) -> Sealing | None:

@@ -3,9 +3,10 @@
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from sluiceway.adapters.helm.lookup import Denied, Lookup, Named
+from sluiceway.adapters.helm.lookup import Named
 from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.helm.uids import Denied, Lookup
 from sluiceway.adapters.kubernetes.sealing import KEY_OBJECT, NO_KEY, Stated, seal
 from sluiceway.model.reasons import Reason
 from sluiceway.model.sealing import Seals

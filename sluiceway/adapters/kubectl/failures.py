@@ -4,12 +4,12 @@ import re
 from collections.abc import Mapping
 from dataclasses import replace
 
-from sluiceway.adapters.kubectl.managed_fields import MADE_UP
 from sluiceway.adapters.kubectl.misbuilt import MISBUILT
 from sluiceway.adapters.kubernetes.access import ACCESS, LOGIN_FAILED
 from sluiceway.adapters.kubernetes.conflicts import read
 from sluiceway.adapters.kubernetes.ends import missing, not_exited, unexplained
 from sluiceway.adapters.kubernetes.invalid import with_fields
+from sluiceway.adapters.kubernetes.managed_fields import MADE_UP
 from sluiceway.adapters.kubernetes.patterns import KEYS, NAME, ODD, Match, Pattern, Words, first_match
 from sluiceway.adapters.kubernetes.refusals import KIND_FIRST, NO_SUCH_KIND, REFUSALS
 from sluiceway.model.reasons import Reason

@@ -12,9 +12,9 @@ from dataclasses import dataclass, field
 from sluiceway.adapters.kubectl.defaults import is_filled_in
 from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.field_sets import compare
-from sluiceway.adapters.kubectl.managed_fields import MADE_UP, Entry, UnreadableFields, entries_of, with_string_data
 from sluiceway.adapters.kubectl.pairing import Pair
 from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, cut
+from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, Entry, UnreadableFields, entries_of, with_string_data
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.adapters.kubernetes.scopes import is_built_in

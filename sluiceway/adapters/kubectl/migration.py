@@ -12,7 +12,9 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.managed_fields import (
+from sluiceway.adapters.kubectl.target import DEFAULT_MANAGER
+from sluiceway.adapters.kubernetes.fold import LAST_APPLIED, LAST_APPLIED_PATH, comparable
+from sluiceway.adapters.kubernetes.managed_fields import (
     KEY_DEFAULTS,
     Entry,
     Held,
@@ -23,8 +25,6 @@ from sluiceway.adapters.kubectl.managed_fields import (
     read_element,
     with_string_data,
 )
-from sluiceway.adapters.kubectl.target import DEFAULT_MANAGER
-from sluiceway.adapters.kubernetes.fold import LAST_APPLIED, LAST_APPLIED_PATH, comparable
 from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, Float, at_path, same

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 
 from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.inventory import Listed, quoted
-from sluiceway.adapters.kubectl.managed_fields import MADE_UP, Entry, entries_of
+from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, Entry, entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping, text
 
 KEEP_ANNOTATION = "sluiceway.dev/prune"

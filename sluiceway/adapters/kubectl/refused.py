@@ -7,10 +7,10 @@ from dataclasses import replace
 from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.failures import CRASHED, failed
 from sluiceway.adapters.kubectl.inventory import inventory_name
-from sluiceway.adapters.kubectl.managed_fields import Held, UnreadableFields, entries_of
 from sluiceway.adapters.kubectl.plan import word_of
 from sluiceway.adapters.kubectl.session import Session, placed, with_set
 from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH
+from sluiceway.adapters.kubernetes.managed_fields import Held, UnreadableFields, entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.adapters.kubernetes.refusals import FILLED_IN, INVALID

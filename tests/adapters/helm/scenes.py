@@ -1,5 +1,6 @@
 """A stack whose helm prints what a test says, for a preview and for a drift check."""
 
+import json
 from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -7,13 +8,15 @@ from typing import Any
 
 from sluiceway.adapters.base import Preview
 from sluiceway.adapters.helm import drift as drifts
+from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm import preview as previews
+from sluiceway.adapters.helm.lookup import Named
 from sluiceway.model.changes import Change, Diff
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure
 from sluiceway.model.sealing import Seals
 from sluiceway.processes import Outcome
-from tests.adapters.helm.answering import Answering, printed, world
+from tests.adapters.helm.answering import LOOKUP, Answering, printed, world
 from tests.adapters.helm.made import Tree, config, history, manifest, said, stored, structured
 from tests.adapters.helm.test_diff_output import of_trees
 
@@ -34,6 +37,16 @@ PLAIN, LIVE, WHOLE = (
 OLD, NEW = config("a", k="one"), config("a", k="two")
 
 
+def cluster(*there: Tree, gone: Iterable[Tree] = ()) -> Outcome:
+    """Return what the chart that reads live objects prints."""
+
+    def line(tree: Tree, *, found: bool) -> str:
+        (item,) = manifests.read(manifest(tree), "shop")
+        return f"    {json.dumps({'name': Named.of(item.object), 'object': item.tree if found else {}})}\n"
+
+    return printed("".join([*(line(it, found=True) for it in there), *(line(it, found=False) for it in gone)]))
+
+
 @dataclass
 class PreviewScene:
     """A stack whose helm prints what a test says. ``events`` are waits and what was concealed, in order."""
@@ -50,6 +63,7 @@ class PreviewScene:
     which: Outcome = field(default_factory=lambda: printed("v4.3.0+g0123456"))
     """An older recording answers nothing here."""
     uids: Outcome = field(default_factory=printed)
+    live: Outcome = field(default_factory=printed)
     crds: Outcome = field(default_factory=printed)
     shows: bool = False
     values: str = ""
@@ -69,6 +83,7 @@ class PreviewScene:
             VERSION: self.version,
             WHICH: self.which,
             UIDS: self.uids,
+            LOOKUP: self.live,
             "helm show crds": self.crds,
         }
         there = world(self.root, answers, **options)
@@ -103,8 +118,12 @@ class PreviewScene:
 
     @property
     def started(self) -> list[str]:
-        """The commands in the order in which they were started, by their first words."""
-        return [" ".join(command.argv[1:3]) for command in self.runner.asked]
+        """The commands in the order in which they were started, by their first words; not the lookup."""
+        return [
+            " ".join(command.argv[1:3])
+            for command, line in zip(self.runner.asked, self.runner.lines, strict=True)
+            if not line.startswith(LOOKUP)
+        ]
 
 
 @dataclass

@@ -80,7 +80,7 @@ def test_a_failed_release_is_compared_with_the_deployed_revision(scene: PreviewS
     assert note.startswith(
         "the release web is failed since revision 3: revision 2 is deployed, and the row compares with"
     )
-    assert scene.runner.lines[3:-1] == [
+    assert scene.runner.lines[3:-2] == [
         "helm history web --namespace=shop --output=json",
         f"helm get all web --namespace=shop --revision=2 --template={RELEASE_TEMPLATE}",
         "helm template web ./web --namespace=shop --is-upgrade --disable-openapi-validation --dry-run=server",

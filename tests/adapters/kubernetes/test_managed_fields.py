@@ -5,7 +5,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sluiceway.adapters.kubectl.managed_fields import (
+from sluiceway.adapters.kubernetes.managed_fields import (
     Element,
     Held,
     Node,
