@@ -178,7 +178,6 @@ def _release(data: bytes) -> Iterator[str]:
 
 
 def _render(data: bytes) -> Iterator[str]:
-    manifests.digests(data, "shop")
     manifests.secret_values(data, "shop")
     try:
         for item in manifests.read(data.decode("utf-8", "replace").replace("\r\n", "\n"), "shop"):

@@ -72,8 +72,8 @@ class HelmAdapter:
 
     def chance(self, place: Workplace, plan: Plan) -> Failure | None:
         """Return what the chart renders otherwise than a moment ago, or None."""
-        from sluiceway.adapters.helm.deploy import chance
         from sluiceway.adapters.helm.plan import HelmPlan
+        from sluiceway.adapters.helm.render_check import chance
 
         if not isinstance(plan, HelmPlan):
             raise TypeError("a plan of another adapter")

@@ -5,9 +5,10 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm import crds, lookup, manifests, versions
+from sluiceway.adapters.helm import crds, lookup, versions
 from sluiceway.adapters.helm.plan import HelmPlan
 from sluiceway.adapters.helm.recovery import left, way_out
+from sluiceway.adapters.helm.render_check import other_render
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.uids import Denied, Lookup
 from sluiceway.adapters.kubernetes.ends import answered
@@ -41,9 +42,9 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
     All but the upgrade itself comes first: a render, a version or a metadata that can't be read deploys nothing.
     """
     session = Session.at(place)
-    stopped = _render_again(session, plan) or _other_crds(session, plan) or _made_anew(session, plan)
+    stopped = other_render(session, plan) or _other_crds(session, plan) or _made_anew(session, plan)
     if stopped is not None:
-        return stopped
+        return replace(stopped, notes=(NOTHING,))
     live = lookup.read(session, [*plan.live.objects, *plan.live.denied])
     if isinstance(live, Reason):
         return Failure(live, notes=(NOTHING,))
@@ -55,14 +56,6 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
     if not answered(outcome):
         return _failed(session, outcome, flags)
     return Deployed(tuple(_done(plan)), tuple(_not_told(plan.changes, flags)))
-
-
-def chance(place: Workplace, plan: HelmPlan) -> Failure | None:
-    """Render the chart once more; return what is not as ``plan`` has it. A render that fails tells nothing."""
-    if plan.way.schemas:  # an older recording, which holds no render for this
-        return None
-    failure = _render_again(Session.at(place), plan)
-    return failure if failure is not None and failure.moved else None
 
 
 def _other_crds(session: Session, plan: HelmPlan) -> Failure | None:
@@ -93,30 +86,6 @@ def _made_anew(session: Session, plan: HelmPlan) -> Failure | None:
         names={"objects": ", ".join(objects)},
     )
     return Failure(reason, notes=(NOTHING,), moved=True)
-
-
-def _render_again(session: Session, plan: HelmPlan) -> Failure | None:
-    """Render the chart once more; return why nothing can be deployed, or None when it is what the preview saw."""
-    outcome = session.place.runner.run(session.commands.render(plan.way))
-    if not answered(outcome):
-        return Failure(session.failed(outcome, "helm template"), notes=(NOTHING,))
-    session.conceal_secrets(outcome.stdout)
-    if plan.is_of(outcome.stdout):
-        return None
-    digests = manifests.digests(outcome.stdout, session.target.namespace)
-    return Failure(_other_render(plan.differing(digests.objects)), notes=(NOTHING,), moved=True)
-
-
-def _other_render(objects: list[str]) -> Reason:
-    what = listed(objects) or "no object, only the text around them"
-    return Reason(
-        "preparation-failed",
-        f"the chart renders something else than it did for the preview: {what}",
-        "If it does so each time, it renders something by chance (a password, a certificate, the time) and never "
-        "deploys: make that once, outside of the chart. Else the stack was changed since: preview again.",
-        detail="random-render",
-        names={"objects": ", ".join(objects)} if objects else {},
-    )
 
 
 def _flags(session: Session, *, repair_drift: bool) -> _Flags | Reason:

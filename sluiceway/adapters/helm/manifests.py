@@ -1,6 +1,5 @@
 """What a chart renders and what a release holds: texts of many documents, read into objects (``spec/helm.md``)."""
 
-import hashlib
 import re
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field, replace
@@ -44,11 +43,6 @@ class Document:
 
     source: str
     text: str = field(repr=False)
-
-    @property
-    def digest(self) -> str:
-        """A digest of the text. It is one over values: it never leaves the process."""
-        return hashlib.sha256(self.text.encode("utf-8", "surrogatepass")).hexdigest()
 
 
 @dataclass(frozen=True, slots=True)
@@ -137,27 +131,6 @@ def read(printed: str, namespace: str) -> list[Item]:
     trees = [(document, tree) for document in split(printed) for tree in _objects(document)]
     scopes = dict(_scopes(tree for _, tree in trees))
     return [_item(document.source, tree, namespace, scopes) for document, tree in trees]
-
-
-@dataclass(frozen=True, slots=True)
-class Digests:
-    """The digests of a render: of the whole, and of each object by its label. They never leave the process."""
-
-    whole: str = field(repr=False)
-    objects: dict[str, str] = field(repr=False)
-
-
-def digests(printed: bytes, namespace: str) -> Digests:
-    """Digest a render. A document that can't be read is labelled with the template that it comes from."""
-    objects: dict[str, str] = {}
-    numbers: dict[str, int] = {}
-    for document in split(decoded(printed)):
-        unique = label = _label(document, namespace)
-        while unique in objects:
-            numbers[label] = numbers.get(label, 1) + 1
-            unique = f"{label} ({numbers[label]})"
-        objects[unique] = document.digest
-    return Digests(hashlib.sha256(printed).hexdigest(), objects)
 
 
 def secret_values(printed: bytes, namespace: str) -> list[str]:
@@ -253,11 +226,3 @@ def _annotations(tree: dict[str, Any]) -> dict[str, Any]:
 def _words(tree: dict[str, Any], annotation: str) -> frozenset[str]:
     """Return what an annotation lists, as helm reads it."""
     return frozenset(word.strip().lower() for word in text(_annotations(tree).get(annotation)).split(","))
-
-
-def _label(document: Document, namespace: str) -> str:
-    try:
-        found = [_item(document.source, tree, namespace, {}) for tree in _objects(document)]
-    except UnreadableManifest:
-        found = []
-    return found[0].address if found else document.source or "a document"

@@ -47,7 +47,7 @@ def preview(place: Workplace, *, keep: bool = False) -> Preview | Failure:
         Diff(place.stack.id, changes),
         notes=tuple(_notes(session, readings, merged)),
         fingerprint=hashlib.sha256(readings.render).hexdigest(),
-        plan=_plan(session, changes, readings, sealed) if keep else None,
+        plan=_plan(changes, readings, sealed) if keep else None,
         shape=tuple(_shape(item) for item in readings.items),
         seals=sealed.seals,
     )
@@ -62,15 +62,12 @@ def _sealed(session: Session, readings: Readings, merged: Merged) -> Sealed | Re
     return (readings.sealing or Sealing.start(session)).finish(stated, readings.crds)
 
 
-def _plan(session: Session, changes: tuple[Change, ...], readings: Readings, sealed: Sealed) -> "HelmPlan":
+def _plan(changes: tuple[Change, ...], readings: Readings, sealed: Sealed) -> "HelmPlan":
     from sluiceway.adapters.helm.plan import HelmPlan  # noqa: PLC0415 - only a deploy keeps one
 
-    digests = manifests.digests(readings.render, session.target.namespace)
     applied = dict.fromkeys(item.address for item in readings.items if item.made_by(readings.event))
     crds = readings.crds if readings.start is None else None
     return HelmPlan(
-        digests.whole,
-        tuple(digests.objects.items()),
         changes,
         tuple(applied),
         readings.way,

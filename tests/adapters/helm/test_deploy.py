@@ -1,6 +1,5 @@
 """The deploy: which commands it runs, in which order, with which flags, and what it makes of their ends."""
 
-import hashlib
 from dataclasses import replace
 from pathlib import Path
 
@@ -8,8 +7,9 @@ import pytest
 
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.commands import Way
-from sluiceway.adapters.helm.deploy import chance, deploy
+from sluiceway.adapters.helm.deploy import deploy
 from sluiceway.adapters.helm.plan import HelmPlan
+from sluiceway.adapters.helm.render_check import chance
 from sluiceway.model.changes import Change
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.processes import End, Outcome
@@ -50,9 +50,8 @@ def upgrade(*flags: str) -> str:
 
 
 def plan(render: str = RENDER) -> HelmPlan:
-    digests = manifests.digests(render.encode(), "shop")
-    whole = hashlib.sha256(render.encode()).hexdigest()
-    return HelmPlan(whole, tuple(digests.objects.items()), CHANGES, tuple(digests.objects))
+    items = manifests.read(render, "shop")
+    return HelmPlan(CHANGES, tuple(item.address for item in items), items=items)
 
 
 def metadata(name: str) -> Outcome:
@@ -213,11 +212,11 @@ def test_another_render_moved_the_stack_and_deploys_nothing(
     assert "v4lue" not in f"{result!r} {result.reason.text}"
 
 
-def test_a_render_that_differs_in_its_text_alone_is_another_one_too(tmp_path: Path) -> None:
-    result = failed(at(tmp_path), render=f"# a comment\n{RENDER}")
-    assert result.moved
-    assert dict(result.reason.names) == {}
-    assert "no object, only the text around them" in result.reason.text
+def test_neither_a_comment_nor_the_hook_of_a_test_makes_another_render(tmp_path: Path) -> None:
+    test = "apiVersion: v1\nkind: Pod\nmetadata: {name: test-x7k2p, annotations: {helm.sh/hook: test}}\n"
+    assert isinstance(
+        deploy(at(tmp_path).place, plan(f"{RENDER}# a comment\n---\n{test}"), repair_drift=False), Deployed
+    )
 
 
 def test_at_most_five_objects_are_told_and_all_are_named(tmp_path: Path) -> None:

@@ -1,6 +1,5 @@
 """What a chart renders and what a release holds, read into objects."""
 
-import time
 from base64 import b64encode
 from contextlib import suppress
 
@@ -126,29 +125,6 @@ def test_what_is_no_object_is_refused_by_its_template_never_by_its_text(text: st
     assert CANARY not in str(caught.value)
 
 
-def test_digests_tell_two_renders_apart_and_name_what_differs() -> None:
-    before = manifests.digests(TWO.encode(), "shop")
-    after = manifests.digests(TWO.replace("name: b,", "labels: {r: x}, name: b,").encode(), "shop")
-    assert before.whole != after.whole
-    assert [label for label in before.objects if before.objects[label] != after.objects[label]] == [
-        "Deployment.apps/other/b"
-    ]
-    assert manifests.digests(TWO.encode(), "shop") == before
-
-
-def test_digests_of_two_objects_of_one_name_and_of_what_is_no_object_have_labels_of_their_own() -> None:
-    twice = "kind: ConfigMap\napiVersion: v1\nmetadata: {name: a}\n"
-    found = manifests.digests(f"{twice}---\n{twice}---\n# Source: web/templates/odd.yaml\n- x\n".encode(), "shop")
-    assert list(found.objects) == ["ConfigMap/shop/a", "ConfigMap/shop/a (2)", "web/templates/odd.yaml"]
-
-
-def test_digests_of_very_many_documents_of_one_label_take_no_time_of_their_own() -> None:
-    begun = time.process_time()
-    found = manifests.digests(b"---\n- x\n" * 5_000, "shop")
-    assert time.process_time() - begun < SECONDS
-    assert list(found.objects)[-1] == "a document (5000)"
-
-
 @pytest.mark.parametrize("source", ["web/templates/a b.yaml", "pa$$w0rd", "web/templates/\u00e9.yaml", "x" * 302])
 def test_a_template_whose_name_is_not_plain_is_not_named(source: str) -> None:
     with pytest.raises(manifests.UnreadableManifest) as error:
@@ -196,14 +172,13 @@ def test_where_a_value_of_a_secret_is_written_makes_no_difference(value: bytes) 
 def test_no_value_stands_in_a_repr() -> None:
     item = one(f"{HEAD}stringData: {{k: {CANARY}}}")
     document = next(manifests.split(f"{HEAD}stringData: {{k: {CANARY}}}"))
-    assert CANARY not in f"{item!r}{document!r}{manifests.digests(CANARY.encode(), 'shop')!r}"
+    assert CANARY not in f"{item!r}{document!r}"
 
 
 @given(st.text(alphabet="-#: \nab{[\"'&*!|", max_size=60))
 def test_any_text_is_read_or_refused(text: str) -> None:
     with suppress(UnreadableManifest):
         read(text)
-    manifests.digests(text.encode(), "shop")
     manifests.secret_values(text.encode(), "shop")
 
 

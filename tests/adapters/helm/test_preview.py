@@ -199,9 +199,9 @@ def test_the_plan_is_of_the_deploys_render_and_of_the_row(scene: PreviewScene) -
     found = scene.run(keep=True)
     assert isinstance(found, Preview)
     assert isinstance(found.plan, HelmPlan)
-    assert found.plan.is_of(manifest(NEW).encode())
+    assert [item.tree["data"] for item in found.plan.items] == [NEW["data"]]
     assert found.plan.changes == found.diff.changes
-    assert dict(found.plan.objects).keys() == {"ConfigMap/shop/a"}
+    assert "two" not in repr(found.plan)
 
 
 def test_the_fingerprint_tells_renders_apart(scene: PreviewScene, tmp_path: Path) -> None:

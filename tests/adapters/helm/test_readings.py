@@ -292,7 +292,7 @@ def test_helm_3_holds_a_charts_kube_version_against_its_own_and_is_told_the_clus
         True,
         False,
     ]
-    assert found.plan.is_of(manifest(OLD).encode())
+    assert [item.tree["data"] for item in found.plan.items] == [OLD["data"]]
 
 
 def not_in_the_log(command: Command, stderr: str) -> bool:
