@@ -60,7 +60,7 @@ STACK_KEYS = (
 )
 KUBECTL_KEYS = (
     "context, namespace, recursive, prune, forceConflicts, allowEmpty, fieldManager, concurrency, "
-    "inventoryLabels, inventoryAnnotations"
+    "inventoryLabels, inventoryAnnotations, ignoreDifferences"
 )
 FILE_KEYS = "stacks, drift, ignore, deploys, tickers, scan, dashboard"
 

@@ -13,9 +13,9 @@ import pytest
 from recorder import tools
 from recorder.clusters.base import MINORS
 from recorder.tools import MissingToolError
-from sluiceway.adapters.kubectl import gojson, parts, rendered
+from sluiceway.adapters.kubectl import parts, rendered
 from sluiceway.adapters.kubectl.documents import RefusedManifest
-from sluiceway.adapters.kubernetes import goyaml
+from sluiceway.adapters.kubernetes import gojson, goyaml
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from tests.adapters.kubectl import saved
 from tests.adapters.kubectl import yaml_table as table

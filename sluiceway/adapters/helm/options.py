@@ -5,6 +5,7 @@ from typing import Annotated, ClassVar
 from pydantic import ConfigDict, Field
 
 from sluiceway.adapters.helm import rules
+from sluiceway.adapters.kubernetes.options import IgnoreDifferences
 from sluiceway.adapters.options import Maybe, Misfits, Namespace, Options, Text, text_of
 
 Release = Annotated[
@@ -64,3 +65,4 @@ class HelmOptions(Options):
         default=False,
         description="Let a deploy make the namespace where it is not there (`--create-namespace`).",
     )
+    ignore_differences: IgnoreDifferences = Field(default=[])

@@ -1,7 +1,10 @@
 """What a Helm stack is pointed at: its release, its chart, and the flags that say so (record 0069)."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
+from sluiceway.adapters.kubernetes.left_fields import OPTION, LeftFields
+from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.model.paths import Path
 from sluiceway.model.stacks import Stack
 
 
@@ -15,6 +18,7 @@ class Target:
     version: str | None = None
     values_files: tuple[str, ...] = ()
     create_namespace: bool = False
+    left: LeftFields = field(default_factory=LeftFields)
 
     @classmethod
     def of(cls, stack: Stack) -> "Target":
@@ -27,12 +31,17 @@ class Target:
             version=options.get("version"),
             values_files=tuple(options.get("valuesFiles", ())),
             create_namespace=options.get("createNamespace", False),
+            left=LeftFields(options.get(OPTION, ())),
         )
 
     @property
     def is_local(self) -> bool:
         """Whether the chart is a directory of the repo, and not a reference."""
         return is_local(self.chart)
+
+    def leaves(self, live: LiveObject, path: Path) -> bool:
+        """Tell whether the stack leaves that field of an object to others."""
+        return self.left.of(live).cover(path)
 
     def namespace_flag(self) -> str:
         """Return the flag of every command that reaches the cluster."""

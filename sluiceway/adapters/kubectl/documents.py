@@ -10,8 +10,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from sluiceway import syntax
-from sluiceway.adapters.kubectl import gojson
-from sluiceway.adapters.kubernetes import goyaml
+from sluiceway.adapters.kubernetes import gojson, goyaml
 from sluiceway.adapters.kubernetes.objects import group_of, mapping, text
 
 SEPARATOR = "---"

@@ -4,6 +4,7 @@ from typing import Annotated
 
 from pydantic import Field
 
+from sluiceway.adapters.kubernetes.options import IgnoreDifferences
 from sluiceway.adapters.options import Line, Maybe, Namespace, Options, Whole, text_of
 
 FieldManager = Annotated[
@@ -78,3 +79,4 @@ class KubectlOptions(Options):
         default=None,
         description="Annotations for the same ConfigMap.",
     )
+    ignore_differences: IgnoreDifferences = Field(default=[])

@@ -6,9 +6,10 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from sluiceway.adapters.kubectl import documents, gojson
+from sluiceway.adapters.kubectl import documents
 from sluiceway.adapters.kubectl.documents import Document, Manifest, RefusedManifest
 from sluiceway.adapters.kubectl.files import file_problem, manifest_names
+from sluiceway.adapters.kubernetes import gojson
 from sluiceway.adapters.kubernetes.secrets import values_of_secret
 
 SIZE_LIMIT = 64 * 2**20

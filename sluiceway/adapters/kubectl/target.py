@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from sluiceway.adapters.kubernetes.left_fields import OPTION, LeftFields
 from sluiceway.model.stacks import Stack
 
 DEFAULT_MANAGER = "kubectl"
@@ -24,6 +25,7 @@ class Target:
     field_manager: str | None = None
     concurrency: int | None = None
     inventory_metadata: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    left: LeftFields = field(default_factory=LeftFields)
 
     @classmethod
     def of(cls, stack: Stack) -> "Target":
@@ -39,6 +41,7 @@ class Target:
             field_manager=options.get("fieldManager"),
             concurrency=options.get("concurrency"),
             inventory_metadata={part: options[key] for part, key in _INVENTORY_OPTIONS.items() if key in options},
+            left=LeftFields(options.get(OPTION, ())),
         )
 
     @property

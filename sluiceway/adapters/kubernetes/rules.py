@@ -1,0 +1,56 @@
+"""The rules of the option ``ignoreDifferences``: each returns what it is given, or raises ``ValueError``."""
+
+import re
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from sluiceway.adapters.kubernetes.fold import SERVER_FIELDS
+from sluiceway.adapters.kubernetes.path_globs import PathGlob
+from sluiceway.model.paths import write_path
+
+_IDENTITY = (("apiVersion",), ("kind",), ("metadata", "name"), ("metadata", "namespace"))
+_INDEX = re.compile("[0-9]{1,9}")
+_FLAT = re.compile(r"(?:^(?:data|stringData|binaryData)|\bmetadata\.(?:labels|annotations))\.(?=[^.]*+\.)")
+"""Maps of texts, before more than one name."""
+_OF_ARGO = {
+    "jsonPointers": "`/spec/replicas` is `paths: [spec.replicas]` here",
+    "jqPathExpressions": '`.webhooks[]?.clientConfig` is `paths: ["webhooks[*].clientConfig"]` here',
+    "managedFieldsManagers": "list the fields that the manager writes under `paths`",
+}
+
+
+def path(value: str) -> str:
+    """Return the path of a field that can be left to others."""
+    if not value.isprintable():
+        raise ValueError("holds a control character or a line break: take it out")
+    if value.startswith("/"):
+        raise ValueError(f"is a JSON pointer: write `{_from_pointer(value)}`, as a row prints it")
+    if "**" in value:
+        raise ValueError("holds `**`: `*` stands for one name or index, and a path takes along all that is below it")
+    if flat := _FLAT.search(value):
+        raise ValueError(f"has a key with a dot: write `{value[: flat.end() - 1]}{write_path([value[flat.end() :]])}`")
+    glob = PathGlob.read(value)
+    if re.search(r"\.[0-9]++(?:[.\[]|$)", value.partition('["')[0]):
+        raise ValueError('has a number behind a dot: write `[0]` for an item of a list, `["0"]` for a key')
+    if found := next(filter(glob.covers, _IDENTITY), None):
+        raise ValueError(f"covers `{write_path(found)}`, which says what object this is: name a field of its content")
+    if any(glob.covers(("metadata", key)) for key in SERVER_FIELDS):
+        raise ValueError("names a field that the API server keeps for itself, and that is never compared: take it out")
+    return value
+
+
+def paths(value: list[str]) -> list[str]:
+    """Return the paths of an entry."""
+    if not value:
+        raise ValueError("lists no field: name one, such as `spec.replicas`")
+    return value
+
+
+def misfits(entry: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    """Yield the keys of Argo CD's option of the same name, with what stands for each."""
+    return ((key, f"is a key of Argo CD: {instead}") for key, instead in _OF_ARGO.items() if key in entry)
+
+
+def _from_pointer(pointer: str) -> str:
+    keys = (key.replace("~1", "/").replace("~0", "~") for key in pointer.split("/")[1:])
+    return write_path([int(key) if _INDEX.fullmatch(key) else key for key in keys]).replace('["*"]', "[*]")
