@@ -6,13 +6,13 @@ from typing import Any
 
 from sluiceway.adapters.kubectl import migration
 from sluiceway.adapters.kubectl.answers import read_stream
-from sluiceway.adapters.kubectl.defaults import is_filled_in
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.migration import Migration
 from sluiceway.adapters.kubectl.pairing import Pair, Pairing
 from sluiceway.adapters.kubectl.readings import diff_with_managed_fields
 from sluiceway.adapters.kubectl.rendered import write_private
 from sluiceway.adapters.kubectl.session import Session
+from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.fold import LAST_APPLIED, LAST_APPLIED_PATH, differing, was_applied
 from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, UnreadableFields, entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping

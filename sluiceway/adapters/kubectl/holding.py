@@ -9,10 +9,10 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
 
-from sluiceway.adapters.kubectl.defaults import is_filled_in
 from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.field_sets import compare
 from sluiceway.adapters.kubectl.pairing import Pair
+from sluiceway.adapters.kubernetes.defaults import is_filled_in
+from sluiceway.adapters.kubernetes.field_sets import compare
 from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, cut
 from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, Entry, UnreadableFields, entries_of, with_string_data
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping

@@ -2,10 +2,10 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl.defaults import is_filled_in
-from sluiceway.adapters.kubectl.field_sets import compare
 from sluiceway.adapters.kubectl.holding import Holding, holding, told
 from sluiceway.adapters.kubectl.pairing import Pair
+from sluiceway.adapters.kubernetes.defaults import is_filled_in
+from sluiceway.adapters.kubernetes.field_sets import compare
 from tests.adapters.kubectl.made import OWN, applied, entry, held_by, live, manifest
 
 

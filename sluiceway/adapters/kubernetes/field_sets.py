@@ -11,12 +11,12 @@ from sluiceway.adapters.kubernetes.objects import Tree, items, mapping
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, Float, at_path
 
-_NEVER_HELD: frozenset[Path] = frozenset(
+NEVER_HELD: frozenset[Path] = frozenset(
     {("apiVersion",), ("kind",), ("status",), LAST_APPLIED_PATH}
     | {("metadata", name) for name in (*SERVER_FIELDS, "name", "namespace", "clusterName")}
 )
 
-_NOT_ATOMIC = frozenset({"persistentVolumeClaimRetentionPolicy", "rollingUpdate", "strategy", "updateStrategy"})
+NOT_ATOMIC = frozenset({"persistentVolumeClaimRetentionPolicy", "rollingUpdate", "strategy", "updateStrategy"})
 """Maps of Kubernetes' own kinds that people leave empty, and the API server fills."""
 
 
@@ -38,7 +38,7 @@ def compare(stated: Tree, fields: Tree, live: Tree, *, others: Sequence[Tree] = 
     An entry holds an atomic map in the same words as a map that was empty. The fields of the ``others`` tell the two
     apart where they hold a part of it, and so do the names of a kind that is ``built_in``.
     """
-    walk = _Walk(_NOT_ATOMIC if built_in else frozenset(), others, Comparison())
+    walk = _Walk(NOT_ATOMIC if built_in else frozenset(), others, Comparison())
     walk.map(stated, fields, live, ((), (), ()))
     return walk.found
 
@@ -82,14 +82,14 @@ class _Walk:
             number, now = in_manifest.get(name), in_live.get(name)
             if number is not None and now is not None:
                 self.node(stated[number], mapping(below), live[now], ((*here, number), (*there, now), (*written, name)))
-                self.found.shared -= sum(f"f:{key}" in below and key in stated[number] for key, _ in _keys(name))
+                self.found.shared -= sum(f"f:{key}" in below and key in stated[number] for key, _ in item_keys(name))
             elif now is not None and (not below or "." in below):  # a part of an item goes with the item
                 self.found.unstated.append((*there, now))
         held = set(in_manifest.values())
         self.found.unheld.extend((*here, number) for number in range(len(stated)) if number not in held)
 
     def _only_held(self, fields: Tree, live: Any, there: Path) -> None:
-        if live is MISSING or there in _NEVER_HELD:
+        if live is MISSING or there in NEVER_HELD:
             return
         if fields:
             self.node(None, fields, live, ((), there, ()))
@@ -102,7 +102,7 @@ class _Walk:
 
 def _to_hold(node: Any, at: Path) -> Iterator[Path]:
     """Yield what an apply of ``node`` is sure to hold: no null, and no empty list."""
-    if at in _NEVER_HELD or node is None or node == []:
+    if at in NEVER_HELD or node is None or node == []:
         return
     if isinstance(node, dict) and node:
         for key, child in node.items():
@@ -115,30 +115,31 @@ _Keys = tuple[tuple[str, Any], ...]
 
 
 @lru_cache(maxsize=1024)
-def _keys(written: str) -> _Keys:
+def item_keys(written: str) -> _Keys:
     """Return the keys by which an entry names an item; the item of a set is its own key, which has no name."""
     element = read_element(written)
     keys = element.value if element.kind == "k" else {"": element.value}
-    return tuple(sorted((key, _hashable(value)) for key, value in keys.items()))
+    return tuple(sorted((key, hashable(value)) for key, value in keys.items()))
 
 
-def _hashable(value: Any) -> Any:
+def hashable(value: Any) -> Any:
+    """Return a value as something that can be looked up, in which a float is a number."""
     if isinstance(value, dict):
-        return frozenset((key, _hashable(node)) for key, node in value.items())
+        return frozenset((key, hashable(node)) for key, node in value.items())
     if isinstance(value, list):
-        return tuple(map(_hashable, value))
+        return tuple(map(hashable, value))
     return float(value) if isinstance(value, Float) else value
 
 
 def _numbers(fields: Tree, listed: list[Any]) -> dict[str, int]:
     """Return where the items that an entry names stand in a list. One that leaves a key out has its default."""
-    names = {_keys(name): name for name in fields if name != "."}
+    names = {item_keys(name): name for name in fields if name != "."}
     keys = sorted({key for named in names for key, _ in named})
     found: dict[str, int] = {}
     partly: dict[_Keys, int] = {}
     for number, item in enumerate(listed):
         values = ((key, mapping(item).get(key) if key else item) for key in keys)
-        own = tuple((key, _hashable(value)) for key, value in values if value is not None)
+        own = tuple((key, hashable(value)) for key, value in values if value is not None)
         name = names.get(own) or names.get(tuple(sorted({**KEY_DEFAULTS, **dict(own)}.items())))
         if name:
             found.setdefault(name, number)
