@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from sluiceway.dashboard.names import named, said
+from sluiceway.model import relabelled
 from sluiceway.model.changes import Change
 from sluiceway.model.order import by_code_unit, sorted_unique
 from sluiceway.model.reasons import Kind, Reason
@@ -58,15 +59,19 @@ def quiet(changes: Sequence[Change]) -> list[Change]:
 
 def other_lines(changes: Sequence[Change], *, paths: bool) -> Iterator[str]:
     """Yield a line for each of the other changes, and below it its paths, with the values that may be shown."""
-    for change in changes:
+    listed, folded = relabelled.apart(changes)
+    for change in listed:
         yield f"- {does(change)} {named(change.address)}{_was(change)}{_fields(change, paths=paths)}"
         yield from _paths(change) if paths else ()
+    yield from _relabelled(folded, values=paths)
 
 
 def redacted_lines(changes: Sequence[Change]) -> Iterator[str]:
     """Yield a line for each kind of the other changes, without the names."""
-    for (verb, type_), count in _by_type((does(change), change.type) for change in changes):
+    listed, folded = relabelled.apart(changes)
+    for (verb, type_), count in _by_type((does(change), change.type) for change in listed):
         yield f"- {verb} {count} of type {named(type_)}"
+    yield from _relabelled(folded, values=False)
 
 
 def drift_lines(drift: Sequence[Change]) -> Iterator[str]:
@@ -120,6 +125,12 @@ def notes(texts: Sequence[str], *, listed: bool) -> Iterator[str]:
 
 def _loud(changes: Sequence[Change]) -> list[Change]:
     return [change for change in as_read(changes) if change.op in LOUD]
+
+
+def _relabelled(folded: Sequence[Change], *, values: bool) -> Iterator[str]:
+    if folded:
+        yield f"- update {relabelled.words(folded)}"
+        yield from (f"  - {named(shown)}" for shown in relabelled.values(folded) if values)
 
 
 def _was(change: Change) -> str:

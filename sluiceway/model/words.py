@@ -64,8 +64,9 @@ def as_read(changes: Iterable[Change]) -> list[Change]:
 
 
 def does(change: Change) -> str:
-    """Return what a change does, as verbs: ``update``, ``import``, ``update and move``."""
-    return " and ".join(verb for verb in (change.op, change.tracking) if verb and verb != "none")
+    """Return what a change does, as verbs: ``update``, ``take over``, ``update and move``."""
+    verbs = ("take over", change.op) if change.tracking == "import" else (change.op, change.tracking)
+    return " and ".join(verb for verb in verbs if verb and verb != "none")
 
 
 def value(shown: ShownValue) -> str:

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 from xml.etree.ElementTree import Element
 
+from sluiceway.model import relabelled
 from sluiceway.model.changes import Change
 from sluiceway.model.order import by_code_unit, sorted_unique
 from sluiceway.model.reasons import Reason
@@ -178,12 +179,14 @@ def _sentence(what: str, text: str) -> Element:
 
 
 def _changes(row: Row) -> Iterator[Element]:
-    """Give what takes something away in the open, and the rest in a fold."""
-    ordered = as_read(row.changes)
+    """Give what takes something away in the open, the rest in a fold, and mere new labels in a closed one."""
+    ordered, folded = relabelled.apart(as_read(row.changes))
     if loud := [_change(change) for change in ordered if change.op in LOUD]:
         yield element("div", _list(loud), class_="list")
     if others := tuple(change for change in ordered if change.op not in LOUD):
         yield _fold(", ".join(words for _, words in counted(others)), [_change(change) for change in others])
+    if folded:
+        yield _fold(f"Updates of {relabelled.words(folded)}", [_change(change) for change in folded], closed=True)
 
 
 def _drifts(row: Row) -> Iterator[Element]:
@@ -199,8 +202,8 @@ def _done(row: Row) -> Iterator[Element]:
             yield _fold(f"{number(len(done), 'object')} {verb}", items)
 
 
-def _fold(title: str, items: Sequence[Element]) -> Element:
-    is_open = "" if len(items) <= _MANY else None
+def _fold(title: str, items: Sequence[Element], *, closed: bool = False) -> Element:
+    is_open = None if closed or len(items) > _MANY else ""
     return element("details", element("summary", title), _list(items), class_="list", open=is_open)
 
 

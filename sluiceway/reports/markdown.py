@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from enum import IntEnum
 
+from sluiceway.model import relabelled
 from sluiceway.model.changes import Change
 from sluiceway.model.markdown import code, escaped
 from sluiceway.model.order import by_code_unit, sorted_unique
@@ -83,7 +84,7 @@ def _row(row: Row, options: Sequence[str] | None, detail: Detail) -> Iterator[st
         facts.append(f"{number(len(row.drift), 'object')} changed outside the code")
     if facts:
         yield f"\n{', '.join(facts)}"
-    yield from _listed(line for change in _shown(row.changes, detail) for line in _change(change, detail))
+    yield from _listed(_changes(row.changes, detail))
     if drift := _shown(row.drift or (), detail):
         yield "\nChanged outside the code:"
         yield from _listed(line for change in drift for line in _drift(change, detail))
@@ -115,6 +116,15 @@ def _done(row: Row, detail: Detail) -> Iterator[str]:
 def _listed(lines: Iterator[str]) -> Iterator[str]:
     for index, line in enumerate(lines):
         yield line if index else f"\n{line}"
+
+
+def _changes(changes: Sequence[Change], detail: Detail) -> Iterator[str]:
+    listed, folded = relabelled.apart(_shown(changes, detail))
+    for change in listed:
+        yield from _change(change, detail)
+    if folded:
+        yield f"- update {relabelled.words(folded)}"
+        yield from (f"  - {code(shown)}" for shown in relabelled.values(folded) if detail is Detail.WHOLE)
 
 
 def _change(change: Change, detail: Detail) -> Iterator[str]:

@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
+from sluiceway.model import relabelled
 from sluiceway.model.changes import Change
 from sluiceway.model.order import by_code_unit, sorted_unique
 from sluiceway.model.reasons import Reason
@@ -72,9 +73,7 @@ def row_lines(row: Row, *, seen: bool = False) -> Iterator[Line]:
     """Yield the block of one stack. ``seen`` leaves out its changes, drift and hash: they were just shown."""
     yield _head(row)
     if row.outcome != "deployed" and not seen:
-        names = Counter(map(object_name, row.changes))
-        for change in as_read(row.changes):
-            yield from _change(change, names)
+        yield from _changes(row.changes)
         yield from _drift(row)
     yield from _reason(row.reason)
     yield from _reason(row.drift_reason, "Drift was not checked: ")
@@ -143,6 +142,16 @@ def _head(row: Row) -> Line:
         parts.append(Span(f"{', ' if found else '  '}{number(len(row.drift), 'object')} changed outside the code"))
     parts.append(Span(f"  ({duration(row.seconds)})"))
     return line(*parts, hang=_NAMES)
+
+
+def _changes(changes: Sequence[Change]) -> Iterator[Line]:
+    names = Counter(map(object_name, changes))
+    listed, folded = relabelled.apart(as_read(changes))
+    for change in listed:
+        yield from _change(change, names)
+    if folded:
+        yield line(Span("~   ", "update"), "update  ", relabelled.words(folded), depth=1, hang=_OBJECTS)
+        yield from (line(shown, depth=7) for shown in relabelled.values(folded))
 
 
 def _change(change: Change, names: Counter[str]) -> Iterator[Line]:
