@@ -1,8 +1,8 @@
 """What a Helm stack is pointed at: its release, its chart, and the flags that say so (record 0069)."""
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
-from sluiceway.adapters.kubernetes.left_fields import OPTION, LeftFields
+from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, OPTION, LeftFields
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import Path
 from sluiceway.model.stacks import Stack
@@ -18,7 +18,7 @@ class Target:
     version: str | None = None
     values_files: tuple[str, ...] = ()
     create_namespace: bool = False
-    left: LeftFields = field(default_factory=LeftFields)
+    left: LeftFields = NONE_LEFT
 
     @classmethod
     def of(cls, stack: Stack) -> "Target":

@@ -10,6 +10,7 @@ from sluiceway.adapters.kubectl.candidates import Inventory, read_inventories
 from sluiceway.adapters.kubectl.failures import failed
 from sluiceway.adapters.kubectl.inventory import Listed, objects_text
 from sluiceway.adapters.kubectl.kinds import look_again_for, read_alone
+from sluiceway.adapters.kubectl.leaving import write_set
 from sluiceway.adapters.kubectl.plan import Applied, KubectlPlan, word_of
 from sluiceway.adapters.kubectl.pruning import Candidate, Surroundings
 from sluiceway.adapters.kubectl.refused import of_apply
@@ -71,6 +72,15 @@ def deploy(session: Session, plan: KubectlPlan) -> Deployed | Failure:
     """Put out ``plan``: digests, apply, the reads before a delete, delete, the reads after it."""
     if not plan.unchanged():
         return Failure(_set_changed(session.place.stack.id, "the rendered set", "nothing was deployed"))
+    if plan.content is not None:
+        written = write_set(session, plan.content, plan.manifests)
+        if isinstance(written, Failure):
+            return replace(written, notes=("nothing was deployed",))
+        plan = replace(plan, digest=written.digest)
+    return _put_out(session, plan)
+
+
+def _put_out(session: Session, plan: KubectlPlan) -> Deployed | Failure:
     outcome = session.place.runner.run(plan.commands.apply())
     said = _said(outcome.stdout, plan)
     if not answered(outcome):

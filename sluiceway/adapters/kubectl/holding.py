@@ -14,6 +14,7 @@ from sluiceway.adapters.kubectl.pairing import Pair
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.field_sets import compare
 from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, cut
+from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, Fields, LeftFields
 from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, Entry, UnreadableFields, entries_of, with_string_data
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
 from sluiceway.adapters.kubernetes.patterns import listed
@@ -57,7 +58,7 @@ def told(objects: dict[str, list[str]]) -> Iterator[str]:
         yield f"{'each of ' if len(addresses) > 1 else ''}{listed(sorted_unique(addresses), most=10)}: {said}"
 
 
-def holding(pairs: Iterable[Pair], manager: str, changing: set[str]) -> Holding:
+def holding(pairs: Iterable[Pair], manager: str, changing: set[str], ignored: LeftFields = NONE_LEFT) -> Holding:
     """Look at the managed fields of the live objects; of those that are ``changing`` only at what others keep."""
     result = Holding()
     for pair in pairs:
@@ -67,34 +68,40 @@ def holding(pairs: Iterable[Pair], manager: str, changing: set[str]) -> Holding:
         entries = [entry for entry in entries_of(live) if entry.subresource is None]
         own = next((entry for entry in entries if entry.applied_by(manager)), None)
         others = [entry for entry in entries if entry is not own]
+        theirs = ignored.of(live)
         with suppress(UnreadableFields):
-            for said in () if live.address in changing else _unheld(pair.manifest, live, own, others):
+            for said in () if live.address in changing else _unheld(pair.manifest, live, own, others, theirs):
                 result.unheld.setdefault(said, []).append(live.address)
-            for said in _left(pair.manifest, live, own, others):
+            for said in _left(pair.manifest, live, own, others, theirs):
                 result.left.setdefault(said, []).append(live.address)
     return result
 
 
-def _unheld(manifest: Manifest, live: LiveObject, own: Entry | None, others: list[Entry]) -> Iterator[str]:
+def _unheld(
+    manifest: Manifest, live: LiveObject, own: Entry | None, others: list[Entry], theirs: Fields
+) -> Iterator[str]:
     fields = [entry.fields for entry in others if entry.api_version == manifest.api_version]
     found = compare(
         manifest.tree, own.fields if own else {}, live.tree, others=fields, built_in=is_built_in(live.group)
     )
-    if found.unheld and own is None:
+    unheld, unstated = ([path for path in paths if not theirs.cover(path)] for paths in (found.unheld, found.unstated))
+    if unheld and own is None:
         holders = listed(sorted_unique(_holder(entry) for entry in others if entry.manager not in _CONTROLLERS))
         yield f"the stack does not hold it yet{holders and f'; it is held by {holders}'}"
     # Whoever fills a map that the manifest leaves empty takes it over.
-    elif filled := [path for path in found.unheld if at_path(manifest.tree, path) != {}]:
+    elif filled := [path for path in unheld if at_path(manifest.tree, path) != {}]:
         yield f"the stack does not hold {_paths(live, filled)} yet"
-    if found.unstated:
-        yield f"the stack still holds {_paths(live, found.unstated)}, which no manifest states (the value stays)"
+    if unstated:
+        yield f"the stack still holds {_paths(live, unstated)}, which no manifest states (the value stays)"
 
 
-def _left(manifest: Manifest, live: LiveObject, own: Entry | None, others: list[Entry]) -> Iterator[str]:
+def _left(
+    manifest: Manifest, live: LiveObject, own: Entry | None, others: list[Entry], theirs: Fields
+) -> Iterator[str]:
     for entry in others:
         if entry.manager in _CONTROLLERS or _migrates(entry, manifest):
             continue
-        paths = _kept_by(entry, manifest, live, own)
+        paths = [path for path in _kept_by(entry, manifest, live, own) if not theirs.cover(path)]
         if paths:
             fields, are, stay = ("field", "is", "stays") if len(paths) == 1 else ("fields", "are", "stay")
             yield (

@@ -41,6 +41,8 @@ class KubectlPlan:
     going: str = ""
     deletes: "tuple[Candidate, ...]" = ()
     prune_digest: str | None = field(default=None, repr=False)
+    content: bytes | None = field(default=None, repr=False)
+    """The set as the code has it, where fields are left to others: they may write until the apply."""
 
     def __enter__(self) -> Self:
         return self

@@ -2,7 +2,7 @@
 
 import shlex
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from sluiceway.adapters.base import Preview
@@ -11,10 +11,11 @@ from sluiceway.adapters.kubectl.diff_output import ObjectDiff, UnreadableDiff
 from sluiceway.adapters.kubectl.documents import stands_twice
 from sluiceway.adapters.kubectl.holding import Holding, holding, told
 from sluiceway.adapters.kubectl.inventory import is_inventory
+from sluiceway.adapters.kubectl.leaving import Written, write_set
 from sluiceway.adapters.kubectl.pairing import Pairing, pair
 from sluiceway.adapters.kubectl.plan import Applied, KubectlPlan, word_of
 from sluiceway.adapters.kubectl.readings import RETAKES, Readings, Taken, take
-from sluiceway.adapters.kubectl.rendered import Rendered, write_private
+from sluiceway.adapters.kubectl.rendered import Rendered, digest, write_private
 from sluiceway.adapters.kubectl.session import Session, refused
 from sluiceway.adapters.kubernetes import fold
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
@@ -33,11 +34,20 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class SavedSet:
-    """The rendered set on disk, with the inventory behind it where the stack has one."""
+    """The rendered set on disk, with the inventory behind it where the stack has one.
+
+    ``content`` is the set as the code has it; ``written`` differs from that in the fields that are left to others.
+    """
 
     rendered: Rendered
-    digest: str
+    content: bytes = field(repr=False)
+    written: Written
     stock: "Stocktaking | None"
+
+    @property
+    def digest(self) -> str:
+        """The digest of the set as the code has it."""
+        return digest(self.content)
 
     @property
     def inventory(self) -> str:
@@ -65,7 +75,8 @@ def save_set(session: Session) -> SavedSet | Failure:
         content += ending + inventory.document(
             found.name, stack, stock.objects, found.version, stock.going, metadata=session.target.inventory_metadata
         )
-    return SavedSet(rendered, write_private(session.commands.manifests, content), stock)
+    written = write_set(session, content, rendered.manifests)
+    return written if isinstance(written, Failure) else SavedSet(rendered, content, written, stock)
 
 
 def _stock(session: Session, rendered: Rendered) -> "Stocktaking | Failure":
@@ -97,7 +108,7 @@ def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Fa
     if isinstance(taken, Failure):
         return taken
     readings, name = taken.readings, saved.inventory
-    pairing = pair(saved.rendered.manifests, readings, _home(session, saved, readings, name))
+    pairing = pair(saved.written.manifests, readings, _home(session, saved, readings, name))
     doubled = pairing.doubled()
     if doubled is not None:
         return refused(stands_twice(*doubled))
@@ -116,7 +127,7 @@ def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Fa
     twice = repeated_address(changes)
     if twice is not None:
         return Failure(unreadable("the diff", f"{twice} once"))
-    held = holding(pairing.pairs, session.target.manager, {change.address for change in changes})
+    held = holding(pairing.pairs, session.target.manager, {change.address for change in changes}, session.target.left)
     stale = any(is_inventory(diff.either, name) for diff in readings.diffs)
     behind = stale and saved.stock is not None and saved.stock.lacks_some
     notes = (*_notes(session, saved, taken, pairing), *(hidden.notes if hidden else ()), *told(held.left))
@@ -170,8 +181,8 @@ def _seals(session: Session, saved: SavedSet, pairing: Pairing, changes: list[Ch
     def stated(address: str) -> Stated:
         if address in going:
             return Stated(address, going[address].uid)
-        pair = pairing.pairs[numbers[address]]
-        return Stated(address, pair.manifest.tree, pair.manifest.is_secret, pair.live.uid if pair.live else "")
+        manifest, live = saved.rendered.manifests[numbers[address]], pairing.pairs[numbers[address]].live
+        return Stated(address, manifest.tree, manifest.is_secret, live.uid if live else "")
 
     return seal(key, [stated(change.address) for change in changes])
 
@@ -257,6 +268,7 @@ def _deletes(saved: SavedSet) -> list[Change]:
 
 def _notes(session: Session, saved: SavedSet, taken: Taken, pairing: Pairing) -> tuple[str, ...]:
     notes = [*saved.notes, *taken.notes]
+    notes.extend(session.target.left.unmatched(it for pair in pairing.pairs if (it := pair.live or pair.created)))
     if session.target.prune and not session.place.repository:
         notes.append(
             "the repository has no name here (--repository or GITHUB_REPOSITORY): this row's inventory is another one "
@@ -297,7 +309,7 @@ def _plan(session: Session, saved: SavedSet, pairing: Pairing) -> KubectlPlan:
         applied.append(Applied(word_of("", "ConfigMap", saved.stock.inventory.name), "", created=False))
     return KubectlPlan(
         session.commands,
-        saved.digest,
+        saved.written.digest,
         tuple(applied),
         saved.rendered.manifests,
         saved.stock.inventory.home if saved.stock else None,
@@ -306,6 +318,7 @@ def _plan(session: Session, saved: SavedSet, pairing: Pairing) -> KubectlPlan:
         saved.stock.going if saved.stock else "",
         deletes,
         prune_digest,
+        saved.content if session.target.left else None,
     )
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from sluiceway.adapters.kubernetes.left_fields import OPTION, LeftFields
+from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, OPTION, LeftFields
 from sluiceway.model.stacks import Stack
 
 DEFAULT_MANAGER = "kubectl"
@@ -25,7 +25,7 @@ class Target:
     field_manager: str | None = None
     concurrency: int | None = None
     inventory_metadata: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
-    left: LeftFields = field(default_factory=LeftFields)
+    left: LeftFields = NONE_LEFT
 
     @classmethod
     def of(cls, stack: Stack) -> "Target":

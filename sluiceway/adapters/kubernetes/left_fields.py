@@ -55,9 +55,9 @@ class LeftFields:
         paths = (path for entry in self.entries if _matches(entry, live) for path in entry["paths"])
         return Fields(tuple(map(PathGlob.read, paths)), live.is_secret)
 
-    def has_kind(self, kind: str) -> bool:
-        """Tell whether any entry is about objects of that kind."""
-        return any(entry["kind"] == kind for entry in self.entries)
+    def may_name(self, kind: str, name: str) -> bool:
+        """Tell whether any entry may be about an object whose namespace is not known yet."""
+        return any(entry["kind"] == kind and name_matches(entry.get("name", "*"), name) for entry in self.entries)
 
     def unmatched(self, objects: Iterable[LiveObject]) -> Iterator[str]:
         """Yield a note for each entry that is about none of a stack's ``objects``: it protects nothing."""
@@ -66,6 +66,9 @@ class LeftFields:
             if not any(_matches(entry, live) for live in objects):
                 said = ", ".join(f"{key} {entry[key] or '(core)'}" for key in entry if key != "paths")
                 yield f"{OPTION}[{number}] ({said}) matches no object of the stack, and leaves nothing to others"
+
+
+NONE_LEFT = LeftFields()
 
 
 def _matches(entry: Mapping[str, Any], live: LiveObject) -> bool:

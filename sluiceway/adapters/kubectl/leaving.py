@@ -1,0 +1,62 @@
+"""The set of a stack with ``ignoreDifferences``, written so that an apply leaves those fields as they are now."""
+
+from dataclasses import dataclass, field, replace
+
+from sluiceway.adapters.kubectl import documents
+from sluiceway.adapters.kubectl.documents import Manifest
+from sluiceway.adapters.kubectl.live_set import names_file, read_live_outcome
+from sluiceway.adapters.kubectl.pairing import Pair, pair
+from sluiceway.adapters.kubectl.readings import Readings
+from sluiceway.adapters.kubectl.rendered import SIZE_LIMIT, write_private
+from sluiceway.adapters.kubectl.session import Session
+from sluiceway.adapters.kubernetes import gojson
+from sluiceway.adapters.kubernetes.leaving import by_apply, leaving
+from sluiceway.model.results import Failure
+from sluiceway.model.trees import same
+
+
+@dataclass(frozen=True, slots=True)
+class Written:
+    """The set on disk: its objects as they stand there, and its digest."""
+
+    manifests: tuple[Manifest, ...]
+    digest: str = field(repr=False)
+
+
+def write_set(session: Session, content: bytes, manifests: tuple[Manifest, ...]) -> Written | Failure:
+    """Write ``content``, the set as the code has it; where fields are left, after a read of those objects."""
+    pairs = _read(session, manifests)
+    if isinstance(pairs, Failure):
+        return pairs
+    anew = {found.identity: found for each in pairs if (found := _restated(session, each))}
+    if anew:
+        texts = []
+        for document in documents.split("the set", content.decode()):
+            # A document of the set holds one object at most: lists are written out.
+            found = next((anew.get(it.identity) for it in documents.read(document).manifests), None)
+            text = gojson.written(found.tree, SIZE_LIMIT) if found else document.text
+            texts.append(f"{documents.SEPARATOR}\n{text}" if text else "")
+        content = "".join(texts).encode()
+        manifests = tuple(anew.get(manifest.identity, manifest) for manifest in manifests)
+    return Written(manifests, write_private(session.commands.manifests, content))
+
+
+def _read(session: Session, manifests: tuple[Manifest, ...]) -> tuple[Pair, ...] | Failure:
+    wanted = tuple(manifest for manifest in manifests if session.target.left.may_name(manifest.kind, manifest.name))
+    if not wanted:
+        return ()
+    write_private(session.commands.alone, names_file(wanted))
+    live = read_live_outcome(session.place.runner.run(session.commands.live_alone(named=True, key=False)), manifests)
+    if isinstance(live, Failure):
+        return live
+    session.conceal_live(live)
+    return pair(wanted, Readings(live=tuple(live)), session.target.namespace).pairs
+
+
+def _restated(session: Session, both: Pair) -> Manifest | None:
+    """Return a manifest as it has to be applied; None where that is as the code has it."""
+    manifest, live, target = both.manifest, both.live, session.target
+    if live is None:
+        return None
+    tree = leaving(manifest.tree, live.tree, target.left.of(live), by_apply(live, target.manager))
+    return None if same(tree, manifest.tree) else replace(manifest, tree=tree)

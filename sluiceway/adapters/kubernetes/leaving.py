@@ -1,0 +1,146 @@
+"""An object as a deploy has to state it, so that the fields which are left to others stay as they are.
+
+Leaving a field out is best: whatever is written to it meanwhile stays too. But an apply removes what its manager stated
+before and states no more, and puts an atomic list in place as a whole. There the live value is stated.
+"""
+
+from base64 import b64encode
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from typing import Any
+
+from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH
+from sluiceway.adapters.kubernetes.left_fields import Fields
+from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of, nodes_of
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, mapping
+from sluiceway.model.paths import Path
+from sluiceway.model.trees import MISSING, at_path
+
+AtRisk = Callable[[Path], bool]
+"""Tells whether the live node at a path would be lost if the deploy did not state it."""
+
+_ITEM_KEYS = ("name", "mountPath", "containerPort", "port")
+"""What tells the items of a list apart, where each has one of its own."""
+
+
+def leaving(code: Tree, live: Tree, fields: Fields, at_risk: AtRisk = lambda _path: True) -> dict[str, Any]:
+    """Return ``code`` with ``fields`` as ``live`` has them where they are at risk, and else without them.
+
+    An item that the code adds to a list is the code's as a whole, like an object that is created.
+    """
+    if fields.secret:
+        code, live = as_data(code, fields), as_data(live, fields)
+    return dict(_Leaving(fields, at_risk).node(code, live, (), ()))
+
+
+def by_apply(live: LiveObject, manager: str) -> AtRisk:
+    """Return what a server-side apply of ``manager`` puts at risk; all, where the managed fields don't tell."""
+    ours: set[Path] = set()
+    held: set[Path] = set()
+    whole: set[Path] = set()
+    for entry in entries_of(live):
+        try:
+            nodes = list(nodes_of(entry.fields_in(live), live.tree))
+        except UnreadableFields:
+            return lambda _path: True
+        paths = {node.path for node in nodes}
+        held |= paths
+        whole |= {node.path for node in nodes if node.leaf}
+        # kubectl takes over all that was applied client-side.
+        if (entry.manager == manager and entry.subresource is None) or LAST_APPLIED_PATH in paths:
+            ours |= paths
+    return lambda path: not held or path in ours or (path not in held and not whole.isdisjoint(_above(path)))
+
+
+def by_patch(before: Tree, code: Tree, fields: Fields) -> AtRisk:
+    """Return what a client-side patch puts at risk: what was stated ``before``, all in a map that goes, and lists."""
+    if fields.secret:
+        before, code = as_data(before, fields), as_data(code, fields)
+
+    def goes(path: Path) -> bool:
+        now = at_path(code, path)
+        return now is None or (now is MISSING and at_path(before, path) is not MISSING)
+
+    def at_risk(path: Path) -> bool:
+        in_a_list = any(isinstance(step, int) for step in path)
+        return in_a_list or at_path(before, path) is not MISSING or any(map(goes, _above(path)))
+
+    return at_risk
+
+
+def as_data(secret: Tree, fields: Fields) -> Tree:
+    """Return a Secret with the keys of ``stringData`` that are left under ``data``, where the cluster has them."""
+    texts = mapping(secret.get("stringData"))
+    left = (key for key in texts if fields.cover(("data", key)))
+    moved = {key: b64encode(str(texts[key] or "").encode(errors="replace")).decode() for key in left}
+    if not moved:
+        return secret
+    rest = {key: text for key, text in texts.items() if key not in moved}
+    bare = {key: node for key, node in secret.items() if key != "stringData"}
+    return {**bare, "data": {**mapping(secret.get("data")), **moved}, **({"stringData": rest} if rest else {})}
+
+
+def _above(path: Path) -> Iterator[Path]:
+    return (path[:length] for length in range(1, len(path)))
+
+
+@dataclass(frozen=True, slots=True)
+class _Leaving:
+    """A walk through both objects: ``at`` is the path in the code's, ``there`` the one in the live object."""
+
+    fields: Fields
+    at_risk: AtRisk
+
+    def node(self, code: Any, live: Any, at: Path, there: Path) -> Any:
+        """Return what is stated in the place of ``code``; ``MISSING`` for nothing."""
+        if not self.fields.touch(at):
+            return code
+        given = [side for side in (code, live) if side is not MISSING and side is not None]
+        if given and all(isinstance(side, dict) for side in given):
+            return self._map(code, live, at, there)
+        if self.fields.cover(at):
+            return live if self.at_risk(there) else MISSING
+        return list(self._items(code, live, at, there)) if isinstance(code, list) and isinstance(live, list) else code
+
+    def _map(self, code: Any, live: Any, at: Path, there: Path) -> Any:
+        ours, theirs = mapping(code), mapping(live)
+        below = {
+            key: self.node(ours.get(key, MISSING), theirs.get(key, MISSING), (*at, key), (*there, key))
+            for key in {**ours, **theirs}
+        }
+        if stated := {key: node for key, node in below.items() if node is not MISSING}:
+            return stated
+        if not ours and not self.fields.cover(at):
+            return code
+        return {} if isinstance(live, dict) and self.at_risk(there) else MISSING
+
+    def _items(self, code: list[Any], live: list[Any], at: Path, there: Path) -> Iterator[Any]:
+        places = self._places(code, live, at)
+        for index, (item, place) in enumerate(zip(code, places, strict=True)):
+            if place is None:
+                yield item
+            elif self.fields.cover((*at, index)):
+                yield live[place]
+            else:
+                stated = self.node(item, live[place], (*at, index), (*there, place))
+                yield live[place] if stated is MISSING else stated
+        for place in sorted(set(range(len(code), len(live))).difference(places)):
+            if self.fields.cover((*at, place)) and self.at_risk((*there, place)):
+                yield live[place]
+
+    def _places(self, code: list[Any], live: list[Any], at: Path) -> list[int | None]:
+        """Return where each item of the code stands in the live list: found by its name or the like, else by index."""
+        keys = {key: found for key in _ITEM_KEYS if _numbered(code, key) and (found := _numbered(live, key))}
+
+        def place(index: int, item: Any) -> int | None:
+            named = next((found[item[key]] for key, found in keys.items() if item[key] in found), None)
+            by_index = index < len(live) and all(self.fields.cover((*at, index, key)) for key in keys)
+            return index if named is None and by_index else named
+
+        return [place(index, item) for index, item in enumerate(code)]
+
+
+def _numbered(items: list[Any], key: str) -> dict[str | int, int]:
+    """Return the index of each item by its ``key``; nothing unless each has one of its own."""
+    found = {name: index for index, item in enumerate(items) if isinstance(name := mapping(item).get(key), str | int)}
+    return found if len(found) == len(items) else {}
