@@ -397,8 +397,11 @@ reasons:
     - "app: the rendered set is not the one that was previewed any more; nothing was deployed. Preview again."
     - "app: what the manifests render to, or the inventory, changed between the preview and the drift check. Check again."
     - "app can't be read (No such file or directory). Check that it is there."
-    - "helm dependency build in charts/web exited with code 1: its lock file is not the one of its dependencies as they are listed now. Run `helm dependency update` in it, and commit the lock file."
-    - "helm dependency build in charts/web exited with code 1: there is no redis of the version that is listed, or locked. Correct the version; where a lock file holds an older one, run `helm dependency update` in the chart."
+    - "the chart in charts/web holds charts/redis-1.0.0.tgz, which its lock file has from a dependency that is listed so no more. Helm would go on rendering it. Delete the package; or, if it is to stay, take its entry out of the lock file."
+    - "the chart in charts/web lists redis without a repository, and its charts directory holds none of the listed version. Put it there, correct the version, or name its repository."
+    - "the chart in charts/web has a lock file that does not hold redis as it is listed now. Run `helm dependency update` in it, and commit the lock file. That deletes the packages in its charts directory that are not listed: save those first."
+    - "the chart in charts/web can't be copied (Permission denied). See who may read it, and that TMPDIR has room."
+    - "helm dependency build in charts/web exited with code 1: there is no redis of the version that is listed, or locked. Correct the version in the chart's list of dependencies, or in its lock file."
     - "helm dependency build in charts/web exited with code 1: helm does not know the repository of a dependency. Let the job add it with `helm repo add` first."
   timed-out:
     - "kubectl diff took longer than 10 minutes and was ended. Raise previewTimeout or deployTimeout, or find out what it waits for."

@@ -62,7 +62,9 @@ class RecordingRunner:
             self.align()
         if self.tape is None:
             return self.inner.start(command)
-        return self.tape.start(command, Places(self.root, self.private, command.placeholders), self.inner)
+        return self.tape.start(
+            command, Places(self.root, self.private, command.placeholders, command.originals), self.inner
+        )
 
     def run(self, command: Command) -> Outcome:
         """Start ``command`` and wait for it."""

@@ -45,6 +45,10 @@ class Player:
 
     def play(self, ask: Ask) -> list[Seen]:
         """Do ``ask``; return what was seen of each stack. Raises the first exception that an adapter let through."""
+        with self._open_private() as private:
+            return self._play(ask, private)
+
+    def _play(self, ask: Ask, private: Path) -> list[Seen]:
         bugs: list[Exception] = []
         shapes: dict[str, tuple[str, ...]] = {}
         stacks = self._stacks()
@@ -61,6 +65,7 @@ class Player:
             shows=lambda _path: False,
             open_runner=self.open_runner,
             open_private=self._open_private,
+            private=private,
             conceal=self.conceal,
             observe=observe,
             report_bug=lambda _stack, error: bugs.append(error),
@@ -127,7 +132,7 @@ def _version(job: Job, stack: Stack) -> Reason | None:
 def _prepared(job: Job, stacks: tuple[Stack, ...]) -> dict[str, Reason]:
     first = stacks[0]
     with job.open_private() as private, job.open_runner(first, first.preview_timeout, private) as runner:
-        failures = job.adapter(first).prepare(stacks, job.root, runner)
+        failures = job.readiness.prepare(job, stacks, runner)
     return {stack_id: failure.reason for stack_id, failure in failures.items()}
 
 

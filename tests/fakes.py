@@ -206,6 +206,7 @@ class World:
             shows=lambda _path: False,
             open_runner=self.open_runner,
             open_private=self.open_private,
+            private=self.root / "private",
             conceal=self.conceal,
             interrupted=lambda: self.interrupted,
             report_bug=lambda stack, error: self.bugs.append((stack.id, error)),

@@ -15,6 +15,7 @@ from sluiceway.processes import Runner
 
 __all__ = [
     "Adapter",
+    "Builds",
     "FileProblem",
     "LooksAgain",
     "Plan",
@@ -36,6 +37,7 @@ class Workplace:
     relayed; it is called before the command that could print them. ``seal_key`` is the key for :class:`Seals` that
     somebody chose; empty: the adapter finds one that whoever deploys can read too, and a reader of a row can't.
     ``shared`` keeps what was read for the other stacks of the job whose tools run in the same environment.
+    ``built`` is what an adapter that :class:`Builds` made for this stack.
     """
 
     stack: Stack
@@ -48,6 +50,7 @@ class Workplace:
     conceal: Callable[[Iterable[str]], None] = lambda _values: None
     seal_key: str = field(default="", repr=False)
     shared: dict[object, str] = field(default_factory=dict, repr=False, compare=False)
+    built: Path | None = None
 
     @property
     def directory(self) -> Path:
@@ -130,6 +133,18 @@ class ReadsElsewhere(Protocol):
 
 
 @runtime_checkable
+class Builds(Protocol):
+    """An adapter whose stacks need files that the checkout lacks, and must not get."""
+
+    def build(self, stacks: Sequence[Stack], root: Path, runner: Runner, private: Path) -> dict[str, Path | Failure]:
+        """Make them in ``private``, which lasts as long as the job; called after ``prepare``.
+
+        Return, by the id of each stack that needs any, its ``Workplace.built``, or why it can't go on.
+        """
+        ...
+
+
+@runtime_checkable
 class LooksAgain(Protocol):
     """An adapter whose code can state something else each time it is looked at: by chance, or by the clock."""
 
@@ -164,7 +179,7 @@ class Adapter(Protocol):
         ...
 
     def prepare(self, stacks: Sequence[Stack], root: Path, runner: Runner) -> dict[str, Failure]:
-        """Do what several stacks need once (build local charts); return a failure for each stack that can't go on."""
+        """Do what several stacks need once; return a failure for each stack that can't go on."""
         ...
 
     def preview(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:

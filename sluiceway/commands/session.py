@@ -50,6 +50,7 @@ class Session:
     log: JobLog
     progress: Shown
     ending: Ending
+    private: Path
     concealed: Concealed = field(default_factory=Concealed)
     _added: dict[str, Mapping[str, str]] = field(default_factory=dict, repr=False)
     _missed: set[str] = field(default_factory=set, repr=False)
@@ -66,6 +67,7 @@ class Session:
             shows=ShowValues(self.project.config.show_values),
             open_runner=self._process_runner if place.replay is None else partial(self._replayer, place.replay),
             open_private=private_directory,
+            private=self.private,
             conceal=self.concealed.add,
             concurrency=self.settings.concurrency or cores(),
             interrupted=lambda: interrupted_by() is not None,
@@ -202,16 +204,14 @@ def session(settings: Settings, output: Output, does: str) -> Iterator[Session]:
         project = open_project(settings, does)
         keep_no_core()
         sweep()
-        with private_directory():
-            pass  # said here in full, and not once a stack
         live = _live(settings)
         # What a tool wrote must stand in one stream: in a job's log, `diff` itself is a tool's words.
         stream = sys.stdout if settings.github and does == "diff" else sys.stderr
         try:
-            with JobLog(cast("TextIO", live or stream), github=settings.github) as log:
+            with private_directory() as private, JobLog(cast("TextIO", live or stream), github=settings.github) as log:
                 progress = live or (Quiet() if settings.quiet else Plain(log))
                 _begin(settings, project, log)
-                yield Session(settings, project, output, log, progress, ending)
+                yield Session(settings, project, output, log, progress, ending, private)
         finally:
             if live is not None:
                 live.close()

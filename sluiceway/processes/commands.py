@@ -32,6 +32,8 @@ class Command:
     Where it is all of them those lack the command, which then ends well and says nothing.
     ``sieve`` makes, for each run, what finds the values that no fixed text announces.
     ``tuning`` are variables that change only the speed: those of the person go first, and no recording holds them.
+    ``originals`` say, by the path of a private copy, what it is a copy of: the job log and recordings name that.
+    A line of stderr with one of ``chatter`` in it is not relayed.
     """
 
     argv: tuple[str, ...]
@@ -48,6 +50,15 @@ class Command:
     newer: tuple[str, ...] = ()
     sieve: Callable[[], Sieve] | None = None
     tuning: Mapping[str, str] = field(default_factory=dict)
+    originals: Mapping[str, str] = field(default_factory=dict)
+    chatter: tuple[str, ...] = ()
+
+
+def with_originals(text: str, originals: Mapping[str, str]) -> str:
+    """Return ``text`` with the original in the place of each private copy (:class:`Command`)."""
+    for copy, original in originals.items():
+        text = text.replace(f"{copy}/", f"{original.rstrip('/')}/").replace(copy, original)
+    return text
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from sluiceway.escapes import without_escapes
 from sluiceway.gaps import ALL, REST, Gap, Gapped
 from sluiceway.processes import commands
-from sluiceway.processes.commands import Command
+from sluiceway.processes.commands import Command, with_originals
 
 MIB = 1 << 20
 _LINE_ENDS = re.compile(rb"\r\n|\n|\r")
@@ -79,9 +79,10 @@ class Relayable:
         """Return what may be relayed of the next line; None for nothing of it."""
         if self._over or self._command.tried or line in self._command.answers or line.startswith(self._answers):
             return None
+        line = with_originals(line, self._command.originals)
         self._over = any(mark in line for mark in self._command.cut_all)
         found = self._sieve(line) if self._sieve else ()
-        if found is None:
+        if found is None or any(mark in line for mark in self._command.chatter):
             return None
         marks = (*self._command.cut, *self._command.cut_all)
         ends = [at + len(mark) for mark in marks if (at := line.find(mark)) >= 0]

@@ -5,6 +5,8 @@ import re
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
+from sluiceway.processes.commands import with_originals
+
 ROOT = "<root>"
 TMP = "<tmp>"
 
@@ -14,9 +16,13 @@ class Places:
 
     ``named`` maps a command's own placeholders to paths (``{"<set>": "/…/manifests.yaml"}``); anything else under
     ``private`` is ``<tmp>/…``, under ``root`` ``<root>/…``. A link's target is known by the same placeholder.
+    A private copy is written as what ``originals`` say it is a copy of.
     """
 
-    def __init__(self, root: Path, private: Path, named: Mapping[str, str]) -> None:
+    def __init__(
+        self, root: Path, private: Path, named: Mapping[str, str], originals: Mapping[str, str] | None = None
+    ) -> None:
+        self._originals = originals or {}
         self.paths = {**named, ROOT: str(root), TMP: str(private)}
         self._placeholders = dict(_spellings(self.paths))
         longest_first = sorted(self._placeholders, key=len, reverse=True)
@@ -26,7 +32,7 @@ class Places:
 
     def hide(self, text: str) -> str:
         """Return ``text`` with a placeholder for each private path."""
-        return self._private.sub(lambda found: self._placeholders[found[0]], text)
+        return self._private.sub(lambda found: self._placeholders[found[0]], with_originals(text, self._originals))
 
     def fill(self, text: str) -> str:
         """Return ``text`` with the private path for each placeholder."""

@@ -118,7 +118,7 @@ class _Replayer:
     shown: Callable[[str], None]
 
     def start(self, command: Command) -> "_Replayed":
-        places = Places(self.replay.root, self.private, command.placeholders)
+        places = Places(self.replay.root, self.private, command.placeholders, command.originals)
         recorded = self.replay.take(Asked.of(command, places), self.stack_id, newer=len(command.newer))
         return _Replayed(self, command, recorded, places)
 

@@ -38,7 +38,7 @@ class Job:
     keeps a stack from any command of its tool, asked once a stack. ``seal_key`` and ``shared`` are those of a
     :class:`~sluiceway.adapters.base.Workplace`. ``report_bug`` is told of an exception that an
     adapter let through, and ``explain`` gives the reason for it. All of these, and ``clock`` (seconds, monotonic), are
-    called from several threads.
+    called from several threads. ``private`` is a private directory that lasts as long as the job.
     """
 
     root: Path
@@ -48,6 +48,7 @@ class Job:
     shows: Callable[[str], bool]
     open_runner: Callable[[Stack, float | None, Path], AbstractContextManager[Runner]]
     open_private: Callable[[], AbstractContextManager[Path]]
+    private: Path
     conceal: Callable[[Iterable[str]], None]
     concurrency: int = 1
     observe: Callable[[Stack, Preview | Failure], None] = _unobserved
@@ -85,4 +86,5 @@ class Job:
             conceal=self.conceal,
             seal_key=self.seal_key,
             shared=self.shared(stack),
+            built=self.readiness.built.get(stack.id),
         )

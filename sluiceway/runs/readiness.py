@@ -5,13 +5,16 @@ from __future__ import annotations
 from threading import Lock
 from typing import TYPE_CHECKING
 
+from sluiceway.adapters.base import Builds
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
+    from pathlib import Path
 
     from sluiceway.model.stacks import Stack
+    from sluiceway.processes import Runner
     from sluiceway.runs.job import Job
 
 
@@ -26,6 +29,7 @@ class Readiness:
         self._lock = Lock()
         self._tools: dict[str, Reason | None] = {}
         self._stacks: dict[str, Failure | None] = {}
+        self.built: dict[str, Path] = {}
 
     def ensure(self, job: Job, stacks: Sequence[Stack]) -> None:
         """Check the tools of ``stacks`` and prepare those that weren't yet, all stacks of one tool together."""
@@ -40,6 +44,14 @@ class Readiness:
         """Return why ``stack`` can't go on, or None; finds out first where :meth:`ensure` did not."""
         self.ensure(job, (stack,))
         return self._stacks[stack.id]
+
+    def prepare(self, job: Job, stacks: Sequence[Stack], runner: Runner) -> dict[str, Failure]:
+        """Prepare ``stacks`` of one tool and keep what was built for them; return why some can't go on."""
+        adapter = job.adapter(stacks[0])
+        failures = adapter.prepare(stacks, job.root, runner)
+        made = adapter.build(stacks, job.root, runner, job.private) if isinstance(adapter, Builds) else {}
+        self.built |= {stack: path for stack, path in made.items() if not isinstance(path, Failure)}
+        return {stack: failure for stack, failure in made.items() if isinstance(failure, Failure)} | failures
 
     def _ensure_tool(self, job: Job, tool: str, stacks: list[Stack]) -> None:
         try:
@@ -60,7 +72,7 @@ class Readiness:
             reason = self._tools[tool]
             if reason is not None:
                 return dict.fromkeys((stack.id for stack in stacks), Failure(reason))
-            return adapter.prepare(stacks, job.root, runner)
+            return self.prepare(job, stacks, runner)
 
 
 def no_adapter(tool: str) -> Reason:

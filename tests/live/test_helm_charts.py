@@ -5,6 +5,7 @@ from typing import Any
 
 import pytest
 
+from recorder.world import files
 from tests.live.helm_repo import HelmRepo
 from tests.live.repo import CANARY, Answer, config_map, documents
 
@@ -114,6 +115,27 @@ def test_local_charts_are_built_lowest_first(shop: HelmRepo) -> None:
     # What the lowest one says now is on the row of who depends on it.
     shop.chart(config_map("base", data={"k": f"{CANARY}-2"}), path="base")
     assert shop.preview("app").changes == {f"ConfigMap/{space}/base": ["data.k"]}
+
+
+def test_the_checkout_stays_as_it_is_and_no_old_package_hides_a_change(shop: HelmRepo) -> None:
+    shop.configure(shop.stack())
+    pulled = dependency("pulled", "1.x.x", "https://127.0.0.1:1")
+    shop.chart(config_map("app"), dependencies=[dependency("base"), {"name": "held", "version": "1.0.0"}, pulled])
+    shop.chart(config_map("pulled"), path="app/charts/pulled")
+    for name in ("base", "held", "unlisted"):
+        shop.chart(config_map(name), path=name)
+        shop.by_hand_helm("package", name, "--destination=app/charts")
+    shop.chart(config_map("newer"), path="base")
+    shop.write("app/.helmignore", "ignored.yaml\n")
+    shop.write("app/templates/ignored.yaml", documents(config_map("ignored")))
+    before = files(shop.root)
+
+    seen = shop.put_out_all()
+
+    assert shop.config_maps() == {"app", "newer", "held", "pulled", "unlisted"}
+    assert shop.drift().row["state"] == "in-sync"
+    assert files(shop.root) == before
+    assert "app |" not in seen.err
 
 
 def failing(shop: HelmRepo, **environment: str) -> Any:

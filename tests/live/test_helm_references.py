@@ -199,3 +199,16 @@ def test_dependencies_from_elsewhere_are_built(person: HelmRepo, charts: Charts)
     person.put_out()
 
     assert (released(person, "app", "app"), released(person, "app", "base")) == ("1.0.0", "2.0.0")
+
+
+def test_a_dependency_is_fetched_at_its_locked_version(person: HelmRepo, charts: Charts) -> None:
+    person.configure(person.stack("top"))
+    person.chart(path="top", dependencies=[{"name": "app", "version": "<3", "repository": f"{charts.address}/{OPEN}"}])
+    person.by_hand_helm("dependency", "update", "top")
+    person.by_hand_helm("repo", "remove", "acme")
+    assert person.put_out_all().argv("dependency") == []
+
+    person.edit("top/Chart.lock", "version: 2.0.0", "version: 1.0.0")
+
+    assert person.preview().row["state"] == "pending"
+    assert [file.name for file in (person.root / "top/charts").iterdir()] == ["app-2.0.0.tgz"]

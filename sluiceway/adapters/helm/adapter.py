@@ -37,11 +37,15 @@ class HelmAdapter:
 
         return versions.check(runner, root)
 
-    def prepare(self, stacks: Sequence[Stack], root: Path, runner: Runner) -> dict[str, Failure]:
-        """Build the local charts that list dependencies, each once, lowest level first."""
+    def prepare(self, stacks: Sequence[Stack], root: Path, runner: Runner) -> dict[str, Failure]:  # noqa: ARG002
+        """Do nothing: what charts need is made by :meth:`build`, outside of the checkout."""
+        return {}
+
+    def build(self, stacks: Sequence[Stack], root: Path, runner: Runner, private: Path) -> dict[str, Path | Failure]:
+        """Build the local charts that lack dependencies, each once, lowest level first."""
         from sluiceway.adapters.helm import preparation
 
-        return preparation.prepare(stacks, root, runner)
+        return preparation.build(stacks, root, runner, private)
 
     def preview(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:
         """Return what a deploy would change of what helm stored for the release."""

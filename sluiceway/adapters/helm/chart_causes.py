@@ -57,7 +57,7 @@ OF_THE_CHART = (
         r"fetch missing dependencies: found in Chart\.yaml, but missing in charts/ directory: "
         r"(?P<charts><name>(?:, <name>){0,20})\s*$",
         "the chart lists charts that are not in its charts directory ({charts})",
-        "`helm dependency build` fetches them: run it, or put them there.",
+        "See that each is listed by the name in its own Chart.yaml, and that .helmignore does not leave it out.",
     ),
     Pattern(
         None,

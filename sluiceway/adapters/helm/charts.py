@@ -8,13 +8,39 @@ from typing import Any
 
 from sluiceway.adapters.helm.sources import Unread, mapping_of, within
 from sluiceway.adapters.kubernetes.objects import items, mapping, text
+from sluiceway.model.trees import Float
 
 FILE = "Chart.yaml"
 OLDER_FILE = "requirements.yaml"
 """Where a chart of ``apiVersion: v1`` lists its dependencies. Helm v3.18.0 and v4.3.0 read it in a newer chart too, and
 its list then counts instead of that in ``Chart.yaml``."""
 
-_LOCAL = "file://"
+LOCK = "Chart.lock"
+OLDER_LOCK = "requirements.lock"
+
+LOCAL = "file://"
+
+
+@dataclass(frozen=True, slots=True)
+class Dependency:
+    """An entry of a chart's list of dependencies, or of its lock. Without a ``repository`` it lies in the chart."""
+
+    name: str
+    version: str
+    repository: str
+
+    @property
+    def is_remote(self) -> bool:
+        """Whether it comes from a chart repository or a registry."""
+        return bool(self.repository) and not self.repository.startswith(LOCAL)
+
+    def place(self, chart: Path) -> Path | None:
+        """Return where a ``file://`` leads from ``chart``; helm takes the rest for a path as it stands.
+
+        It makes the path plain before it follows any link.
+        """
+        local = self.repository.startswith(LOCAL)
+        return chart / os.path.normpath(self.repository.removeprefix(LOCAL)) if local else None
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,8 +92,23 @@ def tree(directory: Path, root: Path) -> dict[str, Chart]:
 
 def needed(directory: Path, root: Path) -> list[Path]:
     """Return where the chart in ``directory`` says that its local dependencies are, be they there or not."""
-    says = read(directory, root)
-    return [] if isinstance(says, Unread) else list(_directories(_listed(says, directory, root), directory))
+    return list(_places(listed(directory, root), directory))
+
+
+def listed(directory: Path, root: Path) -> list[Dependency]:
+    """Return the dependencies that the chart in ``directory`` lists."""
+    return _dependencies(mapping_of(directory / OLDER_FILE, root), read(directory, root))
+
+
+def locked(directory: Path, root: Path) -> list[Dependency]:
+    """Return the entries of its lock file, if it has one."""
+    return _dependencies(mapping_of(directory / OLDER_LOCK, root), mapping_of(directory / LOCK, root))
+
+
+def stated(says: Mapping[str, Any], key: str) -> str:
+    """Return the text at ``key``; helm takes a number for one."""
+    value = _said(says, key)
+    return str(value) if isinstance(value, str | int | Float) else ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,26 +129,20 @@ def _opened(directory: Path, root: Path) -> _Open | None:
     path, says = within(directory, root), read(directory, root)
     if path is None or isinstance(says, Unread):
         return None
-    listed = _listed(says, directory, root)
-    chart = Chart(path, text(_said(says, "name")), bool(listed))
-    return _Open(chart, _directories(listed, root / path), {})
+    dependencies = _dependencies(mapping_of(directory / OLDER_FILE, root), says)
+    chart = Chart(path, text(_said(says, "name")), bool(dependencies))
+    return _Open(chart, _places(dependencies, root / path), {})
 
 
-def _listed(says: dict[str, Any], directory: Path, root: Path) -> list[Any]:
-    older = mapping_of(directory / OLDER_FILE, root)
-    listed = None if isinstance(older, Unread) else _said(older, "dependencies")
-    return items(_said(says, "dependencies") if listed is None else listed)
+def _dependencies(*files: dict[str, Any] | Unread) -> list[Dependency]:
+    """Return the list of the first of ``files`` that has one."""
+    lists = (_said(says, "dependencies") for says in files if not isinstance(says, Unread))
+    entries = map(mapping, items(next((found for found in lists if found is not None), None)))
+    return [Dependency(stated(it, "name"), stated(it, "version"), stated(it, "repository")) for it in entries]
 
 
-def _directories(listed: list[Any], directory: Path) -> Iterator[Path]:
-    """Yield where the dependencies with a ``file://`` repository are; helm takes the rest for a path as it stands.
-
-    It makes the path plain before it follows any link.
-    """
-    repositories = (text(_said(mapping(dependency), "repository")) for dependency in listed)
-    for repository in repositories:
-        if repository.startswith(_LOCAL):
-            yield directory / os.path.normpath(repository.removeprefix(_LOCAL))
+def _places(dependencies: list[Dependency], directory: Path) -> Iterator[Path]:
+    return filter(None, (dependency.place(directory) for dependency in dependencies))
 
 
 def _said(says: Mapping[str, Any], key: str) -> Any:

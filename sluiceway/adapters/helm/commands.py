@@ -1,6 +1,7 @@
 """The command lines of helm, exactly (``spec/helm.md``; record 0069)."""
 
-from dataclasses import dataclass, replace
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from sluiceway.adapters.helm.target import Target
@@ -22,6 +23,9 @@ _RENDER_FAILED = ("", "Use --debug flag to render out invalid YAML")
 
 _WHOLE_DOCUMENT = ("Can't unmarshal ",)
 """How the diff plugin begins to quote a whole document that it can't read."""
+
+_FOLLOWS_A_LINK = ("found symbolic link in path",)
+"""What helm says of each link in a chart, and a private copy is made of them."""
 
 RELEASE_TEMPLATE = (
     "{{with .Release}}{{.Info.Status}} {{.Version}}\n---\n"
@@ -70,9 +74,10 @@ def plugin_version(root: Path) -> Command:
     return Command(("helm", "diff", "version"), root, without=PLUGIN_VARIABLES)
 
 
-def build_dependencies(chart: Path) -> Command:
-    """Package what a local chart depends on into its ``charts`` directory."""
-    return Command(("helm", "dependency", "build", "."), chart, cut=QUOTES, sieve=Quoted)
+def build_dependencies(copy: Path, originals: Mapping[str, str]) -> Command:
+    """Package what the private ``copy`` of a chart lists into its ``charts`` directory."""
+    argv = ("helm", "dependency", "build", ".")
+    return Command(argv, copy, cut=QUOTES, sieve=Quoted, originals=originals, chatter=_FOLLOWS_A_LINK)
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,6 +87,8 @@ class Commands:
     target: Target
     directory: Path
     private: Path
+    originals: Mapping[str, str] = field(default_factory=dict)
+    """The chart as the stack names it, by the private copy that ``target`` names in its place."""
 
     def diff(self) -> Command:
         """Ask what a deploy would change of what helm stored for the release."""
@@ -205,6 +212,8 @@ class Commands:
             sieve=Quoted,
             tuning=_LESS_COLLECTING,
             cut_all=_WHOLE_DOCUMENT,
+            originals=self.originals,
+            chatter=_FOLLOWS_A_LINK if self.originals else (),
         )
 
     def _values(self) -> tuple[str, ...]:

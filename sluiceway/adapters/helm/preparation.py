@@ -1,13 +1,15 @@
-"""The preparation: local charts get their dependencies built, each chart once a job (record 0069, Subcharts)."""
+"""The preparation: local charts get the dependencies that they lack, in private copies, each chart once a job."""
 
+import os
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from sluiceway.adapters.helm import charts, commands
-from sluiceway.adapters.helm.charts import Chart
+from sluiceway.adapters.helm import charts, commands, copies, dependencies
+from sluiceway.adapters.helm.charts import Chart, Dependency
 from sluiceway.adapters.helm.failures import failed
+from sluiceway.adapters.helm.sources import within
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes.ends import answered, not_exited
 from sluiceway.adapters.kubernetes.patterns import NAME, Pattern, first_match
@@ -15,27 +17,33 @@ from sluiceway.model.order import code_units
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
-from sluiceway.processes import Runner
-
-Trees = dict[str, dict[str, Chart]]
-"""The charts of each stack with a local chart, by path, by the stack's id."""
+from sluiceway.processes import Outcome, Runner
 
 
-def prepare(stacks: Sequence[Stack], root: Path, runner: Runner) -> dict[str, Failure]:
-    """Build every local chart of ``stacks`` that lists dependencies, lowest level first, and in path order within one.
+def build(stacks: Sequence[Stack], root: Path, runner: Runner, private: Path) -> dict[str, Path | Failure]:
+    """Build every local chart of ``stacks`` that needs it, lowest level first, and in path order within one.
 
-    Returns a failure for exactly the stacks that need a chart that could not be built. A chart that needs such a one
-    is not built either.
+    Returns the copy in ``private`` for each stack whose chart can't be used as it stands, and a failure for exactly the
+    stacks that need a chart that could not be built. A chart that needs such a one is not built either.
     """
     trees = {stack.id: tree for stack in stacks if (tree := _tree(stack, root))}
+    built: dict[str, Path] = {}
     failures: dict[str, Failure] = {}
     for chart in in_order(trees.values()):
         below = next((failures[path] for path in chart.needs if path in failures), None)
-        failure = below or (_build(chart, root, runner) if chart.lists_dependencies else None)
-        if failure is not None:
-            failures[chart.path] = failure
-    needed = {stack: [failures[path] for path in failures if path in tree] for stack, tree in trees.items()}
-    return {stack: found[0] for stack, found in needed.items() if found}
+        try:
+            made = below or _build(chart, root, runner, private, built)
+        except OSError as error:
+            made = Failure(dependencies.unreadable(chart.path, error))
+        if isinstance(made, Failure):
+            failures[chart.path] = made
+        elif made is not None:
+            built[chart.path] = made
+    found = {
+        stack: next((failures[path] for path in failures if path in tree), built.get(next(reversed(tree))))
+        for stack, tree in trees.items()
+    }
+    return {stack: made for stack, made in found.items() if made is not None}
 
 
 def in_order(trees: Iterable[dict[str, Chart]]) -> list[Chart]:
@@ -56,10 +64,33 @@ def _tree(stack: Stack, root: Path) -> dict[str, Chart]:
     return charts.tree(root / stack.path / target.chart, root) if target.is_local else {}
 
 
-def _build(chart: Chart, root: Path, runner: Runner) -> Failure | None:
-    outcome = runner.run(commands.build_dependencies(root / chart.path))
-    if answered(outcome):
+def _build(chart: Chart, root: Path, runner: Runner, private: Path, built: Mapping[str, Path]) -> Path | Failure | None:
+    """Return the chart's copy, or None where it needs none."""
+    directory, needs = root / chart.path, dependencies.needs(chart.path, root)
+    if isinstance(needs, Reason):
+        return Failure(needs)
+    if not needs.missing and not needs.stale:
         return None
+    copy = copies.begin(private, (_from_anywhere(it, directory, root, built) for it in needs.missing))
+    if needs.missing:
+        originals = {str(made): str(root / path) for path, made in {**built, chart.path: copy}.items()}
+        outcome = runner.run(commands.build_dependencies(copy, originals))
+        if not answered(outcome):
+            return _failure(chart, outcome)
+    copies.finish(copy, directory, needs.stale)
+    return copy
+
+
+def _from_anywhere(dependency: Dependency, directory: Path, root: Path, built: Mapping[str, Path]) -> Dependency:
+    """Return a dependency with the whole path of its local chart, or of that one's copy."""
+    place = dependency.place(directory)
+    if place is None:
+        return dependency
+    source = built.get(within(place, root) or "") or os.path.normpath(place.absolute())
+    return replace(dependency, repository=f"{charts.LOCAL}{source}")
+
+
+def _failure(chart: Chart, outcome: Outcome) -> Failure:
     named = chart.path if chart.path.isprintable() else "a chart"
     doing = f"helm dependency build in {named}"
     early = not_exited(outcome, doing, "helm")
@@ -81,16 +112,10 @@ _HEAD = re.compile("^Error: ", re.MULTILINE)
 _PATTERNS = (
     Pattern(
         None,
-        r"Error: the lock file \((?:Chart|requirements)\.lock\) is out of sync with the dependencies file ",
-        "its lock file is not the one of its dependencies as they are listed now",
-        "Run `helm dependency update` in it, and commit the lock file.",
-    ),
-    Pattern(
-        None,
         "Error: can't get a valid version for "
         '(?:dependency |[0-9]+ subchart\\(s\\): ")(?P<dependency><name>)(?:$|" \\()',
         "there is no {dependency} of the version that is listed, or locked",
-        "Correct the version; where a lock file holds an older one, run `helm dependency update` in the chart.",
+        "Correct the version in the chart's list of dependencies, or in its lock file.",
     ),
     Pattern(
         None,

@@ -1,6 +1,6 @@
 """One Helm stack at work: its target and its commands."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm import manifests
@@ -26,7 +26,9 @@ class Session:
 
         target = Target.of(place.stack)
         place.conceal(values_of(place))
-        return cls(place, target, Commands(target, place.directory, place.private))
+        chart = str(place.built or target.chart)
+        originals = {chart: target.chart} if place.built else {}
+        return cls(place, target, Commands(replace(target, chart=chart), place.directory, place.private, originals))
 
     def conceal_secrets(self, printed: bytes) -> None:
         """Conceal what the Secrets of a printed text hold."""

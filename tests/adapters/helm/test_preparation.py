@@ -1,12 +1,19 @@
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.helm.preparation import prepare
+from recorder.world import files
+from sluiceway.adapters.helm import charts
+from sluiceway.adapters.helm.preparation import build
+from sluiceway.adapters.helm.session import Session
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome, Running
+from sluiceway.processes.streams import Relayable
+from sluiceway.recordings import Asked, Places
+from tests.adapters.helm.answering import world
+from tests.adapters.helm.test_dependencies import hold
 
 PRINTED = Path(__file__).with_name("dependency-build")
 """What helm wrote to stderr when a build failed, by its version and the cause."""
@@ -29,14 +36,16 @@ class Helm:
     root: Path
     ends: dict[str, Outcome] = field(default_factory=dict)
     built: list[str] = field(default_factory=list)
+    sources: list[str] = field(default_factory=list)
 
     def start(self, command: Command) -> Running:
         return Ended(self.run(command))
 
     def run(self, command: Command) -> Outcome:
         assert command.argv == ("helm", "dependency", "build", ".")
-        path = command.cwd.relative_to(self.root).as_posix()
+        path = Path(command.originals[str(command.cwd)]).relative_to(self.root).as_posix()
         self.built.append(path)
+        self.sources += [it.repository for it in charts.listed(command.cwd, command.cwd)]
         return self.ends.get(path, BUILT)
 
 
@@ -57,7 +66,9 @@ def stack(path: str, chart: str = "./", name: str | None = None) -> Stack:
 
 
 def run(helm: Helm, *stacks: Stack) -> dict[str, Failure]:
-    return prepare(stacks, helm.root, helm)
+    (helm.root / "private").mkdir(exist_ok=True)
+    made = build(stacks, helm.root, helm, helm.root / "private")
+    return {stack: failure for stack, failure in made.items() if isinstance(failure, Failure)}
 
 
 def test_the_lowest_level_is_built_first_each_chart_once_and_in_path_order(helm: Helm) -> None:
@@ -131,8 +142,6 @@ def test_of_two_failed_builds_a_stack_tells_of_the_first(helm: Helm) -> None:
 @pytest.mark.parametrize(
     ("cause", "what", "next_step"),
     [
-        ("lock", "its lock file is not the one of its dependencies", "Run `helm dependency update` in it"),
-        ("older-lock", "its lock file is not the one of its dependencies", "Run `helm dependency update` in it"),
         ("version", "there is no base of the version that is listed", "Correct the version"),
         ("repository", "helm does not know the repository of a dependency", "Let the job add it with `helm repo add`"),
         ("directory", "a dependency names a directory that is not there", "Correct its file:// repository."),
@@ -199,3 +208,37 @@ def test_a_path_that_is_unfit_for_a_line_is_not_written(helm: Helm) -> None:
     chart(helm.root, "a\nb", "base")
     helm.ends["a\nb"] = Outcome("exited", 1)
     assert run(helm, stack("a\nb"))["a\nb"].reason.what == "helm dependency build in a chart exited with code 1"
+
+
+def test_a_chart_is_built_in_a_copy_from_the_copies_of_those_below(helm: Helm) -> None:
+    chart(helm.root, "top", "middle")
+    chart(helm.root, "middle", "leaf")
+    chart(helm.root, "leaf")
+    hold(helm.root / "top", "x-0.1.0.tgz", "db-1.0.0.tgz")
+    before = files(helm.root / "top")
+
+    made = build([stack("top"), stack("middle"), stack("leaf")], helm.root, helm, helm.root)
+
+    top = made.pop("top")
+    assert list(made) == ["middle"]
+    assert helm.sources == [f"file://{helm.root}/leaf", f"file://{made['middle']}"]
+    assert files(helm.root / "top") == before
+    assert isinstance(top, Path)
+    assert files(top) == {name: before[name] for name in ("Chart.yaml", "charts/db-1.0.0.tgz")}
+
+
+def test_a_copy_that_cannot_be_made_fails_only_who_needs_it(helm: Helm) -> None:
+    chart(helm.root, "web", "base")
+    chart(helm.root, "base")
+    (failure,) = build([stack("web"), stack("base")], helm.root, helm, helm.root / "gone").values()
+    assert isinstance(failure, Failure)
+    assert failure.reason.what == "the chart in web can't be copied (No such file or directory)"
+
+
+def test_neither_log_nor_recording_names_the_copy(tmp_path: Path) -> None:
+    place = replace(world(tmp_path, {}).place, built=Path("/private/chart-1"))
+    render = Session.at(place).commands.render()
+    assert render.argv[3] == "/private/chart-1"
+    assert Asked.of(render, Places(tmp_path, place.private, {}, render.originals)).argv[3] == "./web"
+    assert Relayable(render)("Error: open /private/chart-1/values.yaml") == "Error: open ./web/values.yaml"
+    assert Relayable(render)("walk.go:75: found symbolic link in path: /private/chart-1/templates") is None

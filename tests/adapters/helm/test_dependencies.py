@@ -1,0 +1,104 @@
+import io
+import json
+import random
+import tarfile
+from pathlib import Path
+
+import pytest
+
+from sluiceway.adapters.helm import dependencies
+from sluiceway.adapters.helm.subcharts import Subchart, held_by
+from sluiceway.model.reasons import Reason
+
+FAR = "https://example.com"
+
+
+def hold(chart: Path, *files: str) -> None:
+    """Put subcharts, each called ``name-version`` or ``name-version.tgz``, into ``chart``."""
+    (chart / "charts").mkdir(parents=True, exist_ok=True)
+    for file in files:
+        name, version = file.removesuffix(".tgz").split("-")
+        says = f"name: {name}\nversion: {version}\n".encode()
+        if file.endswith(".tgz"):
+            member = tarfile.TarInfo(f"{name}/Chart.yaml")
+            member.size = len(says)
+            with tarfile.open(chart / "charts" / file, "w:gz") as archive:
+                archive.addfile(member, io.BytesIO(says))
+        else:
+            (chart / "charts" / file).mkdir()
+            (chart / "charts" / file / "Chart.yaml").write_bytes(says)
+
+
+def needs(root: Path, listed: str, lock: str, held: str) -> tuple[str, str] | Reason:
+    """Return the versions of ``db`` that are missing, and the stale files. An entry is ``version repository``."""
+    hold(root / "web", *held.split())
+    (root / "db").mkdir()
+    for file, entries in (("Chart.yaml", listed), ("Chart.lock", lock)):
+        parts = [entry.partition(" ") for entry in entries.split(", ") if entry]
+        says = [{"name": "db", "version": version, "repository": source} for version, _, source in parts]
+        (root / "web" / file).write_text(json.dumps({"dependencies": says}))
+    found = dependencies.needs("web", root)
+    if isinstance(found, Reason):
+        return found
+    return " ".join(it.version for it in found.missing), " ".join(sorted(found.stale))
+
+
+@pytest.mark.parametrize(
+    ("listed", "lock", "held"),
+    [
+        ("", "", "db-1.0.0.tgz"),
+        ("1.0.0", "", "db-1.0.0.tgz other-1.0.0.tgz"),
+        (" ", "", "db-1.0.0"),
+        ("1.0.0", f"1.0.0 {FAR}", "db-1.0.0.tgz"),
+        (f"2.x.x {FAR}", f"2.3.0 {FAR}/", "db-2.3.0"),
+        ("2.x.x @far", f"2.3.0 {FAR}", "db-2.3.0.tgz"),
+        (f"2.0.0 {FAR}", f"1.0.0 {FAR}", "db-2.0.0"),
+        (f"1.x {FAR}, * {FAR}", f"1.0.0 {FAR}, 2.0.0 {FAR}", "db-1.0.0.tgz db-2.0.0.tgz"),
+        ("1.0.0 file://../gone", "", "db-1.0.0"),
+    ],
+)
+def test_a_chart_that_holds_all_needs_nothing(tmp_path: Path, listed: str, lock: str, held: str) -> None:
+    assert needs(tmp_path, listed, lock, held) == ("", "")
+
+
+@pytest.mark.parametrize(
+    ("listed", "lock", "stale", "missing"),
+    [
+        ("1.0.0 file://../db", "", "db-1.0.0.tgz", "1.0.0"),
+        ("1.0.0 file://../db", "", "db-1.0.0", "1.0.0"),
+        ("1.0.0 file://../gone", "", "db-1.0.0.tgz", "1.0.0"),
+        ("2.0.0 file://../db", "1.0.0 file://../moved", "db-1.0.0.tgz", "2.0.0"),
+        ("* file://../db", "1.0.0 file://../db", "db-1.0.0.tgz", "*"),
+        (f"2.0.0 {FAR}", "", "db-1.0.0.tgz", "2.0.0"),
+        (f"1.x {FAR}", f"1.1.0 {FAR}", "db-1.0.0.tgz db-1.2.0", "1.1.0"),
+    ],
+)
+def test_what_is_stale_is_replaced(tmp_path: Path, listed: str, lock: str, stale: str, missing: str) -> None:
+    assert needs(tmp_path, listed, lock, f"{stale} other-1.0.0.tgz") == (missing, stale)
+
+
+def test_of_two_that_fit_only_the_higher_one_is_rendered(tmp_path: Path) -> None:
+    assert needs(tmp_path, "1.x", "", "db-1.9.0.tgz db-1.10.0.tgz") == ("", "db-1.9.0.tgz")
+
+
+@pytest.mark.parametrize(
+    ("listed", "lock", "reason"),
+    [
+        ("2.0.0", "", dependencies.not_held("web", "db")),
+        (f"2.0.0 {FAR}", f"1.0.0 {FAR}", dependencies.not_locked("web", "db")),
+        ("", "1.0.0 file://../db", dependencies.left_over("web", "db-1.0.0.tgz")),
+        (f"1.0.0 {FAR}/fork", f"1.0.0 {FAR}", dependencies.left_over("web", "db-1.0.0.tgz")),
+    ],
+)
+def test_nothing_is_guessed(tmp_path: Path, listed: str, lock: str, reason: Reason) -> None:
+    assert needs(tmp_path, listed, lock, "db-1.0.0.tgz") == reason
+
+
+def test_a_package_counts_by_what_is_in_it_and_a_damaged_one_is_left_to_helm(tmp_path: Path) -> None:
+    hold(tmp_path, "db-1.0.0.tgz", "_off-1.0.0.tgz")
+    package = (tmp_path / "charts/db-1.0.0.tgz").rename(tmp_path / "charts/a.tgz")
+    assert held_by(tmp_path) == [Subchart("a.tgz", "db", "1.0.0")]
+    whole, chance = package.read_bytes(), random.Random(1)  # noqa: S311 - seeded
+    for length in range(len(whole)):
+        package.write_bytes(whole[:length] + chance.randbytes(chance.randrange(9)))
+        assert [it.file for it in held_by(tmp_path)] in ([], ["a.tgz"])
