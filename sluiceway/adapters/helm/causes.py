@@ -1,7 +1,7 @@
 """What makes helm fail, by fixed patterns over the cause that it names (:mod:`sluiceway.adapters.helm.said`)."""
 
 from sluiceway.adapters.helm.chart_causes import IN_THE_LOG, OF_THE_CHART, OF_THE_REFERENCE
-from sluiceway.adapters.helm.said import FILE
+from sluiceway.adapters.helm.said import FILE, STORED
 from sluiceway.adapters.kubernetes.access import ACCESS
 from sluiceway.adapters.kubernetes.patterns import NAME, ODD, Pattern
 from sluiceway.adapters.kubernetes.refusals import KIND_FIRST, NO_SUCH_KIND, REFUSALS
@@ -9,6 +9,9 @@ from sluiceway.adapters.kubernetes.refusals import KIND_FIRST, NO_SUCH_KIND, REF
 HISTORY = "`helm history <release> --namespace=<namespace>`"
 UNINSTALL = "`helm uninstall <release> --namespace=<namespace>`"
 ROLLBACK = "`helm rollback <release> <revision> --namespace=<namespace>`"
+
+TOO_LARGE = "the release is larger than the 1 MiB that helm can store: all files of the chart's directory are in it"
+MAKE_SMALLER = "List what the templates don't need in .helmignore, or split the chart."
 
 PARTS = {
     "<invalid>": r"(?P<kind>[A-Za-z][A-Za-z0-9]{0,62})(?:\.[a-z0-9.-]{1,200})? "
@@ -76,6 +79,19 @@ _OF_THE_RELEASE = (
         "{resource} {object} is there already",
         "Delete it by hand. Where it is what an earlier run of a hook left: give the hook the annotation "
         "helm.sh/hook-delete-policy with before-hook-creation, and helm deletes it first.",
+    ),
+    Pattern(
+        "kind-unknown",
+        rf'{STORED}<unmapped>no matches for kind "(?P<kind><name>)" in version "(?P<version>[A-Za-z0-9./-]{{1,260}})"',
+        "the release that helm stored has a {kind} in {version}, which the cluster no longer serves",
+        "No change of the chart helps. Helm's plugin mapkubeapis rewrites what is stored: a preview has the command.",
+    ),
+    Pattern(
+        None,
+        r'<server>(?:Secret|ConfigMap) "sh\.helm\.release\.v1\.<name>" is invalid: (?:data|\[\]): Too long: |'
+        r"<storing>Request entity too large: ",
+        TOO_LARGE,
+        MAKE_SMALLER,
     ),
     Pattern(None, r"release: not found", "{the_release} is not there", "Deploy it."),
 )

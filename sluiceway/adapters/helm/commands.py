@@ -18,6 +18,12 @@ NOT_INSTALLED = "Error: release: not found"
 OTHER_KUBERNETES = "Error: chart requires kubeVersion: "
 """How helm begins to say that a chart wants another Kubernetes."""
 
+CRDS_MADE = "Error: INSTALLATION FAILED: execution error at (kinds/templates/end.yaml:1:3): made"
+"""How the install of our chart ends that has made its ``crds`` (see ``crds.py``)."""
+
+_OF_CRDS = 'level=WARN msg="This chart or one of its subcharts contains CRDs.*'
+"""What Helm 4 says in each render of such a chart."""
+
 _RENDER_FAILED = ("", "Use --debug flag to render out invalid YAML")
 """What helm adds to whatever makes a render fail."""
 
@@ -39,6 +45,24 @@ _LESS_COLLECTING = {"GOGC": "200"}
 
 
 @dataclass(frozen=True, slots=True)
+class Capabilities:
+    """What a chart is told of a cluster: its version, and each ``group/version`` and ``group/version/Kind``."""
+
+    version: str = ""
+    served: tuple[str, ...] = ()
+
+    @property
+    def kinds(self) -> set[tuple[str, str]]:
+        """Group and kind of what is served in any version."""
+        return {(name.partition("/")[0], name.rpartition("/")[2]) for name in self.served}
+
+    def flags(self) -> tuple[str, ...]:
+        """Return the flags that tell it to a render which does not ask the cluster. One word may not be too long."""
+        lists = (",".join(self.served[at : at + 200]) for at in range(0, len(self.served), 200))
+        return (f"--kube-version={self.version}", *(f"--api-versions={it}" for it in lists))
+
+
+@dataclass(frozen=True, slots=True)
 class Way:
     """How a chart is rendered. ``upgrade``: as for a release that is there already.
 
@@ -50,6 +74,10 @@ class Way:
     upgrade: bool = False
     validate: bool = False
     schemas: bool = True
+    ahead: tuple[Capabilities, Capabilities] | None = None
+    """Where a first install makes kinds: the cluster before and after that."""
+    cluster_kinds: frozenset[tuple[str, str]] = frozenset()
+    """The kinds of the chart's ``crds`` whose objects have no namespace."""
 
     def flags(self) -> tuple[str, ...]:
         """Return the flags of ``helm template`` that say so."""
@@ -98,18 +126,19 @@ class Commands:
         """Ask what a deploy would change of the live objects: the code's changes and the drift (record 0069)."""
         return self._diff("--three-way-merge", "--no-hooks", f"--output={output}")
 
-    def diff_for_a_person(self) -> Command:
+    def diff_for_a_person(self, told: Capabilities | None = None) -> Command:
         """Show the same diff as text, with the person's own settings of the plugin (record 0048)."""
-        argv = self._diff_argv("--output=diff")
+        argv = self._diff_argv("--output=diff", *(("--disable-validation", *told.flags()) if told else ()))
         return replace(self._run(argv, without=("HELM_DEBUG",)), shown=True)
 
     def render(self, way: Way = PLAIN) -> Command:
         """Render the chart."""
-        return self._command("template", *self.target.chart_flags(), *way.flags(), "--dry-run=server", *self._values())
+        flags = (*self.target.chart_flags(), *way.flags(), "--dry-run=server", *self._values())
+        return replace(self._command("template", *flags), answers=frozenset({_OF_CRDS}))
 
     def first_render(self) -> Command:
         """Render the chart plainly. That it wants another Kubernetes is an answer here: see ``rendering``."""
-        return replace(self.render(), answers=frozenset({f"{OTHER_KUBERNETES}*", *_RENDER_FAILED}))
+        return replace(self.render(), answers=frozenset({f"{OTHER_KUBERNETES}*", _OF_CRDS, *_RENDER_FAILED}))
 
     def chart(self) -> Command:
         """Read the ``Chart.yaml`` of the chart that helm takes for a reference."""
@@ -118,6 +147,33 @@ class Commands:
     def crds(self) -> Command:
         """Read the files in the ``crds`` directories of the chart and its subcharts."""
         return _newer(self._show("crds"))
+
+    def unchecked(self, way: Way, *flags: str, told: Capabilities | None = None) -> Command:
+        """Render the chart, asking the cluster or ``told`` of one. Where one such render fails, another stands in."""
+        how = (*replace(way, validate=False).flags(), *told.flags()) if told else way.flags()
+        asks = ("--dry-run=server",) if told is None else ()
+        command = self._command("template", *self.target.chart_flags(), *how, *asks, *flags, *self._values())
+        return replace(command, tried=True)
+
+    def crds_of(self, chart: Path) -> Command:
+        """Print the ``crds`` of a chart of ours."""
+        return self._command("show", "crds", str(chart))
+
+    def served(self, chart: Path, *, validate: bool) -> Command:
+        """Render the chart of ours that prints what the cluster serves."""
+        flags = (self.target.namespace_flag(), *Way(validate=validate, schemas=False).flags(), "--dry-run=server")
+        return _newer(self._command("template", "served", str(chart), *flags))
+
+    def make_crds(self, chart: Path, *, helm_3: bool) -> Command:
+        """Create the ``crds`` of a chart of ours. A server-side apply would change one that is there."""
+        flags = (self.target.namespace_flag(), "--wait", *(() if helm_3 else ("--server-side=false",)))
+        command = self._run(("helm", "install", "sluiceway-kinds", str(chart), *flags), without=("HELM_DEBUG",))
+        return replace(command, writes=True, answers=frozenset({CRDS_MADE}))
+
+    def unless_sql(self) -> Command:
+        """Ask something that fails where ``HELM_DRIVER`` keeps releases in a database: no command names the driver."""
+        command = self._command("list", self.target.namespace_flag(), "--filter=^$", "--output=json")
+        return _newer(replace(command, env={**command.env, "HELM_DRIVER_SQL_CONNECTION_STRING": "none"}, tried=True))
 
     @property
     def uids_chart(self) -> Path:
@@ -175,8 +231,9 @@ class Commands:
             *(("--create-namespace",) if self.target.create_namespace else ()),
             "--hide-notes",
             *self._values(),
+            "--skip-crds",  # they are made before, as far as they are on the row
         )
-        return replace(self._run(argv), writes=True)
+        return replace(self._run(argv), writes=True, newer=argv[-1:])
 
     def _show(self, what: str) -> Command:
         version = (f"--version={self.target.version}",) if self.target.version else ()

@@ -1,46 +1,87 @@
-"""The ``crds`` directories of a chart: no render holds them, and a first install puts them out."""
+"""The ``crds`` directories of a chart. They are no part of a release: a first install makes what is missing of them."""
 
-import hashlib
-import json
-import re
-from pathlib import Path
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
 
-from sluiceway.adapters.helm import charts
-from sluiceway.adapters.helm.manifests import decoded
+from sluiceway.adapters.helm import charts, definitions, manifests, unchecked
+from sluiceway.adapters.helm.commands import Capabilities, Way
+from sluiceway.adapters.helm.lookup import Live, Named
+from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.kubernetes.ends import answered
-from sluiceway.model.reasons import Reason
-from sluiceway.processes import Running
+from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.model.reasons import Reason, unreadable
+from sluiceway.processes import Outcome, Running
 
-_BETWEEN = re.compile(r"^(?:#.*|--- *)$", re.MULTILINE)
-_TOP = re.compile(r"^(?=\S)", re.MULTILINE)
+
+@dataclass(frozen=True, slots=True)
+class Crds:
+    """What the directories hold, and what the cluster serves; the ``source`` of an item is its file."""
+
+    items: Sequence[Item] = field(default=(), repr=False)
+    cluster: Capabilities = field(default_factory=Capabilities)
+
+    @property
+    def kinds(self) -> dict[tuple[str, str], LiveObject]:
+        """The definitions, by group and kind."""
+        return definitions.by_kind(item.object for item in self.items)
+
+    def ahead(self, way: Way) -> Way:
+        """Return how a first install renders: with the kinds that it has made by then."""
+        served = self.cluster.kinds
+        coming = [
+            name
+            for (group, kind), definition in self.kinds.items()
+            if (group, kind) not in served
+            for version in definitions.schemas(definition)
+            for name in (version, f"{version}/{kind}")
+        ]
+        then = replace(self.cluster, served=(*self.cluster.served, *coming))
+        return replace(way, ahead=(self.cluster, then)) if coming else way
+
+    def missing(self, live: Live) -> Iterator[Item]:
+        """Yield what the cluster lacks. Of a definition that may not be read, it tells whether the kind is served."""
+        served = self.cluster.kinds
+        for item in self.items:
+            named = Named.of(item.object)
+            if not (live.get(named) if live.knows(named) else definitions.defined(item.object) in served):
+                yield item
 
 
 def start(session: Session) -> Running | None:
-    """Ask for what they hold, those of its subcharts too; None for a local chart that can have none."""
-    if session.target.is_local and not _may_have(session.place.directory / session.target.chart, session.place.root):
-        return None
-    return session.place.runner.start(session.commands.crds())
+    """Ask whether the chart or a subchart has any; None for a chart that can have none."""
+    return session.place.runner.start(session.commands.crds()) if possible(session) else None
 
 
-def _may_have(chart: Path, root: Path) -> bool:
-    """Tell it alike before and after the dependencies are built: a recording holds the files as they were before."""
+def possible(session: Session) -> bool:
+    """Tell from the repo's files whether the chart can have any."""
+    if not session.target.is_local:
+        return True
+    chart, root = session.place.directory / session.target.chart, session.place.root
     there = any((chart / name).is_dir() for name in ("crds", "charts"))
     return there or any(found.lists_dependencies for found in charts.tree(chart, root).values())
 
 
-def finish(session: Session, asked: Running | None) -> str | Reason:
-    """Return the digest of what they hold, empty for nothing. It is one over values: it never leaves the process."""
-    if asked is None:
-        return ""
-    outcome = asked.wait()
-    return digest(outcome.stdout) if answered(outcome) else session.failed(outcome, "helm show crds")
-
-
-def digest(printed: bytes) -> str:
-    """Digest the text under each top-level key, in whatever order these come.
-
-    It is not parsed: Helm 3 prints the files with nothing between them, and subcharts come in an order of chance.
-    """
-    blocks = sorted(filter(None, (block.rstrip() for block in _TOP.split(_BETWEEN.sub("", decoded(printed))))))
-    return hashlib.sha256(json.dumps(blocks).encode()).hexdigest() if blocks else ""
+def finish(session: Session, asked: Running | None, way: Way) -> Crds | Reason:
+    """Read them, if there are any. ``helm show crds`` won't do for that: it has those of disabled subcharts too."""
+    shown = asked.wait() if asked else None
+    if shown is not None and not answered(shown):
+        return session.failed(shown, "helm show crds")
+    if shown is None or not shown.stdout.strip():
+        return Crds()
+    cluster = unchecked.capabilities(session, way)
+    if not isinstance(cluster, Capabilities):
+        return cluster or Crds()
+    files = unchecked.crds(session, way, cluster)
+    if isinstance(files, Outcome):
+        return session.failed(files, "helm template")
+    found: dict[str, Item] = {}
+    for file, text in files.items():
+        session.conceal_secrets(text.encode())
+        try:
+            items = manifests.read(text, session.target.namespace)
+        except manifests.UnreadableManifest as error:
+            return unreadable(f"the chart's crds: {error.place}", error.expected)
+        for item in items:
+            found.setdefault(item.address, Item(file, hook=False, tree=item.tree))
+    return Crds(tuple(found.values()), cluster)

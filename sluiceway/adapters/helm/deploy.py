@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm import crds, lookup, versions
+from sluiceway.adapters.helm import first_install, lookup, unknown_fields, versions
 from sluiceway.adapters.helm.plan import HelmPlan
 from sluiceway.adapters.helm.recovery import left, way_out
 from sluiceway.adapters.helm.render_check import other_render
@@ -42,7 +42,7 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
     All but the upgrade itself comes first: a render, a version or a metadata that can't be read deploys nothing.
     """
     session = Session.at(place)
-    stopped = other_render(session, plan) or _other_crds(session, plan) or _made_anew(session, plan)
+    stopped = other_render(session, plan) or _made_anew(session, plan)
     if stopped is not None:
         return replace(stopped, notes=(NOTHING,))
     live = lookup.read(session, [*plan.live.objects, *plan.live.denied])
@@ -51,22 +51,14 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
     flags = _flags(session, repair_drift=repair_drift)
     if isinstance(flags, Reason):
         return Failure(flags, notes=(NOTHING,))
+    stopped = first_install.make_kinds(session, plan)
+    if stopped is not None:
+        return stopped
     command = session.commands.upgrade(rollback_flag=flags.rollback, force_conflicts=flags.force_conflicts)
     outcome = place.runner.run(command)
     if not answered(outcome):
         return _failed(session, outcome, flags)
-    return Deployed(tuple(_done(plan)), tuple(_not_told(plan.changes, flags)))
-
-
-def _other_crds(session: Session, plan: HelmPlan) -> Failure | None:
-    """Return why a first install would not put out the kinds that the preview saw, or None."""
-    found = None if plan.crds is None else crds.finish(session, crds.start(session))
-    if isinstance(found, Reason):
-        return Failure(found, notes=(NOTHING,))
-    if found == plan.crds:
-        return None
-    reason = Reason("preparation-failed", "the chart's directory crds was changed since the preview", "Preview again.")
-    return Failure(reason, notes=(NOTHING,), moved=True)
+    return Deployed(tuple(_done(plan)), (*_not_told(plan.changes, flags), *unknown_fields.notes(outcome.stderr)))
 
 
 def _made_anew(session: Session, plan: HelmPlan) -> Failure | None:

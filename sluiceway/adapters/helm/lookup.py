@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
+from sluiceway.adapters.helm import own_chart
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.kubernetes.ends import answered
 from sluiceway.adapters.kubernetes.goscalars import JSON
@@ -15,7 +16,6 @@ from sluiceway.adapters.kubernetes.secrets import values_of_secret
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.processes import Outcome
 
-_CHART = "apiVersion: v2\nname: live\nversion: 1.0.0\n"
 # A hook, which helm holds against no schema and no owner. `lookup` fails for a kind that is not served. Helm reads what
 # it rendered as YAML, which has no place for some characters that JSON leaves as they are.
 _HEAD = r"""{{- define "one" }}
@@ -124,13 +124,8 @@ def _can_be(named: Named) -> bool:
 
 
 def _write_chart(session: Session, wanted: Sequence[Named]) -> None:
-    chart = session.commands.live_chart
-    for directory in (chart, chart / "templates"):
-        directory.mkdir(0o700, parents=True, exist_ok=True)
     template = _HEAD + "".join(_ONE % number for number in range(len(wanted)))
-    for file, text in (("Chart.yaml", _CHART), ("templates/live.yaml", template), ("wanted.json", json.dumps(wanted))):
-        (chart / file).touch(0o600)
-        (chart / file).write_text(text, encoding="utf-8")
+    own_chart.write(session.commands.live_chart, {"templates/live.yaml": template, "wanted.json": json.dumps(wanted)})
 
 
 def _refused(outcome: Outcome, wanted: Sequence[Named]) -> list[Named]:

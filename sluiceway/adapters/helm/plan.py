@@ -20,8 +20,8 @@ class HelmPlan:
     """The addresses of all that a deploy puts out: the whole release, hooks included."""
     way: Way = PLAIN
     """How the chart was rendered, and has to be again."""
-    crds: str | None = field(default=None, repr=False)
-    """The digest of the chart's ``crds`` directories; None for an upgrade, which leaves them alone."""
+    crds: Sequence[Item] = field(default=(), repr=False)
+    """What a first install makes of the chart's ``crds``, before the release. It stays whatever becomes of that."""
     going: tuple[tuple[str, Named, str], ...] = field(default=(), repr=False)
     """Address, name and uid of each object that is deleted."""
     items: Sequence[Item] = field(default=(), repr=False)

@@ -1,13 +1,14 @@
 """The preview of a Helm stack: what a deploy would change (record 0069; ``spec/helm.md``)."""
 
 import hashlib
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from sluiceway.adapters.base import Preview, Workplace
-from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm import manifests, size, stored_versions
 from sluiceway.adapters.helm.comparison import Compared
+from sluiceway.adapters.helm.custom_kinds import CustomKinds
 from sluiceway.adapters.helm.manifests import POLICY, Item
 from sluiceway.adapters.helm.merge import Merged, merge
 from sluiceway.adapters.helm.readings import Readings, as_upgrade, take
@@ -15,6 +16,7 @@ from sluiceway.adapters.helm.recovery import rollback, uninstall
 from sluiceway.adapters.helm.release import Release
 from sluiceway.adapters.helm.sealing import Sealed, Sealing, at
 from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.kubernetes import fold
 from sluiceway.model.changes import Change, Diff, sort_changes
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
@@ -39,34 +41,49 @@ def preview(place: Workplace, *, keep: bool = False) -> Preview | Failure:
         if isinstance(readings, Failure):
             return readings
         merged = _merged(session, readings)
-    changes = sort_changes([*merged.changes, *_of_the_release(session, readings.release)])
-    sealed = _sealed(session, readings, merged) if changes else Sealed(Seals({}))
+    kinds = CustomKinds(session, readings.way, readings.event, readings.compared, readings.crds, readings.live)
+    made = (fold.create(item.object) for item in kinds.made)
+    changes = sort_changes([*merged.changes, *made, *_of_the_release(session, readings.release)])
+    sealed = (
+        _hopeless(session, readings, kinds) or _sealed(session, readings, merged, kinds.made)
+        if changes
+        else Sealed(Seals({}))
+    )
     if isinstance(sealed, Reason):
         return Failure(sealed)
     return Preview(
         Diff(place.stack.id, changes),
-        notes=tuple(_notes(session, readings, merged)),
+        notes=(*_notes(session, readings, merged), *kinds.notes()),
         fingerprint=hashlib.sha256(readings.render).hexdigest(),
-        plan=_plan(changes, readings, sealed) if keep else None,
+        plan=_plan(changes, readings, sealed, kinds.made) if keep else None,
         shape=tuple(_shape(item) for item in readings.items),
         seals=sealed.seals,
     )
 
 
-def _sealed(session: Session, readings: Readings, merged: Merged) -> Sealed | Reason:
+def _hopeless(session: Session, readings: Readings, kinds: CustomKinds) -> Reason | None:
+    """Return why a deploy can't do what the row says, or None."""
+    stored = readings.start.items if readings.start else ()
+    return (
+        stored_versions.refusal(session.target, stored, readings.items, readings.live)
+        or kinds.refusal()
+        or size.refusal(session)
+    )
+
+
+def _sealed(session: Session, readings: Readings, merged: Merged, crds: Sequence[Item]) -> Sealed | Reason:
     """Seal what the chart renders for the row. Where the release itself is on it, that is all of its objects."""
     cluster_kinds = manifests.clusterwide(readings.start.items if readings.start else ())
     items = [manifests.placed(item, cluster_kinds) for item in readings.items if not item.only_a_test]
     stated = at((change.address for change in merged.changes), items)
     stated |= {change.address: items for change in _of_the_release(session, readings.release)}
-    return (readings.sealing or Sealing.start(session)).finish(stated, readings.crds)
+    return (readings.sealing or Sealing.start(session)).finish(stated | {item.address: [item] for item in crds})
 
 
-def _plan(changes: tuple[Change, ...], readings: Readings, sealed: Sealed) -> "HelmPlan":
+def _plan(changes: tuple[Change, ...], readings: Readings, sealed: Sealed, crds: Sequence[Item]) -> "HelmPlan":
     from sluiceway.adapters.helm.plan import HelmPlan  # noqa: PLC0415 - only a deploy keeps one
 
-    applied = dict.fromkeys(item.address for item in readings.items if item.made_by(readings.event))
-    crds = readings.crds if readings.start is None else None
+    applied = dict.fromkeys(item.address for item in (*crds, *readings.items) if item.made_by(readings.event))
     return HelmPlan(
         changes,
         tuple(applied),
@@ -83,7 +100,7 @@ def _merged(session: Session, readings: Readings) -> Merged:
     # From another start the plugin shows something else than the deploy will do.
     entries = readings.entries if readings.same_start else ()
     merged = merge(entries, readings.compared, session.place.shows)
-    return merged if readings.same_start else replace(merged, unseen=())
+    return merged if readings.same_start and not readings.way.ahead else replace(merged, unseen=())
 
 
 def _of_the_release(session: Session, release: Release | None) -> Iterator[Change]:
@@ -102,8 +119,8 @@ def _notes(session: Session, readings: Readings, merged: Merged) -> Iterator[str
         if compared.op == "forget":
             yield _left_behind(compared)
     yield from _hooks(readings)
-    if readings.start is None and session.target.is_local:
-        yield from _custom_kinds(session)
+    if not readings.crds.items and all(item.only_a_test for item in readings.items):
+        yield "the chart renders no object with these values" + ("" if readings.start else ": no release is installed")
 
 
 def _state_note(session: Session, release: Release, start: Release | None) -> str:
@@ -147,11 +164,6 @@ def _left_behind(compared: Compared) -> str:
         why = "a hook, which helm never deletes for that"
         return f"{item.address} is no longer in the chart, and stays in the cluster if it is there: {why}"
     return f"{item.address} is no longer in the chart and stays in the cluster: its annotation {POLICY} says so"
-
-
-def _custom_kinds(session: Session) -> Iterator[str]:
-    if (session.place.directory / session.target.chart / "crds").is_dir():
-        yield "the kinds in the chart's directory crds are on no row: a first install makes those that are missing"
 
 
 def _shape(item: Item) -> str:

@@ -3,9 +3,19 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-from sluiceway.adapters.helm import crds, lookup, manifests, references, release, rendering, structured, versions
+from sluiceway.adapters.helm import (
+    custom_kinds,
+    lookup,
+    manifests,
+    references,
+    release,
+    rendering,
+    structured,
+    versions,
+)
 from sluiceway.adapters.helm.commands import PLAIN, Way
 from sluiceway.adapters.helm.comparison import Compared, compare, stands_twice
+from sluiceway.adapters.helm.crds import Crds
 from sluiceway.adapters.helm.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Event, Item
 from sluiceway.adapters.helm.release import DEPLOYED, UNINSTALLED, Release
@@ -36,8 +46,8 @@ class Readings:
     items: Sequence[Item] = field(repr=False)
     render: bytes = field(repr=False)
     way: Way = PLAIN
-    crds: str = field(default="", repr=False)
-    """The digest of what a first install puts out besides the render."""
+    crds: Crds = field(default_factory=Crds)
+    """The chart's ``crds``; read only where a deploy has to do with them."""
     sealing: Sealing | None = None
     """Begun where our own comparison shows a change."""
     live: Live = field(default_factory=Live, repr=False)
@@ -72,7 +82,8 @@ def take(session: Session) -> Readings | Failure:
     if isinstance(ours, Reason):
         return Failure(ours)
     has_twice = any(_any_twice(side) for side in (ours.items, last.items if last else ()))
-    entries = _entries(session, diff, has_twice=has_twice)
+    # The plugin can't render for kinds that are not served yet.
+    entries = () if ours.way.ahead else _entries(session, diff, has_twice=has_twice)
     if isinstance(entries, Reason):
         return Failure(_unnamed(entries, ours.items))
     readings = replace(ours, entries=entries)
@@ -83,27 +94,41 @@ def _ours(
     session: Session, version: Outcome, chart: Running | None, last: Release | None, start: Release | None
 ) -> Readings | Reason:
     """Read all but the plugin's diff, which runs meanwhile."""
-    kinds = crds.start(session) if start is None else None
     rendered = rendering.as_deployed(session, version, upgrade=start is not None)
     if isinstance(rendered, Reason):
         return rendered
-    outcome, way = rendered
+    outcome, way, brought = rendered
     render = _rendered(session, outcome)
     if isinstance(render, Reason):
-        return render
+        return custom_kinds.explained(session, render, way)
     items = references.other_version(session, chart) or _items(session, render)
     if isinstance(items, Reason):
         return items
     compared = compare(start.items if start else (), items)
-    sealing = _sealing(session, compared, way)
-    digest = _not_ours(session, compared, way) or crds.finish(session, kinds)
-    if isinstance(digest, Reason):
-        return digest
-    readings = Readings((), compared, last, start, items, render, way, digest, sealing)
-    if readings.same_start and all(it.op == "same" for it in compared):
+    found = _not_ours(session, compared, way) or (
+        custom_kinds.of_an_upgrade(session, compared, way) if start else brought
+    )
+    if isinstance(found, Reason):
+        return found
+    readings = _placed(Readings((), compared, last, start, items, render, way, found))
+    readings = replace(readings, sealing=_sealing(session, readings.compared, way))
+    if readings.same_start and all(it.op == "same" for it in compared) and not found.items:
         return readings
     live = lookup.read(session, _wanted(readings))
     return live if isinstance(live, Reason) else replace(readings, live=live)
+
+
+def _placed(readings: Readings) -> Readings:
+    """Take the namespace from the objects whose kinds have none by the chart's ``crds``."""
+    kinds, start = manifests.clusterwide(readings.crds.items), readings.start
+    if not kinds:
+        return readings
+    stored, items = (
+        [manifests.placed(it, kinds) for it in side] for side in (start.items if start else (), readings.items)
+    )
+    return replace(
+        readings, compared=compare(stored, items), items=items, way=replace(readings.way, cluster_kinds=kinds)
+    )
 
 
 def _wanted(readings: Readings) -> Iterator[Named]:
@@ -111,6 +136,7 @@ def _wanted(readings: Readings) -> Iterator[Named]:
     stored = readings.start.items if readings.start else ()
     sides = (side for it in readings.compared for side in (it.before, it.after) if side)
     yield from (Named.of(item.object) for item in (*readings.items, *stored, *sides) if not item.only_a_test)
+    yield from custom_kinds.wanted(readings.compared, readings.crds)
 
 
 def _sealing(session: Session, compared: Sequence[Compared], way: Way) -> Sealing | None:

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm import manifests, rendering
 from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.plan import HelmPlan
 from sluiceway.adapters.helm.session import Session
@@ -17,7 +17,7 @@ from sluiceway.model.trees import same
 
 def other_render(session: Session, plan: HelmPlan) -> Failure | None:
     """Render the chart once more; return why nothing can be deployed, or None when it is what the preview saw."""
-    outcome = session.place.runner.run(session.commands.render(plan.way))
+    outcome = rendering.run(session, plan.way)
     if not answered(outcome):
         return Failure(session.failed(outcome, "helm template"))
     session.conceal_secrets(outcome.stdout)
@@ -25,7 +25,7 @@ def other_render(session: Session, plan: HelmPlan) -> Failure | None:
         items = manifests.read(manifests.decoded(outcome.stdout), session.target.namespace)
     except manifests.UnreadableManifest as error:
         return Failure(unreadable(f"the render: {error.place}", error.expected))
-    objects = _differing(plan.items, items)
+    objects = _differing(plan.items, (manifests.placed(item, plan.way.cluster_kinds) for item in items))
     return Failure(_moved(objects), moved=True) if objects else None
 
 

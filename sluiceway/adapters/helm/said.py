@@ -17,6 +17,9 @@ State = Literal["rolled-back", "uninstalled", "rollback-failed", "uninstall-fail
 FILE = r"[A-Za-z0-9_.][A-Za-z0-9_./+-]{0,300}"
 """A file of a chart, as helm names it. One with another character in its name is not named."""
 
+STORED = "unable to build kubernetes objects from (?:current|original) release manifest: "
+"""Before what is wrong with the release that helm stored, and not with the chart."""
+
 
 @dataclass(frozen=True, slots=True)
 class Said:
@@ -97,7 +100,7 @@ _OF_INNER_HELM = (
 """Before all that the helm wrote that the diff plugin ran."""
 
 _WRAPS: tuple[tuple[str, State | None], ...] = (
-    (r"UPGRADE FAILED: ", None),
+    (r"(?:UPGRADE|INSTALLATION) FAILED: ", None),
     (rf"release {NAME} failed, and has been rolled back due to [a-z-]+ being set: ", "rolled-back"),
     (rf"release {NAME} failed, and has been uninstalled due to [a-z-]+ being set: ", "uninstalled"),
     (r"an error occurred while rolling back the release\. original upgrade error: ", "rollback-failed"),
@@ -124,7 +127,8 @@ _WRAPS: tuple[tuple[str, State | None], ...] = (
     (rf"failed to install CRD (?P<file>{FILE}): ", None),
     (r"cluster reachability check failed: ", None),
     (r"chart dependencies processing failed: ", None),
-    (r"unable to build kubernetes objects from (?:current |new |original )?release manifest: ", None),
+    (r"unable to build kubernetes objects from (?:new )?release manifest: ", None),
+    (rf"{STORED}(?!\[?resource mapping not found )", None),
     (rf"{INCLUDES}{_template(f'(?P<file>{FILE})', '(?P<line>[0-9]+)')}error calling lookup:(?: |\n)", None),
 )
 

@@ -46,7 +46,9 @@ HISTORY = "helm history web --namespace=shop --output=json"
 
 
 def upgrade(*flags: str) -> str:
-    return " ".join(("helm upgrade web ./web --namespace=shop --install --reset-values", *flags, "--hide-notes"))
+    return " ".join(
+        ("helm upgrade web ./web --namespace=shop --install --reset-values", *flags, "--hide-notes --skip-crds")
+    )
 
 
 def plan(render: str = RENDER) -> HelmPlan:
@@ -149,7 +151,8 @@ def test_the_options_of_the_stack_are_passed(tmp_path: Path) -> None:
     assert here.runner.lines == [
         f"helm template {chart} --dry-run=server {files}",
         VERSION,
-        f"helm upgrade {chart} --install --reset-values --rollback-on-failure --create-namespace --hide-notes {files}",
+        f"helm upgrade {chart} --install --reset-values --rollback-on-failure --create-namespace --hide-notes {files}"
+        " --skip-crds",
     ]
 
 
@@ -264,14 +267,6 @@ def test_a_metadata_that_cannot_be_read_deploys_nothing(tmp_path: Path, found: O
     assert here.runner.lines == [TEMPLATE, VERSION, METADATA]
     assert (result.reason.kind, result.notes) == (kind, NOT_DEPLOYED)
     assert CANARY not in f"{result!r} {result.reason.text}"
-
-
-def test_crds_that_were_changed_since_the_preview_deploy_nothing(tmp_path: Path) -> None:
-    here = at(tmp_path, show_crds=printed("kind: CustomResourceDefinition\n"))
-    (here.place.directory / "web" / "crds").mkdir()
-    result = deploy(here.place, replace(plan(), crds=""), repair_drift=False)
-    assert isinstance(result, Failure)
-    assert (result.moved, here.runner.lines) == (True, [TEMPLATE, "helm show crds ./web"])
 
 
 @pytest.mark.parametrize(

@@ -44,18 +44,6 @@ def test_a_new_release_is_all_made(scene: PreviewScene) -> None:
     assert scene.started == ["diff upgrade", "version --short", "get all", "template web", "template uids"]
 
 
-def test_of_a_new_release_the_kinds_of_the_chart_are_told(scene: PreviewScene) -> None:
-    scene.release, scene.diff = exited(MISSING), printed(structured(said("ADD", OLD)))
-    scene.directories = ("crds",)
-    (note,) = scene.row().notes
-    assert note.startswith("the kinds in the chart's directory crds are on no row")
-
-
-def test_of_a_release_that_is_there_they_are_not(scene: PreviewScene) -> None:
-    scene.directories = ("crds",)
-    assert scene.row().notes == ()
-
-
 def test_an_uninstalled_release_is_made_anew_whatever_the_plugin_says(scene: PreviewScene) -> None:
     scene.release = printed(stored(OLD, state="uninstalled", revision=3))
     found = scene.row()

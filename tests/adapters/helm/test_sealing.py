@@ -1,16 +1,12 @@
 """What moves the seal of a release's row, and what does not."""
 
 from dataclasses import replace
-from itertools import permutations
 from pathlib import Path
 from tempfile import mkdtemp
 from typing import Any
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
-from sluiceway.adapters.helm import crds
 from sluiceway.model.sealing import UNSEALED, Seals
 from sluiceway.processes import Outcome
 from tests.adapters.helm.answering import printed
@@ -95,11 +91,3 @@ def test_the_key_is_concealed(tmp_path: Path) -> None:
 @pytest.mark.parametrize("answer", [printed("something"), uids("one", "too many")])
 def test_an_answer_that_is_none_fails_the_preview(tmp_path: Path, answer: Outcome) -> None:
     assert PreviewScene(tmp_path, render=printed(manifest(NEW)), uids=answer).refusal().kind == "unreadable-output"
-
-
-@given(st.lists(st.integers(0, 99), min_size=1, max_size=3), st.sampled_from(["", "\n", "---\n", "# a comment\r\n"]))
-def test_crds_count_in_any_order_and_each_of_them_counts(numbers: list[int], between: str) -> None:
-    files = [f"kind: K\nspec:\n  a: {number}\n" for number in numbers]
-    whole = crds.digest("".join(files).encode())
-    assert {crds.digest(between.join(order).encode()) for order in permutations(files)} == {whole}
-    assert crds.digest("".join(files).replace("a: ", "a: 1", 1).encode()) != whole

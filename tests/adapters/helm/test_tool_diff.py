@@ -74,4 +74,4 @@ def test_a_command_that_fails(tmp_path: Path, command: str, text: str, words: st
     assert isinstance(result, Failure)
     assert result.reason.text.startswith(words)
     assert len(here.runner.asked) == (3 if command == "diff upgrade" else 2)
-    assert here.runner.waited[:2] == ["helm template", "helm get all"]
+    assert here.runner.waited[:2] == ["helm get all", "helm template"]

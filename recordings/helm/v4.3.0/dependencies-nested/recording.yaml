@@ -42,6 +42,7 @@ steps:
     cwd: <root>/charts/worker
     exit: 0
     stdout: preview/4-dependency.stdout
+    stderr: preview/4-dependency.stderr
   - argv:
     - helm
     - diff
@@ -99,6 +100,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
+    stderr: preview/8-show.stderr
   - argv:
     - helm
     - template
@@ -112,6 +114,7 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: preview/9-template.stdout
+    stderr: preview/9-template.stderr
   - argv:
     - helm
     - template
@@ -124,6 +127,19 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: preview/10-template.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/worker
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/11-install.stdout
 - name: deploy
   does: deploy
   commands:
@@ -157,6 +173,7 @@ steps:
     cwd: <root>/charts/worker
     exit: 0
     stdout: deploy/4-dependency.stdout
+    stderr: deploy/4-dependency.stderr
   - argv:
     - helm
     - diff
@@ -214,6 +231,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
+    stderr: deploy/8-show.stderr
   - argv:
     - helm
     - template
@@ -227,6 +245,7 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: deploy/9-template.stdout
+    stderr: deploy/9-template.stderr
   - argv:
     - helm
     - template
@@ -241,6 +260,19 @@ steps:
     stdout: deploy/10-template.stdout
   - argv:
     - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/worker
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/11-install.stdout
+  - argv:
+    - helm
     - template
     - worker
     - ./
@@ -251,16 +283,21 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/11-template.stdout
+    stdout: deploy/12-template.stdout
+    stderr: deploy/12-template.stderr
   - argv:
     - helm
-    - show
-    - crds
-    - ./
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/worker
     env:
       TMPDIR: <tmp>
     exit: 0
+    stdout: deploy/13-install.stdout
   - argv:
     - helm
     - version
@@ -269,7 +306,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/13-version.stdout
+    stdout: deploy/14-version.stdout
   - argv:
     - helm
     - upgrade
@@ -280,11 +317,13 @@ steps:
     - --reset-values
     - --rollback-on-failure
     - --hide-notes
+    - --skip-crds
     cwd: <root>/charts/worker
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/14-upgrade.stdout
+    stdout: deploy/15-upgrade.stdout
+    stderr: deploy/15-upgrade.stderr
 - name: after
   does: preview
   commands:
@@ -318,6 +357,7 @@ steps:
     cwd: <root>/charts/worker
     exit: 0
     stdout: after/4-dependency.stdout
+    stderr: after/4-dependency.stderr
   - argv:
     - helm
     - diff
@@ -380,3 +420,4 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: after/8-template.stdout
+    stderr: after/8-template.stderr
