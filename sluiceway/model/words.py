@@ -53,7 +53,8 @@ def number(count: int, noun: str) -> str:
 def counted(changes: tuple[Change, ...]) -> list[tuple[str, str]]:
     """Return (op, words) for each kind of change there is, deletes and replaces first: ``("delete", "2 deletes")``."""
     found = counts(changes)
-    nouns = {"tracking": "tracking change"}
+    taken_over = all(change.tracking in (None, "import") for change in changes)
+    nouns = {"tracking": "takeover" if taken_over else "tracking change"}
     return [(op, number(found[op], nouns.get(op, op))) for op in _COUNTED if found[op]]
 
 

@@ -71,3 +71,9 @@ def test_value(old: str | None, new: str | None, words: str) -> None:
 def test_the_deploy_command_is_one_that_a_shell_reads_back(name: str) -> None:
     row = Row(name, "kubectl", "pending", "0123456789abcdef")
     assert shlex.split(deploy_command(row)) == ["sluiceway", "deploy", name, "--hash", "0123456789abcdef"]
+
+
+def test_an_import_reads_as_a_takeover() -> None:
+    changes = (Change("a", "A", "a", "none", tracking="import"), Change("b", "A", "b", "update", tracking="import"))
+    assert [does(change) for change in changes] == ["take over", "take over and update"]
+    assert counted(changes) == [("update", "1 update"), ("tracking", "2 takeovers")]
