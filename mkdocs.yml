@@ -70,6 +70,7 @@ nav:
       - reports.md
       - kubectl.md
       - helm.md
+      - helm-crds.md
       - dashboard.md
       - troubleshooting.md
       - messages.md

@@ -392,6 +392,7 @@ reasons:
     - "The run was interrupted before this stack was looked at. Run it again."
     - "the version 1.2.0 of repo/web is not there: helm takes 1.2.1 in its place. State the version that is there in options.version."
     - "the chart's crds are newer than the cluster's, which would drop or refuse spec.colour of Widget.example.com/shop/gear. Helm upgrades none of them. Apply them first: `kubectl apply --server-side --force-conflicts -f charts/web/crds/widget.yaml`."
+    - "the chart's templates drop the definition widgets.example.com, which would take Widget.example.com/shop/gear along. Have helm leave it: `kubectl annotate crd widgets.example.com helm.sh/resource-policy=keep`."
     - "the cluster would refuse spec.color of Widget.example.com/shop/gear: the definition of its kind has no such field. Take the field out, correct its name, or upgrade the CustomResourceDefinition first."
     - "the release that helm stored has a PodDisruptionBudget in policy/v1beta1, which the cluster no longer serves. No change of the chart helps. Helm's plugin mapkubeapis rewrites what is stored: `helm mapkubeapis web --namespace=shop`."
     - "what the deploy would delete was made anew since the preview: ConfigMap/shop/old. See whose it is now, and preview again."

@@ -10,6 +10,7 @@ import ssl
 import subprocess
 import threading
 import time
+from collections.abc import Mapping
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
@@ -77,12 +78,17 @@ class Charts:
         self._server.server_close()
         self._held.close()
 
-    def publish(self, version: str, name: str = "app", place: str = OPEN) -> str:
-        """Publish a chart of one ConfigMap in both, and return its digest in the registry."""
+    def publish(
+        self, version: str, name: str = "app", place: str = OPEN, files: Mapping[str, str] | None = None
+    ) -> str:
+        """Publish a chart of one ConfigMap and ``files`` in both, and return its digest in the registry."""
         source = self._packages / name
         (source / "templates").mkdir(parents=True, exist_ok=True)
         (source / "Chart.yaml").write_text(f"apiVersion: v2\nname: {name}\nversion: {version}\n", encoding="utf-8")
         (source / "templates" / "all.yaml").write_text(_TEMPLATE, encoding="utf-8")
+        for file, text in (files or {}).items():
+            (source / file).parent.mkdir(exist_ok=True)
+            (source / file).write_text(text, encoding="utf-8")
         shelf = self.files / place
         self._run("package", str(source), f"--destination={shelf}")
         self.index(place)

@@ -13,7 +13,9 @@ from tests.live import registry
 from tests.live.conftest import HELMS
 from tests.live.helm_repo import HelmRepo
 from tests.live.registry import OPEN, PASSWORD, PRIVATE, USER, Charts
-from tests.live.repo import CANARY
+from tests.live.repo import CANARY, documents
+from tests.live.test_helm_crds import apply_first
+from tests.adapters.helm.kinds import custom, definition
 
 pytestmark = pytest.mark.live
 
@@ -118,6 +120,24 @@ def test_every_reference_that_is_there_is_deployed(person: HelmRepo, charts: Cha
     for name, (chart, version) in stacks.items():
         assert released(person, name, "pinned" if "pinned" in chart else "app") == version
     assert {row["state"] for row in person.preview().rows.values()} == {"in-sync"}
+
+
+@pytest.mark.parametrize("how", ["pulled", "needed"])
+def test_the_crds_of_a_chart_from_a_registry(person: HelmRepo, charts: Charts, how: str) -> None:
+    group, shelf = f"{how}.example.com", f"oci://{charts.host}/{OPEN}"
+
+    def take(version: str, field: str) -> None:
+        files = {"crds/a.yaml": definition(field, group=group), "templates/a.yaml": custom(field, group=group)}
+        charts.publish(version, how, files={name: documents(tree) for name, tree in files.items()})
+        person.chart(dependencies=[{"name": how, "version": version, "repository": shelf}])
+        person.configure(person.stack(chart=f"{shelf}/{how}", version=version) if how == "pulled" else person.stack())
+
+    take("1.0.0", "size")
+    person.put_out()
+    take("2.0.0", "colour")
+    apply_first(person)
+    person.put_out()
+    assert person.live("Widget", "gear", f"{group}/v1")["spec"] == {"colour": 1}
 
 
 def test_what_is_not_there_is_said(person: HelmRepo, charts: Charts) -> None:

@@ -1,6 +1,8 @@
 """The ``crds`` directories of a chart. They are no part of a release: a first install makes what is missing of them."""
 
-from collections.abc import Iterator, Sequence
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.helm import charts, definitions, manifests, unchecked
@@ -8,10 +10,13 @@ from sluiceway.adapters.helm.commands import Capabilities, Way
 from sluiceway.adapters.helm.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.ends import answered
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.processes import Outcome, Running
+
+_TOP_LEVEL = re.compile(r"^(?=[^\s#])", re.MULTILINE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,16 +33,8 @@ class Crds:
 
     def ahead(self, way: Way) -> Way:
         """Return how a first install renders: with the kinds that it has made by then."""
-        served = self.cluster.kinds
-        coming = [
-            name
-            for (group, kind), definition in self.kinds.items()
-            if (group, kind) not in served
-            for version in definitions.schemas(definition)
-            for name in (version, f"{version}/{kind}")
-        ]
-        then = replace(self.cluster, served=(*self.cluster.served, *coming))
-        return replace(way, ahead=(self.cluster, then)) if coming else way
+        then = _serving(self.cluster, self.kinds.values())
+        return way if then == self.cluster else replace(way, ahead=(self.cluster, then))
 
     def missing(self, live: Live) -> Iterator[Item]:
         """Yield what the cluster lacks. Of a definition that may not be read, it tells whether the kind is served."""
@@ -67,12 +64,12 @@ def finish(session: Session, asked: Running | None, way: Way) -> Crds | Reason:
     shown = asked.wait() if asked else None
     if shown is not None and not answered(shown):
         return session.failed(shown, "helm show crds")
-    if shown is None or not shown.stdout.strip():
+    if shown is None or b"apiVersion" not in shown.stdout:  # of a registry, helm also prints what it pulled
         return Crds()
     cluster = unchecked.capabilities(session, way)
     if not isinstance(cluster, Capabilities):
         return cluster or Crds()
-    files = unchecked.crds(session, way, cluster)
+    files = unchecked.crds(session, way, lambda: _serving(cluster, _specs(shown.stdout)))
     if isinstance(files, Outcome):
         return session.failed(files, "helm template")
     found: dict[str, Item] = {}
@@ -85,3 +82,21 @@ def finish(session: Session, asked: Running | None, way: Way) -> Crds | Reason:
         for item in items:
             found.setdefault(item.address, Item(file, hook=False, tree=item.tree))
     return Crds(tuple(found.values()), cluster)
+
+
+def _serving(cluster: Capabilities, brought: Iterable[LiveObject]) -> Capabilities:
+    """Return the cluster as it is when those of the definitions are made whose kinds it lacks."""
+    kinds, served = cluster.kinds, list(cluster.served)
+    for definition in brought:
+        group, kind = definitions.defined(definition)
+        for version in () if (group, kind) in kinds else definitions.schemas(definition):
+            served += (version, f"{version}/{kind}")
+    return replace(cluster, served=tuple(served))
+
+
+def _specs(shown: bytes) -> Iterator[LiveObject]:
+    """Yield each ``spec`` that ``helm show crds`` printed. Helm 3 prints nothing between two files."""
+    for block in _TOP_LEVEL.split(manifests.decoded(shown)):
+        with suppress(goyaml.UnreadableYAML):
+            if block.startswith(("spec:\n", "spec: ")):
+                yield LiveObject(goyaml.load(block))

@@ -5,7 +5,7 @@ It is not ``helm show crds``: that has the files of disabled subcharts too, and 
 
 import os
 import shlex
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from sluiceway.adapters.helm import charts
@@ -22,12 +22,25 @@ def applying(session: Session, items: Iterable[Item], way: Way) -> str:
     files = [_in_the_repo(session, name) for name in names]
     if all(files):
         return f"`{_APPLY}{''.join(f' -f {shlex.quote(file)}' for file in files)}`"
-    commands = replace(session.commands, target=session.target)
-    render = shlex.join(commands.unchecked(replace(way, schemas=True), "--include-crds").argv)
-    there = "" if session.place.stack.path == "." else f"cd {shlex.quote(session.place.stack.path)} && "
     written = "".join(f' -f "$d"/{shlex.quote(name)}' for name in names)
-    tidy = "trap 'rm -r \"$d\"' EXIT"
-    return f'`({there}d=$(mktemp -d) && {tidy} && {render} --output-dir="$d" && {_APPLY}{written})`'
+    steps = ("d=$(mktemp -d)", "trap 'rm -r \"$d\"' EXIT", *_rendering(session, way), f"{_APPLY}{written}")
+    return f"`({' && '.join(steps)})`"
+
+
+def _rendering(session: Session, way: Way) -> Iterator[str]:
+    """Yield the steps that write them to ``$d``. A chart that lacks dependencies gets them in a copy."""
+    place, chart = session.place, shlex.quote(session.target.chart)
+    if place.built:
+        tree = charts.tree(place.directory / session.target.chart, place.root)
+        yield f'tar -chf - {shlex.join(f"./{path}" for path in tree)} | tar -xf - -C "$d"'
+        for path, found in tree.items():  # the stack's own is the last
+            chart = f'"$d"/{shlex.quote(path)}'
+            if found.lists_dependencies:
+                yield f"helm dependency build {chart}"
+    if place.stack.path != ".":
+        yield f"cd {shlex.quote(place.stack.path)}"
+    argv = session.commands.unchecked(replace(way, schemas=True), "--include-crds").argv
+    yield f'{shlex.join(argv[:3])} {chart} {shlex.join(argv[4:])} --output-dir="$d"'
 
 
 def _in_the_repo(session: Session, name: str) -> str:

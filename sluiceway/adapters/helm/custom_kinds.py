@@ -89,7 +89,7 @@ class CustomKinds:
 
     def refusal(self) -> Reason | None:
         """Return why the cluster would not take an object as the chart renders it, or None."""
-        return next(self._unserved(), None) or self._newer() or next(self._unknown(), None)
+        return next(self._unserved(), None) or self._newer() or next(self._unknown(), None) or self._taken_along()
 
     def notes(self) -> Iterator[str]:
         """Say what the row can't."""
@@ -109,11 +109,29 @@ class CustomKinds:
                     f"{it.at(it.newer)} needs the definition that this same upgrade brings, and helm does not wait for "
                     "that: the cluster may refuse or drop it. To be sure, deploy the definition first"
                 )
-        for gone in definitions.by_kind(it.either.object for it in self.compared if it.op == "delete").values():
+        for gone in self._deleted().values():
             yield f"{gone.address} is deleted with every object of its kind, in every namespace"
 
     def _put_out(self) -> Iterator[Item]:
         return (it.after for it in self.compared if it.after and it.after.made_by(self.event))
+
+    def _deleted(self) -> dict[tuple[str, str], LiveObject]:
+        return definitions.by_kind(it.either.object for it in self.compared if it.op == "delete")
+
+    def _taken_along(self) -> Reason | None:
+        """Return the reason where an object that the row lets stay would go with the definition of its kind."""
+        deleted = self._deleted()
+        staying = (it.either for it in self.compared if it.op != "delete" and not it.either.hook)
+        item = next((item for item in staying if item.group_kind in deleted), None)
+        if item is None:
+            return None
+        name = deleted[item.group_kind].name
+        return Reason(
+            "preparation-failed",
+            f"the chart's templates drop the definition {name}, which would take {item.address} along",
+            f"Have helm leave it: `kubectl annotate crd {name} helm.sh/resource-policy=keep`.",
+            names={"object": item.address},
+        )
 
     def _unserved(self) -> Iterator[Reason]:
         """Yield what no render has told: helm does not look at the kinds of hooks, nor at any in a render to files."""

@@ -1,13 +1,14 @@
 """The render of a chart for a cluster that does not serve its kinds yet.
 
 Helm prints no render with an object of such a kind, but it writes one to files. And it lets a chart either ask the
-cluster or be told of further kinds, never both: so there are renders of each sort, and each template is taken from one.
+cluster or be told of further kinds, never both: so there are renders of each sort, which are merged.
 """
 
 import re
 import shutil
+from collections.abc import Callable
 
-from sluiceway.adapters.helm import manifests, own_chart
+from sluiceway.adapters.helm import foresight, manifests, own_chart
 from sluiceway.adapters.helm.commands import Capabilities, Way
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.kubernetes.ends import answered
@@ -16,7 +17,6 @@ from sluiceway.processes import Outcome
 
 _MARK = "# File of the render: "
 _FILE = re.compile(rf"^---\n{_MARK}(.*)\n", re.MULTILINE)
-_SOURCE = re.compile(r"^(?=---\n# Source: (.*)\n)", re.MULTILINE)
 _IN_CRDS = re.compile(r"[^/]+(?:/charts/[^/]+)*/crds/")
 _SERVED = re.compile(r"^  served: (.+)$", re.MULTILINE)
 _ASKS = """\
@@ -42,11 +42,11 @@ def capabilities(session: Session, way: Way) -> Capabilities | Reason | None:
     return Capabilities(version, tuple(served))
 
 
-def crds(session: Session, way: Way, cluster: Capabilities) -> dict[str, str] | Outcome:
+def crds(session: Session, way: Way, then: Callable[[], Capabilities]) -> dict[str, str] | Outcome:
     """Return the files in the ``crds`` of the chart and of the subcharts that are switched on, the chart's first."""
     files = _files(session, way, "--include-crds")
-    if isinstance(files, Outcome):  # `lookup` fails for a kind that is not served; without a cluster it finds nothing
-        files = _files(session, way, "--include-crds", told=cluster)
+    if isinstance(files, Outcome):  # the chart may insist on its kinds, or `lookup` one
+        files = _files(session, way, "--include-crds", told=then())
     if isinstance(files, Outcome):
         return _in_earnest(session, way, files)
     names = sorted(filter(_IN_CRDS.match, files), key=lambda name: (name.count("/charts/"), name))
@@ -61,30 +61,16 @@ def render(session: Session, way: Way, now: Capabilities, then: Capabilities) ->
     before, after = (it.wait() for it in running)
     if isinstance(asking, Outcome):
         return after if answered(after) else _in_earnest(session, way, asking)
-    templates = _by_template("".join(asking.values()))
-    if answered(before) and answered(after):
-        old, new = (_by_template(manifests.decoded(it.stdout)) for it in (before, after))
-        # What renders without the cluster as it does with it needs no cluster.
-        templates |= {name: new.get(name, []) for name in (*old, *new) if _alike(old.get(name), templates.get(name))}
-    return Outcome("exited", 0, "".join(text for name in sorted(templates) for text in templates[name]).encode())
+    printed = "".join(asking[name] for name in sorted(asking))
+    if answered(before) and answered(after) and before.stdout != after.stdout:
+        printed = foresight.merged(printed, manifests.decoded(before.stdout), manifests.decoded(after.stdout))
+    return Outcome("exited", 0, printed.encode())
 
 
 def _in_earnest(session: Session, way: Way, failed: Outcome) -> Outcome:
     """Let the render fail once more: this time helm's words reach the job log."""
     outcome = session.place.runner.run(session.commands.render(way)) if failed.ended == "exited" else failed
     return failed if answered(outcome) else outcome
-
-
-def _by_template(printed: str) -> dict[str, list[str]]:
-    parts = _SOURCE.split(printed)
-    templates: dict[str, list[str]] = {}
-    for name, text in zip(parts[1::2], parts[2::2], strict=True):
-        templates.setdefault(name, []).append(text)
-    return templates
-
-
-def _alike(one: list[str] | None, other: list[str] | None) -> bool:
-    return [text.rstrip() for text in one or ()] == [text.rstrip() for text in other or ()]
 
 
 def _files(session: Session, way: Way, *flags: str, told: Capabilities | None = None) -> dict[str, str] | Outcome:

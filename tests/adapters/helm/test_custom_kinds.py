@@ -1,0 +1,77 @@
+"""What a preview says of custom objects and the definitions of their kinds."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm.commands import Capabilities, Way
+from sluiceway.adapters.helm.comparison import compare
+from sluiceway.adapters.helm.crds import Crds
+from sluiceway.adapters.helm.custom_kinds import CustomKinds
+from sluiceway.adapters.helm.lookup import Live, Named
+from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.kubernetes.objects import LiveObject
+from tests.adapters.helm.answering import world
+from tests.adapters.helm.kinds import custom, definition
+from tests.adapters.helm.made import Tree, hook, kept, manifest
+
+OLD, NEW = definition("size"), definition("size", "colour")
+UNSERVED = Live(unserved=frozenset({Named("example.com/v1", "Widget", "shop", "gear")}))
+
+
+def deploy(root: Path, stored: Sequence[Tree], rendered: Sequence[Tree], crds: Sequence[Tree] = ()) -> CustomKinds:
+    """Return a deploy by Helm 4 to a cluster that has ``OLD``."""
+    before, after, brought = (manifests.read(manifest(*side), "shop") for side in (stored, rendered, crds))
+    live = Live({Named.of(LiveObject(OLD)): LiveObject(OLD)})
+    session = Session.at(world(root, {}).place)
+    return CustomKinds(session, Way(), "upgrade" if stored else "install", compare(before, after), Crds(brought), live)
+
+
+def told(kinds: CustomKinds) -> str:
+    reason = kinds.refusal()
+    return f"refused: {reason.text}" if reason else "\n".join(kinds.notes())
+
+
+def test_only_a_first_install_makes_definitions_and_only_missing_ones(tmp_path: Path) -> None:
+    kinds = deploy(tmp_path, [], [definition(kind="Own")], [NEW, definition(kind="Gadget"), definition(kind="Own")])
+    assert [item.object.name for item in kinds.made] == ["gadgets.example.com"]
+    assert "leaves it so: widgets.example.com (spec.colour)" in told(kinds)
+    assert replace(kinds, event="upgrade").made == []
+
+
+def test_a_served_kind_is_not_made_by_who_may_not_read_its_definition(tmp_path: Path) -> None:
+    kinds = replace(deploy(tmp_path, [], [], [NEW]), live=Live())
+    served = replace(kinds.brought, cluster=Capabilities("v1.37.0", ("example.com/v2/Widget",)))
+    assert (len(kinds.made), replace(kinds, brought=served).made) == (1, [])
+
+
+def test_a_field_of_no_schema_fails_only_a_server_side_apply(tmp_path: Path) -> None:
+    kinds = deploy(tmp_path, [], [custom("color")])
+    assert told(kinds).startswith("refused: the cluster would refuse spec.color of Widget")
+    assert told(replace(kinds, way=Way(validate=True))).startswith("the cluster drops spec.color of Widget")
+
+
+def test_a_definition_of_the_templates_may_come_too_late(tmp_path: Path) -> None:
+    assert told(deploy(tmp_path, [OLD], [NEW, custom("colour")])).endswith("deploy the definition first")
+
+
+def test_a_dropped_definition_takes_its_objects_along(tmp_path: Path) -> None:
+    assert "is deleted with every object of its kind" in told(deploy(tmp_path, [OLD, custom()], []))
+
+
+@pytest.mark.parametrize("rendered", [[], [custom()]])
+def test_but_none_that_the_row_lets_stay(tmp_path: Path, rendered: list[Tree]) -> None:
+    assert told(deploy(tmp_path, [OLD, kept(custom())], rendered)).startswith("refused: the chart's templates drop")
+
+
+def test_a_kind_that_nothing_brings(tmp_path: Path) -> None:
+    kinds = replace(deploy(tmp_path, [], [custom()], [definition(kind="Gadget")]), live=UNSERVED)
+    assert told(kinds).startswith("refused: the cluster serves no kind Widget in example.com/v1. Correct")
+
+
+def test_a_hook_of_a_kind_that_no_upgrade_makes(tmp_path: Path) -> None:
+    kinds = replace(deploy(tmp_path, [], [hook(custom())], [NEW]), live=UNSERVED, event="upgrade")
+    assert "Apply them first: `(d=$(mktemp -d) && " in told(kinds)

@@ -1,0 +1,29 @@
+"""What new kinds change of a chart, carried over to the render that asked the cluster."""
+
+import pytest
+
+from sluiceway.adapters.helm.foresight import merged
+from sluiceway.adapters.helm.manifests import read
+from tests.adapters.helm.made import Tree, config, manifest
+
+A, B = config("a"), config("b")
+CASES = {
+    "comes": ([A], [A], [A, B], [A, B]),
+    "goes": ([A, B], [A, B], [A], [A]),
+    "only with a cluster": ([A], [], [B], [A, B]),
+    "only without one": ([], [A], [A, B], [B]),
+    "twice": ([], [], [A, A], [A, A]),
+    "by chance": ([config(k="1")], [config(k="2")], [config(k="3")], [config(k="1")]),
+    "fields of both": (
+        [config(k="é", old="")],
+        [config(k="", old="")],
+        [config(k="", new="")],
+        [config(k="é", new="")],
+    ),
+}
+
+
+@pytest.mark.parametrize("sides", CASES.values(), ids=CASES)
+def test_three_renders_make_one(sides: tuple[list[Tree], ...]) -> None:
+    asking, before, after, wanted = (manifest(*side) for side in sides)
+    assert read(merged(asking, before, after), "shop") == read(wanted, "shop")
