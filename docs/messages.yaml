@@ -395,6 +395,7 @@ reasons:
     - "the chart's templates drop the definition widgets.example.com, which would take Widget.example.com/shop/gear along. Have helm leave it: `kubectl annotate crd widgets.example.com helm.sh/resource-policy=keep`."
     - "the cluster would refuse spec.color of Widget.example.com/shop/gear: the definition of its kind has no such field. Take the field out, correct its name, or upgrade the CustomResourceDefinition first."
     - "the release that helm stored has a PodDisruptionBudget in policy/v1beta1, which the cluster no longer serves. No change of the chart helps. Helm's plugin mapkubeapis rewrites what is stored: `helm mapkubeapis web --namespace=shop`."
+    - "somebody worked on the release since the preview. Preview again."
     - "what the deploy would delete was made anew since the preview: ConfigMap/shop/old. See whose it is now, and preview again."
     - "app: the 9000 objects of the manifests make an inventory of more than 1 MiB, which no ConfigMap holds. Split the stack, or take prune out of it."
     - "app: the rendered set is not the one that was previewed any more; nothing was deployed. Preview again."
@@ -409,6 +410,8 @@ reasons:
   timed-out:
     - "kubectl diff took longer than 10 minutes and was ended. Raise previewTimeout or deployTimeout, or find out what it waits for."
   tool-error:
+    - "the release web is pending-upgrade since revision 2: a deploy is at work on it, or could not record its end, and helm refuses the next one. If nothing is at work on it: `helm rollback web 1 --namespace=shop` puts out revision 1 again, and deletes nothing. Then preview again, also if that ends with an error."
+    - "helm can't read revision 2 of the release web, or another deploy has just begun it. If `helm history web --namespace=shop` lists it, preview again. If not, `kubectl delete secret sh.helm.release.v1.web.v2 --namespace=shop` makes helm forget revision 2, and leaves every object as it is. Then `sluiceway drift` shows what is to do."
     - "helm diff upgrade exited with code 1: there is no registry.example.com/web with that digest. Check options.chart."
     - "helm diff upgrade exited with code 1: the version has another digest in the registry than options.chart names. Check options.chart and options.version: one of them is older, or the version was published anew."
     - "helm diff upgrade exited with code 1: the chart repository answers 404 for the chart. Check options.chart and options.version. Why stands in the job log."

@@ -15,12 +15,12 @@ DRY_RUN_ADDRESS = "10.96.0.0"
 
 _UUID = r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 _UID = re.compile(rf"\buid\\?[\"']?: ?\\?[\"']?({_UUID})\b")
-_CLUSTER_ADDRESS = re.compile(r'\bclusterIP"?: "?(\d+(?:\.\d+){3})\b')
+_CLUSTER_ADDRESS = re.compile(r'\bclusterIP"?: ?"?(\d+(?:\.\d+){3})\b')
 _RESOURCE_VERSION = re.compile(r"(?P<before>\bresourceVersion\\?[\"']?: ?\\?[\"'])(?P<value>\d+)(?=\\?[\"'])")
 _TEMPORARY = re.compile(
     r"(?P<before><tmp>/(?:LIVE-|MERGED-|existing-values|new-values)|\btmpcharts-)(?P<value>\d+)",
 )
-_CERTIFICATE = re.compile(r'(?P<before>"ca\.crt": ")(?P<value>-----BEGIN CERTIFICATE-----[^"]*)')
+_CERTIFICATE = re.compile(r'(?P<before>"ca\.crt": ?")(?P<value>-----BEGIN CERTIFICATE-----[^"]*)')
 """Each cluster has its own, in the ConfigMap whose uid is the key of the seals."""
 _PORT = re.compile(r"(?P<before>(?:127\.0\.0\.1|localhost|\[::1\]):)(?P<value>\d+)\b")
 _TIME = re.compile(r"\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[-+]\d\d:\d\d)")

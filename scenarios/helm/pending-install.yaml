@@ -26,4 +26,6 @@ steps:
     killed_after: 5
   - remove: charts/web/templates/hanging.yaml
   - preview: recorded
-  - deploy: recorded
+  - outside: [helm, rollback, web, "1", --namespace=shop, --wait]
+  - preview: recorded
+    name: after

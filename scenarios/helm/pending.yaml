@@ -1,5 +1,5 @@
 description: >-
-  A job was killed while helm upgraded the release, so the release is left pending. helm refuses every deploy until
+  A job was killed while helm upgraded the release, so the release is left pending. It has no hash until
   someone rolls it back.
 example: helm-basic
 repository: octo-org/shop
@@ -32,7 +32,6 @@ steps:
     old: "tag: 1.29.1"
     new: "tag: 1.29.2"
   - preview: recorded
-  - deploy: recorded
-  - outside: [helm, rollback, web, --namespace=shop, --wait]
+  - outside: [helm, rollback, web, "1", --namespace=shop, --wait]
   - deploy: recorded
     name: rolled-back

@@ -142,10 +142,11 @@ class HelmRepo(Repo):
         )
 
     def follow(self, text: str) -> str:
-        """Do the first thing that a text of the product says to do with helm; return the command."""
-        (command, *_) = re.findall(r"`(helm (?:rollback|uninstall)[^`<>]*)`", text)
+        """Do the first thing that a text of the product says to do to a release; return the command."""
+        (command, *_) = re.findall(r"`((?:helm rollback|kubectl delete) [^`<>]*)`", text)
+        tool, *arguments = shlex.split(command)
         answer = subprocess.run(
-            shlex.split(command),
+            [self.kubectl if tool == "kubectl" else tool, *arguments],
             cwd=self.root,
             env={**self.environment},
             capture_output=True,

@@ -11,11 +11,7 @@ from tests.live.stage import Fault, Objects, Stage, Trial, text_of, value_of, va
 REVISIONS = 10
 """How many revisions helm keeps: from then on each upgrade also removes one."""
 
-_AS_BEFORE = (
-    "nothing was deployed",
-    "as far as helm said, nothing was deployed",
-    "helm rolled the release back: as far as it said, nothing of this deploy is left",
-)
+_AS_BEFORE = ("nothing was deployed", "no object of the chart differs from before")
 _STUMBLED = re.compile(r'Error: no \w+ with the name "[a-z0-9-]+" found')
 _LISTED = "owner!=helm,app.kubernetes.io/managed-by=Helm"
 
@@ -27,11 +23,8 @@ class HelmStage(Stage):
     checks = ("files", "processes", "message", "next")
     sayings = (
         *_AS_BEFORE,
-        "helm rolled the release back, as far as it said; but it was interrupted",
-        "helm could not record that",
-        "half done, and so is the rollback",
-        "what this deploy made is still there",
-        "how far the deploy came can't be told",
+        "the release app is ",
+        "`sluiceway drift` asks the cluster",
     )
 
     @property
@@ -79,27 +72,22 @@ class HelmStage(Stage):
         if any(said in text for said in _AS_BEFORE) and after != values(before):
             return "says that nothing was done"
         pending = self.repo.statuses()[-1].startswith("pending")
-        named = "`helm rollback app" in text or "names the way out" in text
+        named = "If nothing is at work on it: " in text or "names the way out" in text
         return "names no way out" if pending and not named else ""
 
     def again(self, trial: Trial) -> str:
-        seen = self.repo.preview().row
-        assert seen.get("hash"), seen.get("reason")
-        row = self.repo.deploy(seen["hash"]).row
-        reason = row.get("reason") or {}
+        reason = self.repo.preview().row.get("reason") or {}
         if reason.get("detail") == "release-pending":
             self._follow(reason["text"])
             trial.recovered = True
-            row = self.repo.put_out().row
-        assert row["outcome"] in ("deployed", "in-sync"), row.get("reason")
-        return str(row["outcome"])
+        return str(self.repo.put_out().row["outcome"])
 
     def _follow(self, text: str) -> None:
         """Do what the reason says; Helm 3 may end it with an error that the reason announces."""
         try:
             self.repo.follow(text)
         except AssertionError as error:
-            if not (_STUMBLED.search(str(error)) and "with the name … found" in text):
+            if not (_STUMBLED.search(str(error)) and "also if that ends with an error" in text):
                 raise
         except (ValueError, subprocess.TimeoutExpired) as error:
             raise AssertionError(f"the reason names no command that ends: {text}") from error

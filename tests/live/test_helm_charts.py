@@ -19,6 +19,7 @@ def test_a_namespace_is_made_where_that_was_asked_for(shop: HelmRepo) -> None:
 
     seen = shop.preview()
     assert seen.changes == {f"ConfigMap/{place}/c": "create"}
+    assert f"the namespace {place} is not there" in seen.notes
     refused = shop.deploy(seen.row["hash"])
     reason = refused.row["reason"]
     assert (refused.code, reason["detail"], reason["names"]["namespace"]) == (1, "namespace-missing", place)

@@ -72,28 +72,15 @@ def test_an_upgrade_that_was_killed_is_pending_and_named(shop: HelmRepo) -> None
     digest = arrange(shop)
     killed, _ = ends(shop, digest, kill=True)
     assert killed.code == 1
-    assert "can't be told" in killed.notes
-    assert "helm history app" in killed.notes
+    space = shop.namespace
+    assert f"made by this deploy, and still there: Deployment.apps/{space}/web" in killed.notes
+    assert f"changed, and not put back: ConfigMap/{space}/c, Secret/{space}/s" in killed.notes
     assert shop.statuses() == ["deployed", "pending-upgrade"]
-    space, command = shop.namespace, f"helm rollback app 1 --namespace={shop.namespace}"
 
-    # The chart that was cut off is what helm stored last: to the plugin there is nothing to do.
-    same = shop.preview()
-    assert same.row["state"] == "pending"
-    assert same.changes == {
-        f"ConfigMap/{space}/c": ["data.k"],
-        f"Deployment.apps/{space}/web": "create",
-        f"Release/{space}/app": ["status"],
-        f"Secret/{space}/s": ["data"],
-    }
-    assert f"`{command}` gets out of it" in same.notes
-    assert "pending-upgrade since revision 2" in same.notes
-
-    refused = shop.put_out_fails()
-    assert refused.row["reason"]["detail"] == "release-pending"
-    assert refused.row["reason"]["names"] == {"release": "app", "namespace": space}
-    assert shop.statuses() == ["deployed", "pending-upgrade"]
-    gets_out(shop, refused.row["reason"]["text"], command)
+    reason = shop.preview().row["reason"]
+    assert (reason["detail"], reason["names"]) == ("release-pending", {"release": "app", "namespace": space})
+    assert f"A rollback could delete Deployment.apps/{space}/web" in reason["text"]
+    gets_out(shop, reason["text"], f"kubectl delete secret sh.helm.release.v1.app.v2 --namespace={space}")
 
 
 def test_an_install_that_was_killed_is_pending_and_named(shop: HelmRepo) -> None:
@@ -101,15 +88,7 @@ def test_an_install_that_was_killed_is_pending_and_named(shop: HelmRepo) -> None
     killed, _ = ends(shop, digest, kill=True)
     assert killed.code == 1
     assert shop.statuses() == ["pending-install"]
-    command = f"helm uninstall app --namespace={shop.namespace}"
-
-    seen = shop.preview()
-    assert seen.row["state"] == "pending"
-    assert seen.changes[f"Release/{shop.namespace}/app"] == ["status"]
-    assert f"`{command}` gets out of it" in seen.notes
-    refused = shop.put_out_fails()
-    assert refused.row["reason"]["detail"] == "release-pending"
-    gets_out(shop, refused.row["reason"]["text"], command)
+    gets_out(shop, shop.preview().row["reason"]["text"], f"helm rollback app 1 --namespace={shop.namespace}")
 
 
 def went_back(shop: HelmRepo, answer: Answer) -> None:

@@ -9,13 +9,13 @@ import pytest
 
 from recorder import tools
 from recorder.clusters.local import LocalCluster
+from tests.adapters.helm.kinds import custom, definition
 from tests.live import registry
 from tests.live.conftest import HELMS
 from tests.live.helm_repo import HelmRepo
 from tests.live.registry import OPEN, PASSWORD, PRIVATE, USER, Charts
 from tests.live.repo import CANARY, documents
 from tests.live.test_helm_crds import apply_first
-from tests.adapters.helm.kinds import custom, definition
 
 pytestmark = pytest.mark.live
 

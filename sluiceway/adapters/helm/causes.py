@@ -6,9 +6,7 @@ from sluiceway.adapters.kubernetes.access import ACCESS
 from sluiceway.adapters.kubernetes.patterns import NAME, ODD, Pattern
 from sluiceway.adapters.kubernetes.refusals import KIND_FIRST, NO_SUCH_KIND, REFUSALS
 
-HISTORY = "`helm history <release> --namespace=<namespace>`"
-UNINSTALL = "`helm uninstall <release> --namespace=<namespace>`"
-ROLLBACK = "`helm rollback <release> <revision> --namespace=<namespace>`"
+_WAY_OUT = "Preview again: if the release is still so, the reason names the way out."
 
 TOO_LARGE = "the release is larger than the 1 MiB that helm can store: all files of the chart's directory are in it"
 MAKE_SMALLER = "List what the templates don't need in .helmignore, or split the chart."
@@ -44,14 +42,34 @@ _OF_THE_RELEASE = (
         "release-pending",
         r"another operation \(install/upgrade/rollback\) is in progress",
         "a deploy is at work on {the_release}, or was killed half-way, and helm refuses the next one",
-        f"If nothing is at work: {HISTORY} shows which revision is deployed, and {ROLLBACK} goes back to it (name it: "
-        f"without a revision helm goes back by one, to a failed one too). Where none ever was, {UNINSTALL}.",
+        _WAY_OUT,
     ),
     Pattern(
         "release-pending",
         r'"<name>" has no deployed releases',
-        "{the_release} has no revision that is deployed: an uninstall of it was cut off",
-        f"{UNINSTALL} brings it to its end; {ROLLBACK} with the last one of {HISTORY} takes it back.",
+        "{the_release} has no revision that is deployed",
+        _WAY_OUT,
+    ),
+    Pattern(
+        "release-pending",
+        r"release: already exists",
+        "the next revision of {the_release} is there already: another deploy made it, or helm can't read it",
+        "Preview again. If `helm history <release> --namespace=<namespace>` lacks the revision of the last Secret "
+        "sh.helm.release.v1.<release>.v…, delete that Secret: every object stays as it is.",
+    ),
+    Pattern(
+        None,
+        r'no revision for release "<name>"',
+        "helm can't read any revision that it stored of {the_release}",
+        "`kubectl delete secret --selector=owner=helm,name=<release> --namespace=<namespace>` makes helm forget them, "
+        "and leaves every object as it is: the next deploy takes them over.",
+    ),
+    Pattern(
+        None,
+        r"(?:release name check failed: )?cannot re-?use a name that is still in use",
+        "helm set out to install {the_release}, which is there: a deploy was faster, or an old revision misled it",
+        "Preview again. If it stays so, `kubectl delete secret --selector=owner=helm,name=<release>,status=uninstalled "
+        "--namespace=<namespace>` makes helm forget that revision, and leaves every object as it is.",
     ),
     Pattern(
         "conflict",
@@ -170,7 +188,10 @@ _OF_THE_CLUSTER = (
     ),
 )
 
-_IN_TIME = "Look at it in the cluster; helm waits five minutes for each step."
+_IN_TIME = (
+    "Look at it in the cluster; helm waits five minutes for each step. With wait: false in the stack's options it "
+    "waits for hooks only."
+)
 
 _WHILE_WAITING = (
     Pattern(

@@ -204,11 +204,13 @@ class Commands:
         """Read what helm stored for the release: for its last revision, or for the one named."""
         flags = () if revision is None else (f"--revision={revision}",)
         argv = ("helm", "get", "all", self.target.release, self.target.namespace_flag(), *flags)
-        return replace(self._run((*argv, f"--template={RELEASE_TEMPLATE}")), answers=frozenset({NOT_INSTALLED}))
+        command = replace(self._run((*argv, f"--template={RELEASE_TEMPLATE}")), answers=frozenset({NOT_INSTALLED}))
+        return command if revision is None else _newer(command)
 
     def history(self) -> Command:
         """Read the revisions of the release and the status of each."""
-        return self._command("history", self.target.release, self.target.namespace_flag(), "--output=json")
+        command = self._command("history", self.target.release, self.target.namespace_flag(), "--output=json")
+        return _newer(replace(command, answers=frozenset({NOT_INSTALLED})))
 
     def metadata(self) -> Command:
         """Read the release's metadata, which says how helm applies it; it holds no value (record 0069)."""
@@ -218,22 +220,12 @@ class Commands:
         """Ask for helm's version right before a deploy, which decides its flags (record 0069)."""
         return self._command("version", "--template={{.Version}}")
 
-    def upgrade(self, *, rollback_flag: str, force_conflicts: bool) -> Command:
-        """Deploy the release. ``rollback_flag`` is the one that this helm knows (record 0069)."""
-        argv = (
-            "helm",
-            "upgrade",
-            *self.target.chart_flags(),
-            "--install",
-            "--reset-values",
-            rollback_flag,
-            *(("--force-conflicts",) if force_conflicts else ()),
-            *(("--create-namespace",) if self.target.create_namespace else ()),
-            "--hide-notes",
-            *self._values(),
-            "--skip-crds",  # they are made before, as far as they are on the row
-        )
-        return replace(self._run(argv), writes=True, newer=argv[-1:])
+    def upgrade(self, *flags: str) -> Command:
+        """Deploy the release, with the flags that this helm and this deploy want (record 0069)."""
+        chart = self.target.chart_flags()
+        arguments = ("upgrade", *chart, "--install", "--reset-values", *flags, "--hide-notes", *self._values())
+        skip = "--skip-crds"  # they are made before, as far as they are on the row
+        return replace(self._command(*arguments, skip), writes=True, newer=(skip,))
 
     def _show(self, what: str) -> Command:
         version = (f"--version={self.target.version}",) if self.target.version else ()

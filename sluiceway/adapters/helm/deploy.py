@@ -1,39 +1,22 @@
-"""The deploy: render again, ask for the version, then upgrade (record 0069, The deploy; ``spec/helm.md``)."""
+"""The deploy: see that all is as it was previewed, choose the flags, then upgrade (record 0069, The deploy)."""
 
 import json
-from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm import first_install, lookup, unknown_fields, versions
+from sluiceway.adapters.helm import ending, first_install, namespaces, rollback, versions
+from sluiceway.adapters.helm.ending import NOTHING, Standing
 from sluiceway.adapters.helm.plan import HelmPlan
-from sluiceway.adapters.helm.recovery import left, way_out
 from sluiceway.adapters.helm.render_check import other_render
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.uids import Denied, Lookup
 from sluiceway.adapters.kubernetes.ends import answered
 from sluiceway.adapters.kubernetes.patterns import listed
-from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import Deployed, Failure
-from sluiceway.processes import Outcome
 
-NOTHING = "nothing was deployed"
 _SERVER_SIDE = 4
 """From this major version on helm applies a release server-side, unless an older one made it."""
-
-
-@dataclass(frozen=True, slots=True)
-class _Flags:
-    """What the deploy passes to the helm that runs."""
-
-    major: int
-    force_conflicts: bool = False
-
-    @property
-    def rollback(self) -> str:
-        """The flag that rolls a failed deploy back: Helm 4 renamed it, and warns of the old name."""
-        return "--rollback-on-failure" if self.major >= _SERVER_SIDE else "--atomic"
 
 
 def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed | Failure:
@@ -45,20 +28,19 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
     stopped = other_render(session, plan) or _made_anew(session, plan)
     if stopped is not None:
         return replace(stopped, notes=(NOTHING,))
-    live = lookup.read(session, [*plan.live.objects, *plan.live.denied])
-    if isinstance(live, Reason):
-        return Failure(live, notes=(NOTHING,))
-    flags = _flags(session, repair_drift=repair_drift)
+    before = ending.standing(session, plan)
+    if isinstance(before, Reason):
+        return Failure(before, notes=(NOTHING,))
+    if before.history.told and (before.history.last, before.history.state) != (plan.history.last, plan.history.state):
+        reason = Reason("preparation-failed", "somebody worked on the release since the preview", "Preview again.")
+        return Failure(reason, notes=(NOTHING,), moved=True)
+    objection = rollback.objection(before.history, plan.stored, plan.items, before.live)
+    flags = _flags(session, before, undo=session.target.rollback and not objection, repair_drift=repair_drift)
     if isinstance(flags, Reason):
         return Failure(flags, notes=(NOTHING,))
     stopped = first_install.make_kinds(session, plan)
-    if stopped is not None:
-        return stopped
-    command = session.commands.upgrade(rollback_flag=flags.rollback, force_conflicts=flags.force_conflicts)
-    outcome = place.runner.run(command)
-    if not answered(outcome):
-        return _failed(session, outcome, flags)
-    return Deployed(tuple(_done(plan)), (*_not_told(plan.changes, flags), *unknown_fields.notes(outcome.stderr)))
+    result = stopped or ending.result(session, plan, before, place.runner.run(session.commands.upgrade(*flags)))
+    return replace(result, notes=(*rollback.notes(session.target, objection), *result.notes))
 
 
 def _made_anew(session: Session, plan: HelmPlan) -> Failure | None:
@@ -80,21 +62,30 @@ def _made_anew(session: Session, plan: HelmPlan) -> Failure | None:
     return Failure(reason, notes=(NOTHING,), moved=True)
 
 
-def _flags(session: Session, *, repair_drift: bool) -> _Flags | Reason:
+def _flags(session: Session, before: Standing, *, undo: bool, repair_drift: bool) -> list[str] | Reason:
     """Find out which flags the helm that runs, and the release, want."""
     outcome = session.place.runner.run(session.commands.version())
     unfit = versions.unfit(outcome)
     major = versions.major_of(outcome)
     if unfit is not None or major is None:
         return unfit or unreadable("helm version", "a version")
-    if major < _SERVER_SIDE or not repair_drift:
-        return _Flags(major)
-    server_side = _applied_server_side(session, session.place.runner.run(session.commands.metadata()))
-    return server_side if isinstance(server_side, Reason) else _Flags(major, force_conflicts=server_side)
+    force = major >= _SERVER_SIDE and repair_drift and _applied_server_side(session)
+    if isinstance(force, Reason):
+        return force
+    target = session.target
+    has_namespace = bool(before.history.states) or namespaces.is_there(target, before.live)
+    wanted = {
+        "--rollback-on-failure" if major >= _SERVER_SIDE else "--atomic": undo,  # Helm 4 warns of the old name
+        "--wait": target.wait and not undo,
+        "--force-conflicts": force,
+        "--create-namespace": target.create_namespace and not has_namespace,  # Helm 4 writes to one that is there
+    }
+    return [flag for flag, given in wanted.items() if given]
 
 
-def _applied_server_side(session: Session, outcome: Outcome) -> bool | Reason:
+def _applied_server_side(session: Session) -> bool | Reason:
     """Tell whether helm applies the release server-side. One that Helm 3 made says nothing of it, and is not."""
+    outcome = session.place.runner.run(session.commands.metadata())
     if not answered(outcome):
         return session.failed(outcome, "helm get metadata")
     try:
@@ -105,26 +96,3 @@ def _applied_server_side(session: Session, outcome: Outcome) -> bool | Reason:
         return unreadable("helm get metadata", "the metadata of the release")
     method = metadata.get("applyMethod", "csa")
     return method == "ssa" if method in ("csa", "ssa") else unreadable("helm get metadata", "applyMethod csa or ssa")
-
-
-def _done(plan: HelmPlan) -> Iterator[str]:
-    """Say what the upgrade put out: a whole release, as ``kubectl apply`` puts out a whole set."""
-    deleted = [change.address for change in plan.changes if change.op == "delete"]
-    yield from (f"applied {address}" for address in plan.applied if address not in deleted)
-    yield from (f"deleted {address}" for address in deleted)
-
-
-def _not_told(changes: tuple[Change, ...], flags: _Flags) -> Iterator[str]:
-    """Say what a deploy that went through leaves open: Helm 3 goes on in silence when it can't delete an object."""
-    deleted = [change.address for change in changes if change.op == "delete"]
-    if deleted and flags.major < _SERVER_SIDE:
-        yield f"Helm 3 does not tell of an object that it can't delete: see that {', '.join(deleted)} is gone"
-
-
-def _failed(session: Session, outcome: Outcome, flags: _Flags) -> Failure:
-    reason = session.failed(outcome, "helm upgrade")
-    if reason.detail == "release-pending":
-        history = session.place.runner.run(session.commands.history())
-        step = way_out(history, session.target, stumbles=flags.major < _SERVER_SIDE)
-        reason = replace(reason, next_step=step) if step else reason
-    return Failure(reason, notes=(left(outcome, session.target),))

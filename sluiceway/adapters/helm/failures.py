@@ -19,15 +19,15 @@ _BROKEN_PLUGIN = re.compile(r"Error: fork/exec [^\n]*: ([a-z ]{1,60})$", re.MULT
 
 _ENDS: dict[State, str] = {
     "rolled-back": "; the release was rolled back",
-    "uninstalled": "; what it had installed was uninstalled",
+    "uninstalled": "; the release was uninstalled",
     "rollback-failed": "; the rollback failed too",
     "uninstall-failed": "; the uninstall of what it had installed failed too",
     "nothing-to-go-back-to": "; no revision was ever deployed, so there was none to go back to",
 }
 _LEFT: dict[State, str] = {
     "rollback-failed": "Then deploy again: that puts out all of the release, which is failed now.",
-    "uninstall-failed": "Then take away what is left: `helm uninstall <release> --namespace=<namespace>`.",
-    "nothing-to-go-back-to": "Then deploy again, or begin anew: `helm uninstall <release> --namespace=<namespace>`.",
+    "uninstall-failed": "Then preview again: it says how to go on from what is left.",
+    "nothing-to-go-back-to": "Then deploy again.",
 }
 
 

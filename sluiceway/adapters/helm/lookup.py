@@ -10,7 +10,7 @@ from sluiceway.adapters.helm import own_chart
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.kubernetes.ends import answered
 from sluiceway.adapters.kubernetes.goscalars import JSON
-from sluiceway.adapters.kubernetes.objects import LiveObject, place_of
+from sluiceway.adapters.kubernetes.objects import LiveObject, address_of, group_of, place_of
 from sluiceway.adapters.kubernetes.sealing import KEY_OBJECT
 from sluiceway.adapters.kubernetes.secrets import values_of_secret
 from sluiceway.model.reasons import Reason, unreadable
@@ -66,6 +66,11 @@ class Named(NamedTuple):
     def of(cls, live: LiveObject) -> "Named":
         """Return the name of an object."""
         return cls(live.api_version, live.kind, live.namespace or "", live.name)
+
+    @property
+    def address(self) -> str:
+        """The address in a diff."""
+        return address_of(group_of(self.api_version), self.kind, self.namespace, self.name)
 
 
 @dataclass(frozen=True, slots=True)

@@ -17,8 +17,8 @@ HOOK, HOOK_DELETE, POLICY = "helm.sh/hook", "helm.sh/hook-delete-policy", "helm.
 Key = tuple[str, bool]
 """An address, and whether it is that of a hook."""
 
-Event = Literal["install", "upgrade"]
-"""What a deploy is to helm: it runs the hooks before and after that."""
+Event = Literal["install", "upgrade", "rollback", "delete"]
+"""What helm does to a release: it runs the hooks before and after that."""
 
 _SECRET = "Secret"  # noqa: S105 - the name of a kind
 _TESTS = frozenset({"test", "test-success", "test-failure"})

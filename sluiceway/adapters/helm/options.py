@@ -66,3 +66,11 @@ class HelmOptions(Options):
         description="Let a deploy make the namespace where it is not there (`--create-namespace`).",
     )
     ignore_differences: IgnoreDifferences = Field(default=[])
+    wait: bool = Field(
+        default=True,
+        description="Let a deploy wait until the objects are ready. One that does not wait is not rolled back either.",
+    )
+    rollback: bool = Field(
+        default=True,
+        description="Let helm undo a deploy that fails, where that deletes nothing that was there before.",
+    )

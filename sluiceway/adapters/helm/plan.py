@@ -6,6 +6,7 @@ from types import TracebackType
 from typing import Self
 
 from sluiceway.adapters.helm.commands import PLAIN, Way
+from sluiceway.adapters.helm.history import History
 from sluiceway.adapters.helm.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Item
 from sluiceway.model.changes import Change
@@ -30,6 +31,8 @@ class HelmPlan:
     """What the revision holds that an upgrade starts from."""
     live: Live = field(default_factory=Live, repr=False)
     """What the cluster held of both."""
+    history: History = field(default_factory=History)
+    """The revisions of the release."""
 
     def __enter__(self) -> Self:
         return self

@@ -6,13 +6,12 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from sluiceway.adapters.base import Preview, Workplace
-from sluiceway.adapters.helm import manifests, size, stored_versions
+from sluiceway.adapters.helm import manifests, outlook, size, stored_versions
 from sluiceway.adapters.helm.comparison import Compared
 from sluiceway.adapters.helm.custom_kinds import CustomKinds
 from sluiceway.adapters.helm.manifests import POLICY, Item
 from sluiceway.adapters.helm.merge import Merged, merge
 from sluiceway.adapters.helm.readings import Readings, as_upgrade, take
-from sluiceway.adapters.helm.recovery import rollback, uninstall
 from sluiceway.adapters.helm.release import Release
 from sluiceway.adapters.helm.sealing import Sealed, Sealing, at
 from sluiceway.adapters.helm.session import Session
@@ -93,6 +92,7 @@ def _plan(changes: tuple[Change, ...], readings: Readings, sealed: Sealed, crds:
         items=readings.items,
         stored=readings.start.items if readings.start else (),
         live=readings.live,
+        history=readings.history,
     )
 
 
@@ -111,8 +111,8 @@ def _of_the_release(session: Session, release: Release | None) -> Iterator[Chang
 
 
 def _notes(session: Session, readings: Readings, merged: Merged) -> Iterator[str]:
-    if readings.release is not None and not readings.same_start:
-        yield _state_note(session, readings.release, readings.start)
+    if merged.changes or not readings.same_start:
+        yield from outlook.notes(session, readings)
     if merged.unseen:
         yield f"not shown by helm's diff plugin, or not whole: {', '.join(sorted(merged.unseen))}"
     for compared in readings.compared:
@@ -121,29 +121,6 @@ def _notes(session: Session, readings: Readings, merged: Merged) -> Iterator[str
     yield from _hooks(readings)
     if not readings.crds.items and all(item.only_a_test for item in readings.items):
         yield "the chart renders no object with these values" + ("" if readings.start else ": no release is installed")
-
-
-def _state_note(session: Session, release: Release, start: Release | None) -> str:
-    target = session.target
-    since = f"the release {target.release} is {release.state} since revision {release.revision}"
-    if start is None:
-        return f"{since}: a deploy installs it anew"
-    never = start is release
-    if not release.pending:
-        what = "no revision was ever deployed" if never else f"revision {start.revision} is deployed"
-        return f"{since}: {what}, and the row compares with {_compared(never)}"
-    way_out = uninstall(target) if never else rollback(target, str(start.revision))
-    return (
-        f"{since}: a deploy is at work on it, or was killed half-way. Helm refuses the next one until it is over; "
-        f"if nothing is at work, {way_out} gets out of it. The row compares with {_compared(never)}"
-    )
-
-
-def _compared(never: bool) -> str:
-    """Say what a row is worth whose last revision is not deployed."""
-    if never:
-        return "that one: any object of it may be missing in the cluster. `sluiceway drift` asks the cluster"
-    return "the deployed one: what the last one left in the cluster is not on it. `sluiceway drift` asks the cluster"
 
 
 def _hooks(readings: Readings) -> Iterator[str]:

@@ -2,11 +2,14 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from typing import NamedTuple
 
 from sluiceway.adapters.helm import (
     custom_kinds,
     lookup,
     manifests,
+    namespaces,
+    recovery,
     references,
     release,
     rendering,
@@ -16,6 +19,7 @@ from sluiceway.adapters.helm import (
 from sluiceway.adapters.helm.commands import PLAIN, Way
 from sluiceway.adapters.helm.comparison import Compared, compare, stands_twice
 from sluiceway.adapters.helm.crds import Crds
+from sluiceway.adapters.helm.history import History, history_of
 from sluiceway.adapters.helm.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Event, Item
 from sluiceway.adapters.helm.release import DEPLOYED, UNINSTALLED, Release
@@ -52,6 +56,7 @@ class Readings:
     """Begun where our own comparison shows a change."""
     live: Live = field(default_factory=Live, repr=False)
     """What the cluster holds of the release and of the render; read only where a deploy has something to do."""
+    history: History = field(default_factory=History)
 
     @property
     def same_start(self) -> bool:
@@ -67,18 +72,22 @@ class Readings:
         return "install" if self.start is None else "upgrade"
 
 
+class _Revisions(NamedTuple):
+    history: History
+    last: Release | None
+    start: Release | None
+
+
 def take(session: Session) -> Readings | Failure:
     """Read the release, render the chart and let the plugin compare them, side by side."""
     runner, commands = session.place.runner, session.commands
     diff, version, stored = map(runner.start, (commands.diff(), commands.which_helm(), commands.release()))
     chart = references.start(session)
-    last = _last(session, stored.wait())
-    if isinstance(last, Reason):
-        return Failure(last)
-    start = _start(session, last)
-    if isinstance(start, Reason):
-        return Failure(start)
-    ours = _ours(session, version.wait(), chart, last, start)
+    revisions = _revisions(session, stored.wait())
+    if isinstance(revisions, Reason):
+        return Failure(revisions)
+    last = revisions.last
+    ours = _ours(session, version.wait(), chart, revisions)
     if isinstance(ours, Reason):
         return Failure(ours)
     has_twice = any(_any_twice(side) for side in (ours.items, last.items if last else ()))
@@ -90,10 +99,9 @@ def take(session: Session) -> Readings | Failure:
     return readings if readings.same_start else as_upgrade(session, readings)
 
 
-def _ours(
-    session: Session, version: Outcome, chart: Running | None, last: Release | None, start: Release | None
-) -> Readings | Reason:
+def _ours(session: Session, version: Outcome, chart: Running | None, revisions: _Revisions) -> Readings | Reason:
     """Read all but the plugin's diff, which runs meanwhile."""
+    history, last, start = revisions
     rendered = rendering.as_deployed(session, version, upgrade=start is not None)
     if isinstance(rendered, Reason):
         return rendered
@@ -110,12 +118,14 @@ def _ours(
     )
     if isinstance(found, Reason):
         return found
-    readings = _placed(Readings((), compared, last, start, items, render, way, found))
+    readings = _placed(Readings((), compared, last, start, items, render, way, found, history=history))
     readings = replace(readings, sealing=_sealing(session, readings.compared, way))
     if readings.same_start and all(it.op == "same" for it in compared) and not found.items:
         return readings
-    live = lookup.read(session, _wanted(readings))
-    return live if isinstance(live, Reason) else replace(readings, live=live)
+    live = lookup.read(session, _wanted(session, readings))
+    if isinstance(live, Reason):
+        return live
+    return recovery.unread_revision(session.target, history, live) or replace(readings, live=live)
 
 
 def _placed(readings: Readings) -> Readings:
@@ -131,12 +141,17 @@ def _placed(readings: Readings) -> Readings:
     )
 
 
-def _wanted(readings: Readings) -> Iterator[Named]:
+def _wanted(session: Session, readings: Readings) -> Iterator[Named]:
     """Yield what has to be known of the cluster to tell what a deploy does."""
     stored = readings.start.items if readings.start else ()
     sides = (side for it in readings.compared for side in (it.before, it.after) if side)
     yield from (Named.of(item.object) for item in (*readings.items, *stored, *sides) if not item.only_a_test)
     yield from custom_kinds.wanted(readings.compared, readings.crds)
+    if readings.release is None:
+        yield namespaces.witness(session.target)
+    else:
+        yield from (Named.of(item.object) for item in readings.release.items if not item.hook)
+        yield recovery.next_record(session.target, readings.history)
 
 
 def _sealing(session: Session, compared: Sequence[Compared], way: Way) -> Sealing | None:
@@ -177,31 +192,21 @@ def as_upgrade(session: Session, readings: Readings) -> Readings | Failure:
     return replace(readings, compared=compare(readings.start.items if readings.start else (), items))
 
 
-def _last(session: Session, outcome: Outcome) -> Release | Reason | None:
-    """Read the last revision of the release; None when there is none."""
-    if release.is_missing(outcome):
-        return None
-    if not answered(outcome):
-        return session.failed(outcome, "helm get all")
-    session.conceal_secrets(outcome.stdout)
-    return release.read_release(outcome, session.target.namespace)
-
-
-def _start(session: Session, last: Release | None) -> Release | Reason | None:
-    """Return the revision that an upgrade starts from: the deployed one, which need not be the last."""
-    if last is None or last.state == UNINSTALLED:
-        return None
-    if last.state == DEPLOYED:
+def _revisions(session: Session, stored: Outcome) -> _Revisions | Reason:
+    """Read the last revision, and the one that an upgrade starts from: the deployed one, which need not be the last."""
+    last = release.answer(session, stored)
+    if isinstance(last, Reason):
         return last
-    outcome = session.place.runner.run(session.commands.history())
-    if not answered(outcome):
-        return session.failed(outcome, "helm history")
-    revision = release.deployed_revision(outcome)
-    if isinstance(revision, Reason):
-        return revision
-    if revision is None:
-        return last
-    return _last(session, session.place.runner.run(session.commands.release(revision)))
+    history = history_of(session, last)
+    if isinstance(history, Reason):
+        return history
+    if history.blocks:
+        return recovery.blocked(session, history, last)
+    if history.state == UNINSTALLED:
+        return _Revisions(history, last, None)
+    deployed = history.newest(DEPLOYED)
+    start = last if deployed in (None, history.last) else release.ask(session, deployed)
+    return start if isinstance(start, Reason) else _Revisions(history, last, start)
 
 
 def _rendered(session: Session, outcome: Outcome) -> bytes | Reason:

@@ -1,100 +1,90 @@
-"""What a deploy that failed left of a release, and how a person gets out of it."""
+"""Releases that helm refuses to deploy, and for each a way out that deletes no object."""
 
-import json
-from typing import Any
-
-from sluiceway.adapters.helm.said import State, read
+from sluiceway.adapters.helm import lookup, release, rollback
+from sluiceway.adapters.helm.history import History
+from sluiceway.adapters.helm.lookup import Live, Named
+from sluiceway.adapters.helm.release import DEPLOYED, SUPERSEDED, UNINSTALLED, Release
+from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.target import Target
-from sluiceway.processes import Outcome
+from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.model.reasons import Reason
 
-_PENDING = "If the release is left pending, the reason of the next deploy names the way out"
-_LEFT: dict[State, str] = {
-    "rolled-back": "helm rolled the release back: as far as it said, nothing of this deploy is left",
-    "uninstalled": "helm uninstalled what this first deploy had made: as far as it said, nothing of it is left",
-    "rollback-failed": (
-        "the deploy was half done, and so is the rollback: an object may be as before, or as this deploy wanted it. "
-        f"{_PENDING}"
-    ),
-    "uninstall-failed": f"what this first deploy made may still be there, in part or whole. {_PENDING}",
-    "nothing-to-go-back-to": "what this deploy made is still there, in part or whole: nothing was rolled back",
+_CAUSES = {
+    UNINSTALLED: "helm sorts revision 9 behind 10, takes the release for installed, and refuses to deploy it",
+    "uninstalling": "an uninstall is at work on it, or was cut off, and helm refuses to deploy it",
 }
-_GOES_ON = "but it was interrupted, and then helm goes on with the deploy for a while beside that"
-_LEFT_INTERRUPTED: dict[State, str] = {
-    "rolled-back": (
-        f"helm rolled the release back, as far as it said; {_GOES_ON}: an object may be as this deploy wanted it, or "
-        "gone. The next deploy puts that right"
-    ),
-    "uninstalled": (
-        f"helm uninstalled what this first deploy had made, as far as it said; {_GOES_ON}: some of it may be left. The "
-        "next deploy takes that over"
-    ),
-}
-_UNRECORDED = (
-    "the deploy went on to its end, and helm could not record that: all or some of it is there, and the release is "
-    "left pending. The reason of the next deploy names the way out"
-)
-_NOTHING = "as far as helm said, nothing was deployed"
 
 
-def left(outcome: Outcome, target: Target) -> str:
-    """Return what the upgrade that did not end well left of the release, as far as helm said it."""
-    if outcome.exit_code is None:  # it never started
-        return "nothing was deployed"
-    said = read(outcome.stderr)
-    if said is not None and said.state is not None:
-        interrupted = _LEFT_INTERRUPTED if outcome.ended != "exited" else {}
-        return interrupted.get(said.state, _LEFT[said.state])
-    if said is not None and outcome.ended == "exited" and outcome.exit_code > 0:
-        return _UNRECORDED if said.unrecorded else _NOTHING
-    flag = target.namespace_flag()
+def blocked(session: Session, history: History, last: Release | Reason | None) -> Reason:
+    """Return why no deploy of a release can succeed whose history blocks it."""
+    target = session.target
+    cause = _CAUSES.get(history.state, "no revision is deployed, and helm refuses to deploy it")
+    if history.pending:
+        cause = "a deploy is at work on it, or could not record its end, and helm refuses the next one"
+    way = _way_out(session, history, last) if isinstance(last, Release) else _forget(target, history.last)
+    return Reason(
+        "tool-error",
+        f"the release {target.release} is {history.state} since revision {history.last}: {cause}",
+        f"If nothing is at work on it: {way}",
+        detail="release-pending",
+        names={"release": target.release, "namespace": target.namespace},
+    )
+
+
+def _way_out(session: Session, history: History, last: Release) -> str:
+    """Name a rollback where it deletes nothing, always with its revision: without, helm takes a failed one too."""
+    target = session.target
+    forget = _forget(target, last.revision)
+    goes_back = last.state in ("pending-upgrade", "pending-rollback")
+    revision = (history.newest(DEPLOYED) or history.newest(SUPERSEDED)) if goes_back else last.revision
+    if revision is None:
+        return forget
+    back = release.ask(session, revision) if goes_back else last
+    if not isinstance(back, Release):
+        return forget
+    deleted = rollback.deleted_by_rollback(last.items, back.items)
+    live = lookup.read(session, (Named.of(item.object) for item in deleted))
+    if isinstance(live, Reason):
+        return forget
+    if lost := rollback.at_risk(deleted, live):
+        return f"{forget} A rollback could delete {listed(lost)}."
+    way = (
+        f"`helm rollback {target.release} {revision} {target.namespace_flag()}` puts out revision {revision} again, "
+        "and deletes nothing. Then preview again, also if that ends with an error."
+    )
+    if last.state == "pending-install" and any(item.hook and item.made_by("install") for item in last.items):
+        return f"{way} It runs no hooks of the install; where they still have to run, {forget}"
+    if last.state == UNINSTALLED:
+        erase = f"`kubectl delete secret --selector=owner=helm,name={target.release} {target.namespace_flag()}`"
+        return f"{way} Or, where the history is not needed, {erase} lets a deploy install anew."
+    return way
+
+
+def _forget(target: Target, revision: int) -> str:
     return (
-        "how far the deploy came can't be told: the release may be left pending, and then helm refuses the next one. "
-        f"`helm history {target.release} {flag}` shows it; {rollback(target)} to the revision that is deployed gets "
-        f"out of it, or {uninstall(target)} where none is"
+        f"`kubectl delete secret {_record(target, revision).name} {target.namespace_flag()}` makes helm forget "
+        f"revision {revision}, and leaves every object as it is. Then `sluiceway drift` shows what is to do."
     )
 
 
-_STUMBLES = (
-    ' Where that ends with "no … with the name … found", the deploy that was cut off was to delete something: the '
-    "release is not pending any more all the same, so deploy again"
-)
+def next_record(target: Target, history: History) -> Named:
+    """Return the Secret in which helm will store the next revision."""
+    return _record(target, history.last + 1)
 
 
-def way_out(history: Outcome, target: Target, *, stumbles: bool) -> str | None:
-    """Return the command that gets out of a pending release, named exactly, or None where the history shows none.
+def _record(target: Target, revision: int) -> Named:
+    return Named("v1", "Secret", target.namespace, f"sh.helm.release.v1.{target.release}.v{revision}")
 
-    The revision is always named: without one helm goes back by one, to a failed one too. ``stumbles``: this helm's
-    rollback ends with an error on an object that is there and that the pending revision no longer holds (Helm 3).
-    """
-    entries = _entries(history)
-    if not entries or not str(entries[-1].get("status")).startswith("pending"):
+
+def unread_revision(target: Target, history: History, live: Live) -> Reason | None:
+    """Return why helm can't store the next revision: it passes over one that it can't read, without a word."""
+    if live.get(next_record(target, history)) is None:
         return None
-    deployed = [entry["revision"] for entry in entries if entry.get("status") == "deployed"]
-    if not deployed:
-        gone = f"no revision was ever deployed, and {uninstall(target)} takes away what there is"
-        return f"If nothing is at work on it: {gone}."
-    way = f"{rollback(target, str(max(deployed)))} goes back to the revision that is deployed"
-    return f"If nothing is at work on it: {way}.{_STUMBLES + '.' if stumbles else ''}"
-
-
-def rollback(target: Target, revision: str = "<revision>") -> str:
-    """Return the command that takes the release back to a revision."""
-    return f"`helm rollback {target.release} {revision} {target.namespace_flag()}`"
-
-
-def uninstall(target: Target) -> str:
-    """Return the command that takes the release away."""
-    return f"`helm uninstall {target.release} {target.namespace_flag()}`"
-
-
-def _entries(history: Outcome) -> list[dict[str, Any]]:
-    if history.ended != "exited" or history.exit_code != 0:
-        return []
-    try:
-        entries = json.loads(history.stdout)
-    except (ValueError, RecursionError):
-        return []
-    whole = isinstance(entries, list) and all(
-        isinstance(entry, dict) and type(entry.get("revision")) is int for entry in entries
+    revision = history.last + 1
+    return Reason(
+        "tool-error",
+        f"helm can't read revision {revision} of the release {target.release}, or another deploy has just begun it",
+        f"If `helm history {target.release} {target.namespace_flag()}` lists it, preview again. If not, "
+        f"{_forget(target, revision)}",
+        names={"release": target.release, "namespace": target.namespace},
     )
-    return entries if whole else []

@@ -1,18 +1,18 @@
 """What helm stored for a release: its state, its revision, and the objects of its last revision."""
 
-import json
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass, field
-from typing import Any
+from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.commands import NOT_INSTALLED
 from sluiceway.adapters.helm.manifests import Item
+from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.kubernetes.ends import answered
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.processes import Outcome
 
-DEPLOYED, UNINSTALLED = "deployed", "uninstalled"
+DEPLOYED, FAILED, SUPERSEDED, UNINSTALLED = "deployed", "failed", "superseded", "uninstalled"
 _HEAD = re.compile(r"([a-z]{1,20}(?:-[a-z]{1,20}){0,2}) ([0-9]{1,9})\n")
 
 
@@ -23,11 +23,6 @@ class Release:
     state: str
     revision: int
     items: Sequence[Item] = field(repr=False)
-
-    @property
-    def pending(self) -> bool:
-        """Whether helm holds that someone is at work on the release; it then refuses every upgrade."""
-        return self.state.startswith("pending")
 
 
 def is_missing(outcome: Outcome) -> bool:
@@ -48,20 +43,25 @@ def read_release(outcome: Outcome, namespace: str) -> Release | Reason:
     return Release(head[1], int(head[2]), items)
 
 
-def deployed_revision(outcome: Outcome) -> int | Reason | None:
-    """Return the revision that ``helm history`` calls deployed: the one an upgrade starts from. None for none."""
-    try:
-        entries = json.loads(outcome.stdout)
-    except (ValueError, RecursionError):
-        entries = None
-    if not isinstance(entries, list):
-        return unreadable("helm history", "a list of revisions")
-    revisions = [_revision(entry) for entry in entries if isinstance(entry, dict) and entry.get("status") == DEPLOYED]
-    if None in revisions:
-        return unreadable("helm history", "a revision")
-    return max((revision for revision in revisions if revision is not None), default=None)
+def ask(session: Session, revision: int | None = None) -> Release | Reason | None:
+    """Read the last revision of the release, or the one named; None when there is none."""
+    return answer(session, session.place.runner.run(session.commands.release(revision)))
 
 
-def _revision(entry: dict[str, Any]) -> int | None:
-    revision = entry.get("revision")
-    return revision if type(revision) is int and revision > 0 else None
+def answer(session: Session, outcome: Outcome) -> Release | Reason | None:
+    """Read helm's answer to that question."""
+    if is_missing(outcome):
+        return None
+    if not answered(outcome):
+        return session.failed(outcome, "helm get all")
+    session.conceal_secrets(outcome.stdout)
+    found = read_release(outcome, session.target.namespace)
+    if isinstance(found, Release):
+        return found
+    name, flag = session.target.release, session.target.namespace_flag()
+    return replace(
+        found,
+        next_step=f"See `helm get all {name} {flag}`. If a stored revision is damaged, `kubectl delete secret "
+        f"sh.helm.release.v1.{name}.v<revision> {flag}` makes helm forget it, and leaves every object as it is. If "
+        "not, report it.",
+    )

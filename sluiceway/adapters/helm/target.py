@@ -19,6 +19,8 @@ class Target:
     values_files: tuple[str, ...] = ()
     create_namespace: bool = False
     left: LeftFields = NONE_LEFT
+    wait: bool = True
+    rollback: bool = True
 
     @classmethod
     def of(cls, stack: Stack) -> "Target":
@@ -32,6 +34,8 @@ class Target:
             values_files=tuple(options.get("valuesFiles", ())),
             create_namespace=options.get("createNamespace", False),
             left=LeftFields(options.get(OPTION, ())),
+            wait=options.get("wait", True),
+            rollback=options.get("wait", True) and options.get("rollback", True),
         )
 
     @property

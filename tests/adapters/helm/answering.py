@@ -62,7 +62,7 @@ class World:
 def world(root: Path, answers: Mapping[str, Outcome | list[Outcome]], **options: Any) -> World:
     (root / "stack" / "web").mkdir(parents=True)
     (root / "stack" / "web" / "Chart.yaml").write_text("apiVersion: v2\nname: web\nversion: 0.1.0\n")
-    runner, concealed = Answering({LOOKUP: printed(), **answers}), dict[str, int]()
+    runner, concealed = Answering({LOOKUP: printed(), "helm history": printed(), **answers}), dict[str, int]()
 
     def conceal(values: Iterable[str]) -> None:
         for value in values:

@@ -13,7 +13,7 @@ from sluiceway.adapters.helm.render_check import chance
 from sluiceway.model.changes import Change
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.processes import End, Outcome
-from tests.adapters.helm.answering import World, exited, printed, world
+from tests.adapters.helm.answering import LOOKUP, World, exited, printed, world
 from tests.adapters.helm.test_failures import TEXTS
 
 HERE = Path(__file__).parent
@@ -60,8 +60,9 @@ def metadata(name: str) -> Outcome:
     return printed((HERE / "metadata" / f"{name}.json").read_bytes())
 
 
-def history(name: str) -> Outcome:
-    return printed((HERE / "histories" / f"{name}.json").read_bytes())
+def steps(here: World) -> list[str]:
+    """Return the command lines, without the readings of the release and of its objects."""
+    return [line for line in here.runner.lines if not line.startswith((HISTORY, LOOKUP))]
 
 
 def at(tmp_path: Path, helm: str = "v4.3.0", ended: Outcome | None = None, **answers: Outcome) -> World:
@@ -73,7 +74,6 @@ def at(tmp_path: Path, helm: str = "v4.3.0", ended: Outcome | None = None, **ans
             "helm version": printed(helm),
             "helm get metadata": metadata("own-4.3.0"),
             "helm upgrade": ended or printed(),
-            "helm history": history("deployed-4.3.0"),
         }
         | {f"helm {name.replace('_', ' ')}": outcome for name, outcome in answers.items()},
     )
@@ -105,8 +105,8 @@ def failed(here: World, *, repair: bool = False, render: str = RENDER) -> Failur
 def test_the_flag_follows_the_helm_that_runs(tmp_path: Path, version: str, flag: str) -> None:
     here = at(tmp_path, version)
     assert isinstance(run(here), Deployed)
-    assert here.runner.lines == [TEMPLATE, VERSION, upgrade(flag)]
-    assert [command.writes for command in here.runner.asked] == [False, False, True]
+    assert steps(here) == [TEMPLATE, VERSION, upgrade(flag)]
+    assert [command.argv[1] for command in here.runner.asked if command.writes] == ["upgrade"]
 
 
 @pytest.mark.parametrize(
@@ -122,13 +122,13 @@ def test_a_repair_forces_only_what_is_applied_server_side(
 ) -> None:
     here = at(tmp_path, version, get_metadata=metadata(release))
     assert isinstance(run(here, repair=True), Deployed)
-    assert here.runner.lines == [TEMPLATE, VERSION, METADATA, upgrade(*flags)]
+    assert steps(here) == [TEMPLATE, VERSION, METADATA, upgrade(*flags)]
 
 
 def test_a_repair_with_helm_3_reads_no_metadata(tmp_path: Path) -> None:
     here = at(tmp_path, "v3.18.0")
     assert isinstance(run(here, repair=True), Deployed)
-    assert here.runner.lines == [TEMPLATE, VERSION, upgrade("--atomic")]
+    assert steps(here) == [TEMPLATE, VERSION, upgrade("--atomic")]
 
 
 def test_a_chart_that_was_rendered_for_the_clusters_version_is_again(tmp_path: Path) -> None:
@@ -148,7 +148,7 @@ def test_the_options_of_the_stack_are_passed(tmp_path: Path) -> None:
     )
     assert isinstance(run(here), Deployed)
     chart, files = "web oci://example.com/web --namespace=shop --version=1.2.3", "--values=a.yaml --values=b.yaml"
-    assert here.runner.lines == [
+    assert steps(here) == [
         f"helm template {chart} --dry-run=server {files}",
         VERSION,
         f"helm upgrade {chart} --install --reset-values --rollback-on-failure --create-namespace --hide-notes {files}"
@@ -162,18 +162,10 @@ def test_what_was_done_is_the_whole_release_and_what_the_row_deleted(tmp_path: P
     assert result.done == (*(f"applied {it}" for it in plan().applied), "deleted ConfigMap/shop/old")
 
 
-def test_helm_3_does_not_tell_of_what_it_could_not_delete(tmp_path: Path) -> None:
-    result = run(at(tmp_path, "v3.18.0"))
-    assert isinstance(result, Deployed)
-    assert result.notes == (
-        "Helm 3 does not tell of an object that it can't delete: see that ConfigMap/shop/old is gone",
-    )
-
-
 def test_what_the_fresh_render_holds_is_concealed_before_anything_is_deployed(tmp_path: Path) -> None:
     here = at(tmp_path)
     run(here)
-    assert here.runner.lines[here.concealed[CANARY] :] == [VERSION, upgrade("--rollback-on-failure")]
+    assert steps(here)[here.concealed[CANARY] :] == [VERSION, upgrade("--rollback-on-failure")]
 
 
 def test_what_the_charts_values_hold_is_concealed_before_the_first_command(tmp_path: Path) -> None:
@@ -190,7 +182,7 @@ def test_what_the_charts_values_hold_is_concealed_before_the_first_command(tmp_p
 def test_a_render_that_fails_deploys_nothing(tmp_path: Path) -> None:
     here = at(tmp_path, template=exited(TEXTS["template.required-template-4.3.0"]))
     result = failed(here)
-    assert here.runner.lines == [TEMPLATE]
+    assert steps(here) == [TEMPLATE]
     assert result.reason.text.startswith("helm template exited with code 1: the chart's template ")
     assert (result.notes, result.moved) == (NOT_DEPLOYED, False)
 
@@ -207,7 +199,7 @@ def test_another_render_moved_the_stack_and_deploys_nothing(
 ) -> None:
     here = at(tmp_path)
     result = failed(here, render=RENDER.replace(before, after))
-    assert here.runner.lines == [TEMPLATE]
+    assert steps(here) == [TEMPLATE]
     assert result.moved
     assert (result.reason.detail, dict(result.reason.names)) == ("random-render", {"objects": objects})
     assert f"the chart renders something else than it did for the preview: {objects}. " in result.reason.text
@@ -242,7 +234,7 @@ def test_at_most_five_objects_are_told_and_all_are_named(tmp_path: Path) -> None
 def test_a_version_that_cannot_be_read_deploys_nothing(tmp_path: Path, version: Outcome, kind: str) -> None:
     here = at(tmp_path, version=version)
     result = failed(here, repair=True)
-    assert here.runner.lines == [TEMPLATE, VERSION]
+    assert steps(here) == [TEMPLATE, VERSION]
     assert (result.reason.kind, result.notes) == (kind, NOT_DEPLOYED)
     assert CANARY not in f"{result!r} {result.reason.text}"
 
@@ -264,7 +256,7 @@ def test_a_version_that_cannot_be_read_deploys_nothing(tmp_path: Path, version: 
 def test_a_metadata_that_cannot_be_read_deploys_nothing(tmp_path: Path, found: Outcome, kind: str) -> None:
     here = at(tmp_path, get_metadata=found)
     result = failed(here, repair=True)
-    assert here.runner.lines == [TEMPLATE, VERSION, METADATA]
+    assert steps(here) == [TEMPLATE, VERSION, METADATA]
     assert (result.reason.kind, result.notes) == (kind, NOT_DEPLOYED)
     assert CANARY not in f"{result!r} {result.reason.text}"
 
@@ -278,18 +270,16 @@ def test_only_two_unlike_renders_are_chance(tmp_path: Path, render: Outcome, det
     assert (found.reason.detail if found else None, found is None) == (detail, detail is None)
 
 
-# an upgrade that failed
+# an upgrade that failed, after which the cluster tells nothing
 
 
 @pytest.mark.parametrize("version", ["3.18.0", "4.3.0"])
 @pytest.mark.parametrize(
     ("case", "detail", "note"),
     [
-        ("rolled-back-timeout.upgrade", None, "helm rolled the release back: as far as it said, nothing of this "),
-        ("uninstalled-invalid.upgrade", None, "helm uninstalled what this first deploy had made: as far as it said, "),
-        ("rollback-timeout.upgrade", "rollback-failed", "the deploy was half done, and so is the rollback: "),
-        ("no-good-revision.upgrade", "rollback-failed", "what this deploy made is still there, in part or whole: "),
-        ("kind-unknown.upgrade", "kind-unknown", "as far as helm said, nothing was deployed"),
+        ("rolled-back-timeout.upgrade", None, "helm rolled the release back, as far as it said; hooks and kept "),
+        ("uninstalled-invalid.upgrade", None, "helm uninstalled the release, as far as it said; hooks, "),
+        ("rollback-timeout.upgrade", "rollback-failed", "the deploy was half done, and so is the rollback. "),
     ],
 )
 def test_what_an_upgrade_that_failed_left(
@@ -301,7 +291,7 @@ def test_what_an_upgrade_that_failed_left(
     assert len(result.notes) == 1
     assert result.notes[0].startswith(note)
     assert not result.moved
-    assert len(here.runner.asked) == 3
+    assert len(steps(here)) == 3
 
 
 def test_an_uninstall_that_failed_too(tmp_path: Path) -> None:
@@ -316,61 +306,17 @@ def test_an_uninstall_that_failed_too(tmp_path: Path) -> None:
         ('secrets "sh.helm.release.v1.web.v2" is forbidden: User "robot" cannot update resource "secrets"', "denied"),
     ],
 )
-def test_an_upgrade_whose_end_could_not_be_recorded_was_deployed(
-    tmp_path: Path, cause: str, detail: str | None
-) -> None:
+def test_an_upgrade_whose_end_could_not_be_recorded(tmp_path: Path, cause: str, detail: str | None) -> None:
     result = failed(at(tmp_path, ended=exited(f"Error: UPGRADE FAILED: update: failed to update: {cause}\n")))
     assert result.reason.detail == detail
     (note,) = result.notes
-    assert note.startswith("the deploy went on to its end, and helm could not record that")
+    assert note.startswith("how far the deploy came can't be told")
 
 
 @pytest.mark.parametrize("version", ["3.18.0", "4.3.0"])
-@pytest.mark.parametrize(
-    ("state", "step"),
-    [
-        ("pending-upgrade", "`helm rollback web 1 --namespace=shop` goes back to the revision that is deployed."),
-        ("pending-rollback", "`helm rollback web 1 --namespace=shop` goes back to the revision that is deployed."),
-        ("pending-install", "no revision was ever deployed, and `helm uninstall web --namespace=shop` takes away "),
-    ],
-)
-def test_a_pending_release_has_the_command_that_gets_out_of_it(
-    tmp_path: Path, state: str, version: str, step: str
-) -> None:
-    text = TEXTS[f"pending.{state.removeprefix('pending-')}-{version}"]
-    here = at(tmp_path, f"v{version}", exited(text), history=history(f"{state}-{version}"))
-    result = failed(here)
-    assert here.runner.lines[-1] == HISTORY
-    assert result.reason.detail == "release-pending"
-    assert result.reason.next_step.startswith("If nothing is at work on it: ")
-    assert step in result.reason.next_step
-    assert result.notes == ("as far as helm said, nothing was deployed",)
-
-
-@pytest.mark.parametrize(("version", "stumbles"), [("3.18.0", True), ("4.3.0", False)])
-def test_helm_3_may_fail_on_the_way_out_and_that_is_said(tmp_path: Path, version: str, *, stumbles: bool) -> None:
-    text, found = TEXTS[f"pending.upgrade-{version}"], history(f"pending-upgrade-{version}")
-    result = failed(at(tmp_path, f"v{version}", exited(text), history=found))
-    assert ("with the name … found" in result.reason.next_step) == stumbles
-    assert ("deploy again" in result.reason.next_step) == stumbles
-
-
-@pytest.mark.parametrize(
-    "found",
-    [
-        exited(),
-        Outcome("timed-out", -2, limit=1),
-        printed(""),
-        printed("{}"),
-        printed("[]"),
-        printed("[1]"),
-        printed('[{"revision": true, "status": "pending-upgrade"}]'),
-        history("deployed-4.3.0"),
-    ],
-)
-def test_without_a_history_the_ways_out_are_told_in_general(tmp_path: Path, found: Outcome) -> None:
-    result = failed(at(tmp_path, ended=exited(TEXTS["pending.upgrade-4.3.0"]), history=found))
-    assert "`helm history web --namespace=shop` shows which revision is deployed" in result.reason.next_step
+def test_a_deploy_that_meets_another_one_did_nothing(tmp_path: Path, version: str) -> None:
+    result = failed(at(tmp_path, f"v{version}", exited(TEXTS[f"pending.upgrade-{version}"])))
+    assert (result.reason.detail, result.notes) == ("release-pending", NOT_DEPLOYED)
 
 
 @pytest.mark.parametrize("ended", ["timed-out", "interrupted"])
@@ -380,7 +326,7 @@ def test_an_upgrade_that_was_ended_and_could_roll_back(tmp_path: Path, version: 
     result = failed(at(tmp_path, f"v{version}", Outcome(ended, 1, b"", stderr, limit=10)))
     (note,) = result.notes
     # Helm's upgrade goes on beside its rollback: seen, objects of the deploy and objects that it had deleted.
-    assert note.startswith("helm rolled the release back, as far as it said; but it was interrupted")
+    assert note.startswith("helm rolled the release back, as far as it said")
     assert "may be as this deploy wanted it, or gone" in note
 
 
@@ -399,10 +345,7 @@ def test_an_upgrade_that_was_ended_and_could_roll_back(tmp_path: Path, version: 
 def test_where_helm_did_not_say_what_it_left_the_way_to_see_it_is_told(tmp_path: Path, outcome: Outcome) -> None:
     result = failed(at(tmp_path, ended=outcome))
     (note,) = result.notes
-    assert note.startswith("how far the deploy came can't be told: the release may be left pending, ")
-    assert "`helm history web --namespace=shop` shows it" in note
-    assert "`helm rollback web <revision> --namespace=shop` to the revision that is deployed gets out of it" in note
-    assert "`helm uninstall web --namespace=shop` where none is" in note
+    assert note.startswith("how far the deploy came can't be told. `sluiceway drift` asks the cluster")
 
 
 @pytest.mark.parametrize("ended", ["interrupted", "timed-out", "not-started"])

@@ -61,6 +61,7 @@ def test_what_is_told_of_what_helm_wrote(name: str) -> None:
     assert {"detail": reason.detail, "names": dict(reason.names), "words": words} == expected
     assert reason.kind == ("tool-missing" if name.startswith(("plugin.missing", "plugin.not")) else "tool-error")
     assert reason.next_step
+    assert "helm uninstall" not in reason.text
     assert not re.search(r"[?<>]", reason.text.replace("<revision>", ""))
 
 
@@ -73,9 +74,9 @@ def test_no_value_is_told(name: str) -> None:
 @pytest.mark.parametrize(
     ("case", "step"),
     [
-        ("pending.upgrade", "`helm rollback web <revision> --namespace=shop` goes back to it"),
-        ("uninstalling.upgrade", "`helm uninstall web --namespace=shop` brings it to its end"),
-        ("no-good-revision.upgrade", "begin anew: `helm uninstall web --namespace=shop`"),
+        ("pending.upgrade", "the reason names the way out"),
+        ("uninstalling.upgrade", "the reason names the way out"),
+        ("no-good-revision.upgrade", "Then deploy again."),
         ("rollback-timeout.upgrade", "Then deploy again: that puts out all of the release"),
         ("namespace-missing.upgrade", "Set createNamespace: true in the stack's options"),
         ("namespace-missing.other-upgrade", "createNamespace makes only the release's"),
@@ -97,10 +98,9 @@ def test_a_conflict_is_taken_back_by_a_repair_also_where_the_rollback_failed() -
         )
 
 
-def test_without_a_release_the_commands_keep_their_places() -> None:
+def test_without_a_release_none_is_named() -> None:
     reason = failed(Outcome("exited", 1, b"", TEXTS["pending.upgrade-4.3.0"]), "helm upgrade")
     assert "at work on the release, or was killed" in reason.text
-    assert "`helm rollback <release> <revision> --namespace=<namespace>`" in reason.next_step
     assert dict(reason.names) == {}
 
 
@@ -179,7 +179,7 @@ def test_what_became_of_the_release(case: str, version: str, state: str | None) 
 
 def test_an_uninstall_that_failed_too() -> None:
     assert said.state_of(TEXTS["forbidden.install-3.18.0"]) == "uninstall-failed"
-    assert "`helm uninstall web --namespace=shop`" in told("forbidden.install-3.18.0").next_step
+    assert "Then preview again" in told("forbidden.install-3.18.0").next_step
 
 
 def test_the_cause_is_in_no_repr() -> None:

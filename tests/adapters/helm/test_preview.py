@@ -48,8 +48,10 @@ def test_an_uninstalled_release_is_made_anew_whatever_the_plugin_says(scene: Pre
     scene.release = printed(stored(OLD, state="uninstalled", revision=3))
     found = scene.row()
     assert found.diff.changes == (Change("ConfigMap/shop/a", "ConfigMap", "shop/a", "create"),)
-    assert found.notes == ("the release web is uninstalled since revision 3: a deploy installs it anew",)
-    assert scene.started == ["diff upgrade", "version --short", "get all", "template web", "template uids"]
+    assert found.notes == (
+        "the release web is uninstalled since revision 3: a deploy installs it anew",
+        "a failure of this deploy is not rolled back, since helm's uninstall would erase the history that was kept",
+    )
 
 
 def test_a_failed_release_is_compared_with_the_deployed_revision(scene: PreviewScene) -> None:
@@ -90,31 +92,11 @@ def test_a_failed_release_that_never_was_deployed_is_compared_with_its_last_revi
     scene.again = printed(manifest(NEW))
     found = scene.row()
     assert [change.address for change in found.diff.changes] == ["ConfigMap/shop/a", "Release/shop/web"]
-    assert "the release web is failed since revision 1: no revision was ever deployed" in found.notes[0]
+    assert "the release web is failed since revision 1: no revision is deployed" in found.notes[0]
     assert scene.started.count("get all") == 1
 
 
-@pytest.mark.parametrize(
-    ("state", "revisions", "way_out"),
-    [
-        ("pending-upgrade", [(2, "deployed"), (3, "pending-upgrade")], "`helm rollback web 2 --namespace=shop`"),
-        ("pending-rollback", [(2, "deployed"), (3, "pending-rollback")], "`helm rollback web 2 --namespace=shop`"),
-        ("pending-install", [(3, "pending-install")], "`helm uninstall web --namespace=shop`"),
-    ],
-)
-def test_a_pending_release_names_the_way_out(
-    scene: PreviewScene, state: str, revisions: list[tuple[int, str]], way_out: str
-) -> None:
-    scene.release = [printed(stored(OLD, state=state, revision=3)), printed(stored(OLD, revision=2))]
-    scene.history = printed(history(*revisions))
-    found = scene.row()
-    assert found.diff.changes == (STATUS,)
-    (note,) = found.notes
-    assert note.startswith(f"the release web is {state} since revision 3: a deploy is at work on it, or was killed")
-    assert way_out in note
-
-
-@pytest.mark.parametrize("state", ["failed", "superseded", "uninstalling", "unknown", "pending-upgrade"])
+@pytest.mark.parametrize("state", ["failed", "superseded"])
 def test_a_release_that_is_not_deployed_is_never_in_sync(scene: PreviewScene, state: str) -> None:
     scene.release = printed(stored(OLD, state=state))
     scene.history = printed("[]")

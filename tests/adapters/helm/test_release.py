@@ -1,17 +1,14 @@
 """What helm stored for a release, and whether there is one."""
 
-import json
-from typing import Any
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sluiceway.adapters.helm.release import Release, deployed_revision, is_missing, read_release
+from sluiceway.adapters.helm.release import Release, is_missing, read_release
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
 from tests.adapters.helm.answering import exited, printed
-from tests.adapters.helm.made import MISSING, config, history, hook, made, stored
+from tests.adapters.helm.made import MISSING, config, hook, made, stored
 
 CANARY = "c4n4ry-v4lue"
 
@@ -62,23 +59,10 @@ def test_nothing_else_says_so(outcome: Outcome) -> None:
 # what helm stored
 
 
-@pytest.mark.parametrize(
-    ("state", "pending"),
-    [
-        ("deployed", False),
-        ("failed", False),
-        ("uninstalled", False),
-        ("superseded", False),
-        ("uninstalling", False),
-        ("unknown", False),
-        ("pending-install", True),
-        ("pending-upgrade", True),
-        ("pending-rollback", True),
-    ],
-)
-def test_state_revision_and_objects(state: str, pending: bool) -> None:
+@pytest.mark.parametrize("state", ["deployed", "failed", "uninstalling", "unknown", "pending-rollback"])
+def test_state_revision_and_objects(state: str) -> None:
     found = read(stored(config("a", k="v"), hook(config("b")), state=state, revision=12))
-    assert (found.state, found.revision, found.pending) == (state, 12, pending)
+    assert (found.state, found.revision) == (state, 12)
     assert [(item.address, item.hook) for item in found.items] == [
         ("ConfigMap/shop/a", False),
         ("ConfigMap/shop/b", True),
@@ -135,44 +119,3 @@ def test_any_text_is_read_or_refused(text: str) -> None:
     assert isinstance(
         read_release(printed(f"deployed 1\n---\n{text}".encode("utf-8", "replace")), "x"), Release | Reason
     )
-
-
-# the revision that an upgrade starts from
-
-
-@pytest.mark.parametrize(
-    ("revisions", "deployed"),
-    [
-        ([(1, "deployed")], 1),
-        ([(1, "superseded"), (2, "deployed"), (3, "failed")], 2),
-        ([(1, "superseded"), (2, "failed"), (3, "pending-upgrade")], None),
-        ([(9, "deployed"), (10, "deployed"), (11, "failed")], 10),
-        ([(1, "failed")], None),
-        ([], None),
-    ],
-)
-def test_the_deployed_revision(revisions: list[tuple[int, str]], deployed: int | None) -> None:
-    assert deployed_revision(printed(history(*revisions))) == deployed
-
-
-def test_what_is_no_entry_is_passed_over() -> None:
-    assert deployed_revision(printed(json.dumps([None, 1, "deployed", {}, {"revision": 3}]))) is None
-
-
-@pytest.mark.parametrize("revision", [None, "2", 2.0, True, [2], 0, -2, CANARY])
-def test_a_deployed_revision_that_is_no_number_is_not_read(revision: Any) -> None:
-    entries = [{"revision": 1, "status": "deployed"}, {"revision": revision, "status": "deployed"}]
-    reason = deployed_revision(printed(json.dumps(entries)))
-    assert isinstance(reason, Reason)
-    assert "helm history: expected a revision" in reason.what
-    assert CANARY not in repr(reason)
-
-
-@pytest.mark.parametrize(
-    "text", ["", "{}", "null", "[", CANARY, "[" * 100_000, '"x"', "NaN", b"\xff[]", f"[{'9' * 5000}]"]
-)
-def test_a_history_that_is_no_list_is_not_read(text: str | bytes) -> None:
-    reason = deployed_revision(printed(text))
-    assert isinstance(reason, Reason)
-    assert "helm history: expected a list of revisions" in reason.what
-    assert CANARY not in repr(reason)

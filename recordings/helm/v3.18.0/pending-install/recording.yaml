@@ -85,36 +85,8 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: preview/6-history.stdout
-  - argv:
-    - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --is-upgrade
-    - --validate
-    - --disable-openapi-validation
-    - --dry-run=server
-    - --values=values-shop.yaml
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: preview/7-template.stdout
-  - argv:
-    - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: preview/8-template.stdout
-- name: deploy
-  does: deploy
+- name: after
+  does: preview
   commands:
   - argv:
     - helm
@@ -122,14 +94,14 @@ steps:
     - --template={{.Version}}
     cwd: <root>
     exit: 0
-    stdout: deploy/1-version.stdout
+    stdout: after/1-version.stdout
   - argv:
     - helm
     - diff
     - version
     cwd: <root>
     exit: 0
-    stdout: deploy/2-diff.stdout
+    stdout: after/2-diff.stdout
   - argv:
     - helm
     - diff
@@ -147,7 +119,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/3-diff.stdout
+    stdout: after/3-diff.stdout
   - argv:
     - helm
     - version
@@ -156,7 +128,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/4-version.stdout
+    stdout: after/4-version.stdout
   - argv:
     - helm
     - get
@@ -178,18 +150,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/5-get.stdout
-  - argv:
-    - helm
-    - history
-    - web
-    - --namespace=shop
-    - --output=json
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/6-history.stdout
+    stdout: after/5-get.stdout
   - argv:
     - helm
     - template
@@ -205,7 +166,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/7-template.stdout
+    stdout: after/6-template.stdout
   - argv:
     - helm
     - template
@@ -217,56 +178,17 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/8-template.stdout
+    stdout: after/7-template.stdout
   - argv:
     - helm
-    - template
-    - web
-    - ./
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
-    - --is-upgrade
-    - --validate
-    - --disable-openapi-validation
     - --dry-run=server
-    - --values=values-shop.yaml
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/9-template.stdout
-  - argv:
-    - helm
-    - version
-    - --template={{.Version}}
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/10-version.stdout
-  - argv:
-    - helm
-    - upgrade
-    - web
-    - ./
-    - --namespace=shop
-    - --install
-    - --reset-values
-    - --atomic
-    - --hide-notes
-    - --values=values-shop.yaml
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 1
-    stderr: deploy/11-upgrade.stderr
-  - argv:
-    - helm
-    - history
-    - web
-    - --namespace=shop
-    - --output=json
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/12-history.stdout
+    stdout: after/8-install.stdout

@@ -1,7 +1,7 @@
 format: 1
 scenario: pending
-description: A job was killed while helm upgraded the release, so the release is left pending. helm refuses every deploy until
-  someone rolls it back.
+description: A job was killed while helm upgraded the release, so the release is left pending. It has no hash until someone
+  rolls it back.
 repository: octo-org/shop
 cluster: local
 versions:
@@ -109,211 +109,6 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: preview/7-get.stdout
-  - argv:
-    - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --is-upgrade
-    - --disable-openapi-validation
-    - --dry-run=server
-    - --values=values-shop.yaml
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: preview/8-template.stdout
-  - argv:
-    - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: preview/9-template.stdout
-- name: deploy
-  does: deploy
-  commands:
-  - argv:
-    - helm
-    - version
-    - --template={{.Version}}
-    cwd: <root>
-    exit: 0
-    stdout: deploy/1-version.stdout
-  - argv:
-    - helm
-    - diff
-    - version
-    cwd: <root>
-    exit: 0
-    stdout: deploy/2-diff.stdout
-  - argv:
-    - helm
-    - diff
-    - upgrade
-    - web
-    - ./
-    - --namespace=shop
-    - --install
-    - --reset-values
-    - --dry-run=server
-    - --output=structured
-    - --no-color
-    - --values=values-shop.yaml
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/3-diff.stdout
-  - argv:
-    - helm
-    - version
-    - --short
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/4-version.stdout
-  - argv:
-    - helm
-    - get
-    - all
-    - web
-    - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/5-get.stdout
-  - argv:
-    - helm
-    - history
-    - web
-    - --namespace=shop
-    - --output=json
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/6-history.stdout
-  - argv:
-    - helm
-    - get
-    - all
-    - web
-    - --namespace=shop
-    - --revision=1
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/7-get.stdout
-  - argv:
-    - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --is-upgrade
-    - --disable-openapi-validation
-    - --dry-run=server
-    - --values=values-shop.yaml
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/8-template.stdout
-  - argv:
-    - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/9-template.stdout
-  - argv:
-    - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --is-upgrade
-    - --disable-openapi-validation
-    - --dry-run=server
-    - --values=values-shop.yaml
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/10-template.stdout
-  - argv:
-    - helm
-    - version
-    - --template={{.Version}}
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/11-version.stdout
-  - argv:
-    - helm
-    - upgrade
-    - web
-    - ./
-    - --namespace=shop
-    - --install
-    - --reset-values
-    - --rollback-on-failure
-    - --hide-notes
-    - --values=values-shop.yaml
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 1
-    stderr: deploy/12-upgrade.stderr
-  - argv:
-    - helm
-    - history
-    - web
-    - --namespace=shop
-    - --output=json
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/13-history.stdout
 - name: rolled-back
   does: deploy
   commands:
@@ -409,6 +204,19 @@ steps:
     stdout: rolled-back/7-template.stdout
   - argv:
     - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: rolled-back/8-install.stdout
+  - argv:
+    - helm
     - template
     - web
     - ./
@@ -421,7 +229,31 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: rolled-back/8-template.stdout
+    stdout: rolled-back/9-template.stdout
+  - argv:
+    - helm
+    - history
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: rolled-back/10-history.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: rolled-back/11-install.stdout
   - argv:
     - helm
     - version
@@ -430,7 +262,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: rolled-back/9-version.stdout
+    stdout: rolled-back/12-version.stdout
   - argv:
     - helm
     - upgrade
@@ -446,4 +278,28 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: rolled-back/10-upgrade.stdout
+    stdout: rolled-back/13-upgrade.stdout
+  - argv:
+    - helm
+    - history
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: rolled-back/14-history.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: rolled-back/15-install.stdout

@@ -1,0 +1,47 @@
+"""What a preview says of the deploy as a whole: where it starts from, what it lacks, and what a failure leads to."""
+
+from collections.abc import Iterator
+
+from sluiceway.adapters.helm import namespaces, rollback
+from sluiceway.adapters.helm.lookup import Named
+from sluiceway.adapters.helm.readings import Readings
+from sluiceway.adapters.helm.release import DEPLOYED, SUPERSEDED, Release
+from sluiceway.adapters.helm.session import Session
+
+
+def notes(session: Session, readings: Readings) -> Iterator[str]:
+    """Yield the notes of a row that has something to deploy."""
+    if readings.release is None:
+        yield from namespaces.notes(session, readings.live)
+    elif not readings.same_start:
+        yield _state(session, readings.release, readings.start)
+        yield from _loose_ends(readings, readings.release)
+    stored = readings.start.items if readings.start else ()
+    objection = rollback.objection(readings.history, stored, readings.items, readings.live)
+    yield from rollback.notes(session.target, objection)
+
+
+def _state(session: Session, last: Release, start: Release | None) -> str:
+    since = f"the release {session.target.release} is {last.state} since revision {last.revision}"
+    if start is None:
+        return f"{since}: a deploy installs it anew"
+    if start is last:
+        return (
+            f"{since}: no revision is deployed, and the row compares with that one: any object of it may be missing in "
+            "the cluster. `sluiceway drift` asks the cluster"
+        )
+    return (
+        f"{since}: revision {start.revision} is deployed, and the row compares with the deployed one: what the last "
+        "one left in the cluster is not on it. `sluiceway drift` asks the cluster"
+    )
+
+
+def _loose_ends(readings: Readings, last: Release) -> Iterator[str]:
+    """Say what of a revision that is not deployed the next one neither finishes nor takes away."""
+    known = {it.address for it in readings.compared}
+    there = (item.address for item in last.items if not item.hook and readings.live.get(Named.of(item.object)))
+    if left := [address for address in there if address not in known]:
+        yield f"left by revision {last.revision} and not in the chart, so no deploy deletes it: {', '.join(left)}"
+    skipped = [item.address for item in readings.items if item.made_by("install") and not item.made_by(readings.event)]
+    if skipped and readings.history.newest(DEPLOYED, SUPERSEDED) is None:
+        yield f"the install never ended, and this deploy is an upgrade, which does not run: {', '.join(skipped)}"

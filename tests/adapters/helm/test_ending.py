@@ -1,0 +1,184 @@
+"""What a deploy makes of the release and the cluster: its flags from a reading before, its result from one after."""
+
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from sluiceway.adapters.helm import manifests, remains, rollback
+from sluiceway.adapters.helm.deploy import deploy
+from sluiceway.adapters.helm.history import History
+from sluiceway.adapters.helm.lookup import Live, Named
+from sluiceway.adapters.helm.plan import HelmPlan
+from sluiceway.model.changes import Change
+from sluiceway.model.reasons import unreadable
+from sluiceway.model.results import Deployed, Failure
+from sluiceway.processes import Outcome
+from tests.adapters.helm.answering import LOOKUP, exited, printed, world
+from tests.adapters.helm.made import Tree, config, history, hook, made, manifest, stored
+from tests.adapters.helm.scenes import cluster
+
+A, B = config("a"), config("b")
+UNDO = "--rollback-on-failure"
+DELETE = (Change("ConfigMap/shop/b", "ConfigMap", "shop/b", "delete"),)
+
+
+def items(*trees: Tree) -> list[manifests.Item]:
+    return manifests.read(manifest(*trees), "shop")
+
+
+def marked(tree: Tree, **metadata: Any) -> Tree:
+    return {**tree, "metadata": {**tree["metadata"], **metadata}}
+
+
+def revisions(states: str) -> Outcome:
+    return printed(history(*enumerate(states.split(), 1)))
+
+
+@dataclass
+class Upgrade:
+    """A deploy of ``chart`` over ``release``, whose preview saw no live object."""
+
+    chart: tuple[Tree, ...] = (A,)
+    release: tuple[Tree, ...] = ()
+    states: str = ""
+    before: tuple[Tree, ...] = ()
+    after: tuple[Tree, ...] = ()
+    states_before: Outcome | None = None
+    states_after: Outcome = field(default_factory=lambda: revisions("deployed"))
+    ended: Outcome = field(default_factory=printed)
+    changes: tuple[Change, ...] = ()
+    flags: str | None = None
+
+    def run(self, root: Path, **options: Any) -> Deployed | Failure:
+        answers: dict[str, Outcome | list[Outcome]] = {
+            "helm template": printed(manifest(*self.chart)),
+            "helm version": printed("v4.3.0"),
+            "helm history": [self.states_before or revisions(self.states), self.states_after],
+            "helm get all": printed(stored(*self.chart, state="pending-install")),
+            "helm upgrade": self.ended,
+            LOOKUP: [cluster(*self.before), cluster(*self.after)],
+        }
+        here, known = world(root, answers, **options), History(dict(enumerate(self.states.split(), 1)))
+        plan = HelmPlan(self.changes, items=items(*self.chart), stored=items(*self.release), history=known)
+        result = deploy(here.place, plan, repair_drift=False)
+        self.flags = next((" ".join(it.argv[7:-2]) for it in here.runner.asked if it.writes), None)
+        return result
+
+
+@pytest.mark.parametrize(
+    ("upgrade", "why_not"),
+    [
+        (Upgrade(), ""),
+        (Upgrade(before=(A,)), "uninstall could delete what was there before: ConfigMap/shop/a"),
+        (Upgrade((made("Namespace"),), before=(made("Namespace"),)), "there before: Namespace/a"),
+        (Upgrade((hook(A, "post-delete"),), before=(A,)), "there before: ConfigMap/shop/a"),
+        (Upgrade((hook(A, "pre-rollback"),), before=(A,)), ""),
+        (Upgrade((A, B), (A,), "deployed", (A,)), ""),
+        (Upgrade((A, B), (A,), "deployed failed", (A, B)), "rollback could delete what was there before: ConfigMap"),
+        (Upgrade((A,), (hook(A),), "deployed", (A,)), "there before: ConfigMap/shop/a"),
+        (Upgrade((A,), (A, hook(B, "pre-rollback")), "deployed", (A, B)), "there before: ConfigMap/shop/b"),
+        (Upgrade((A,), (A, hook(B, "pre-rollback")), "deployed", (A,)), ""),
+        (Upgrade(states="uninstalled"), "erase the history"),
+        (Upgrade((A,), (A,), "superseded failed"), "no revision is deployed"),
+        (Upgrade((A,), (A,), "deployed superseded failed"), "back to revision 2"),
+    ],
+)
+def test_helm_may_undo_a_deploy_only_where_that_loses_nothing(tmp_path: Path, upgrade: Upgrade, why_not: str) -> None:
+    notes = "".join(upgrade.run(tmp_path).notes)
+    assert (upgrade.flags, "not rolled back" in notes) == (("--wait", True) if why_not else (UNDO, False))
+    assert why_not in notes
+
+
+def test_an_object_that_may_not_be_read_is_at_risk_and_not_called_gone() -> None:
+    named = Named("v1", "ConfigMap", "shop", "a")
+    live = Live(denied={named: unreadable("", "")})
+    assert str(rollback.objection(History(), (), items(A), live)).endswith("ConfigMap/shop/a (may not be read)")
+    found = remains.Remains.between(Live({named: items(A)[0].object}), live, [named])
+    assert found == remains.Remains(unread={"ConfigMap/shop/a"})
+
+
+def test_a_hook_that_the_deploy_replaces_anyway_does_not_stop_a_rollback() -> None:
+    both = items(hook(A, "pre-upgrade,pre-rollback"))
+    live = Live({Named.of(both[0].object): both[0].object})
+    assert rollback.objection(History({1: "deployed"}), both, both, live) is None
+
+
+@pytest.mark.parametrize(
+    ("options", "there", "flags"),
+    [
+        ({"rollback": False}, (), "--wait"),
+        ({"wait": False, "rollback": True}, (), ""),
+        ({"createNamespace": True}, (), f"{UNDO} --create-namespace"),
+        ({"createNamespace": True}, (made("Namespace", "shop"),), UNDO),
+        ({"createNamespace": True}, (config("kube-root-ca.crt"),), UNDO),
+    ],
+)
+def test_the_flags_of_the_options(tmp_path: Path, options: Any, there: tuple[Tree, ...], flags: str) -> None:
+    upgrade = Upgrade(before=there)
+    upgrade.run(tmp_path, **options)
+    assert upgrade.flags == flags
+
+
+@pytest.mark.parametrize("now", ["", "uninstalled", "superseded deployed"])
+def test_a_release_that_somebody_worked_on_has_moved(tmp_path: Path, now: str) -> None:
+    upgrade = Upgrade(states="deployed", states_before=revisions(now))
+    result = upgrade.run(tmp_path)
+    assert isinstance(result, Failure)
+    assert (result.moved, upgrade.flags) == (True, None)
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "note", "verbs"),
+    [
+        ((), (A,), "made by this deploy, and still there: ", ["applied"]),
+        ((A,), (config("a", k="v"),), "changed, and not put back: ", ["applied"]),
+        ((A,), (), "deleted, and not put back: ", ["deleted"]),
+        ((A,), (marked(A, uid="2"),), "deleted and made anew: ", ["applied", "deleted"]),
+        ((), (marked(A, deletionTimestamp="now"),), "being deleted: ", []),
+        ((A,), (marked(A, annotations={"deployment.kubernetes.io/revision": "3"}),), "no object ", []),
+    ],
+)
+def test_what_a_failure_left(tmp_path: Path, before: Any, after: Any, note: str, verbs: list[str]) -> None:
+    upgrade = Upgrade((A,), (A,), "deployed", before, after, states_after=revisions("deployed failed"), ended=exited())
+    result = upgrade.run(tmp_path)
+    assert result.notes[0].startswith(note)
+    assert result.notes[1:] == ("the release web is failed now (revision 2)",)
+    assert list(result.done) == [f"{verb} ConfigMap/shop/a" for verb in verbs]
+
+
+def test_the_claims_of_a_stateful_set_are_among_what_stays(tmp_path: Path) -> None:
+    spec = {"replicas": 2, "volumeClaimTemplates": [{"metadata": {"name": "data"}}]}
+    chart, claim = made("StatefulSet", "db", "apps/v1", spec=spec), made("PersistentVolumeClaim", "data-db-1")
+    result = Upgrade((chart,), after=(claim,), ended=exited()).run(tmp_path)
+    assert result.done == ("applied PersistentVolumeClaim/shop/data-db-1",)
+
+
+@pytest.mark.parametrize(
+    ("upgrade", "note"),
+    [
+        (Upgrade(after=(B,)), "ConfigMap/shop/b should go, and is still there"),
+        (Upgrade(after=(marked(B, deletionTimestamp="now"),)), "is still being deleted"),
+        (Upgrade(states_after=exited()), "could not be checked, nor that ConfigMap/shop/b is gone"),
+        (Upgrade(after=(marked(B, uid="2"),)), ""),
+        (Upgrade(), ""),
+    ],
+)
+def test_deleted_is_said_only_of_what_is_gone(tmp_path: Path, upgrade: Upgrade, note: str) -> None:
+    upgrade.release, upgrade.before, upgrade.changes = (B,), (B,), DELETE
+    result = upgrade.run(tmp_path)
+    assert isinstance(result, Deployed)
+    assert ("deleted ConfigMap/shop/b" in result.done) == (not note)
+    assert note in "".join(result.notes)
+
+
+@pytest.mark.parametrize("ended", [printed(), exited()])
+def test_a_deploy_that_leaves_the_release_pending_fails_with_the_way_out(tmp_path: Path, ended: Outcome) -> None:
+    result = Upgrade(states_after=revisions("pending-install"), ended=ended).run(tmp_path)
+    assert isinstance(result, Failure)
+    assert "`helm rollback web 1 --namespace=shop`" in result.reason.text + "".join(result.notes)
+
+
+def test_the_next_deploy_may_be_at_work_already(tmp_path: Path) -> None:
+    assert isinstance(Upgrade(states_after=revisions("deployed pending-upgrade")).run(tmp_path), Deployed)

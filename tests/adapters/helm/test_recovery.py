@@ -1,0 +1,73 @@
+"""The preview of a release that is not deployed: no hash where helm would refuse it, and a way out that keeps all."""
+
+from pathlib import Path
+
+import pytest
+
+from tests.adapters.helm.answering import exited, printed
+from tests.adapters.helm.made import MISSING, Tree, config, history, hook, made, manifest, stored
+from tests.adapters.helm.scenes import OLD, PreviewScene, cluster
+
+ADDED = config("added")
+FORGET = "`kubectl delete secret sh.helm.release.v1.web.v2 --namespace=shop`"
+
+
+def left(root: Path, states: str, last: tuple[Tree, ...] = (OLD,), back: tuple[Tree, ...] = (OLD,)) -> PreviewScene:
+    revisions = list(enumerate(states.split(), 1))
+    release = [printed(stored(*last, state=revisions[-1][1], revision=len(revisions))), printed(stored(*back))]
+    return PreviewScene(root, release=release, history=printed(history(*revisions)))
+
+
+@pytest.mark.parametrize(
+    ("states", "command"),
+    [
+        ("pending-install", "`helm rollback web 1 "),
+        ("superseded pending-install", "`helm rollback web 2 "),
+        ("deployed superseded failed pending-rollback", "`helm rollback web 1 "),
+        ("superseded superseded failed pending-upgrade", "`helm rollback web 2 "),
+        ("failed pending-upgrade", FORGET),
+        ("superseded uninstalling", "`helm rollback web 2 "),
+        ("unknown", "`helm rollback web 1 "),
+        ("superseded " * 9 + "uninstalled", "`helm rollback web 10 "),
+    ],
+)
+def test_the_way_out_of_each_state(tmp_path: Path, states: str, command: str) -> None:
+    reason = left(tmp_path, states).refusal()
+    assert reason.detail == "release-pending"
+    assert reason.next_step.startswith(f"If nothing is at work on it: {command}")
+    assert "helm uninstall" not in reason.text
+
+
+@pytest.mark.parametrize("there", [True, False])
+@pytest.mark.parametrize(("last", "back"), [(ADDED, OLD), (OLD, hook(ADDED, "post-rollback"))])
+def test_no_rollback_is_named_that_would_delete(tmp_path: Path, last: Tree, back: Tree, there: bool) -> None:
+    scene = left(tmp_path, "deployed pending-upgrade", (last,), (back,))
+    scene.live = cluster(ADDED) if there else cluster(gone=[ADDED])
+    step = scene.refusal().next_step
+    assert (FORGET in step, "ConfigMap/shop/added" in step, "`helm rollback" in step) == (there, there, not there)
+
+
+def test_a_revision_that_helm_passes_over_blocks_the_next(tmp_path: Path) -> None:
+    scene = left(tmp_path, "superseded")
+    scene.live = cluster(made("Secret", "sh.helm.release.v1.web.v2"))
+    assert FORGET in scene.refusal().next_step
+
+
+def test_what_a_failed_revision_left_and_the_chart_dropped_is_named(tmp_path: Path) -> None:
+    scene = left(tmp_path, "deployed failed", (OLD, ADDED))
+    scene.live = cluster(OLD, ADDED)
+    assert "left by revision 2 and not in the chart, so no deploy deletes it: ConfigMap/shop/added" in scene.row().notes
+
+
+def test_the_second_try_of_an_install_runs_none_of_its_hooks(tmp_path: Path) -> None:
+    chart = (OLD, hook(ADDED, "post-install"))
+    scene = left(tmp_path, "failed", chart)
+    scene.render = printed(manifest(*chart))
+    assert "an upgrade, which does not run: ConfigMap/shop/added" in "".join(scene.row().notes)
+
+
+@pytest.mark.parametrize("makes", [True, False])
+def test_a_missing_namespace_is_a_note(tmp_path: Path, makes: bool) -> None:
+    live = cluster(gone=[OLD, config("kube-root-ca.crt"), made("Namespace", "shop")])
+    notes = PreviewScene(tmp_path, release=exited(MISSING), live=live).row(createNamespace=makes).notes
+    assert ("the namespace shop is not there" in "".join(notes)) != makes
