@@ -12,6 +12,7 @@ A command that starts tools is written so::
 - The **first** signal always calls :func:`~sluiceway.processes.interrupt_all`: tools get SIGINT, their grace, SIGKILL,
   and none is started any more. Outside of ``finishing`` it then raises :class:`Interrupted` in the main thread.
 - The **second** signal sends SIGKILL to the tools at once, and raises :class:`Interrupted` in ``finishing`` too.
+  Signals within a second of the first are the same one: ``timeout`` sends its own to the program and to its group.
 - It is raised once and no more, so that no signal cuts the cleaning up short. Later ones only end tools.
 - Whoever holds processes or private files cleans up by ``with`` on the way out, as for any exception.
 
@@ -22,6 +23,7 @@ its default back for the same reason: ignored, the exit code of a tool is lost.
 """
 
 import signal
+import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from types import FrameType
@@ -29,6 +31,7 @@ from types import FrameType
 from sluiceway.processes.interrupts import forget_interrupt, interrupt_all
 
 _ENDING = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
+ECHO_SECONDS = 1.0
 
 
 class Interrupted(BaseException):
@@ -51,6 +54,7 @@ class Ending:
         self.signal_number: int | None = None
         self.raised = False
         self._held = 0
+        self._first_at = 0.0
 
     @contextmanager
     def finishing(self) -> Iterator[None]:
@@ -65,7 +69,10 @@ class Ending:
         """Do what a signal asks for: the handler."""
         first = self.signal_number is None
         if first:
+            self._first_at = time.monotonic()
             self.signal_number = signal_number
+        elif time.monotonic() - self._first_at < ECHO_SECONDS:
+            return
         interrupt_all(signal_number, at_once=not first)
         if not self.raised and not (first and self._held):
             self.raised = True

@@ -143,12 +143,15 @@ def test_a_run_that_is_finishing_returns_its_results_first(tmp_path: Path) -> No
     assert left_in(tmp_path) == []
 
 
-def test_a_second_signal_ends_at_once(tmp_path: Path) -> None:
+def test_a_second_signal_ends_at_once_but_not_within_a_second(tmp_path: Path) -> None:
     with program(STUBBORN, tmp_path) as process:
         tool = tool_of(tmp_path)
         process.send_signal(signal.SIGINT)
         with pytest.raises(subprocess.TimeoutExpired):
             process.wait(0.2)
+        process.send_signal(signal.SIGINT)
+        with pytest.raises(subprocess.TimeoutExpired):
+            process.wait(1.2)
         assert is_running(tool)
         process.send_signal(signal.SIGTERM)
         assert said(process)[1:] == ["ended by SIGTERM"]
