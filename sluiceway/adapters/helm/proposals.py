@@ -17,7 +17,7 @@ _VALUES = re.compile(r"values-(.+)\.ya?ml")
 
 def propose(root: Path) -> list[Proposal]:
     """Return a release for each chart that no other one holds or depends on. A library makes none."""
-    found = {path: names for path, names in directories(root) if charts.FILE in names}
+    found = {path: names for path, names in directories(root, vendored=True) if charts.FILE in names}
     trees = {path: charts.tree(root / path, root) for path in found}
     needed = {need for path, tree in trees.items() for need in tree if need != path}
     left_out = {path for path in found if path in needed or _is_held(path, found) or _is_library(root / path, root)}

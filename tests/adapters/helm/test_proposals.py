@@ -56,3 +56,10 @@ def test_a_chart_above_the_root_that_one_depends_on_is_claimed(tmp_path: Path) -
     root = tmp_path / "project"
     chart(root, "web", "../../common/base")
     assert reads(Stack("web", "web", "helm", {"chart": "./"}), root) == ("../common/base/**", "web/**")
+
+
+def test_a_chart_below_vendor_counts_but_not_that_of_a_go_module(tmp_path: Path) -> None:
+    chart(tmp_path, "vendor/redis")
+    chart(tmp_path, "api/vendor/example.com/lib/chart")
+    (tmp_path / "api/vendor/modules.txt").touch()
+    assert [found.path for found in propose(tmp_path)] == ["vendor/redis"]
