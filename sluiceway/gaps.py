@@ -43,3 +43,9 @@ class Gapped(str):
         line = super().__new__(cls, without(whole, gaps))
         line.whole, line.gaps = whole, gaps
         return line
+
+
+class Setting(str):
+    """A value that is left out only because it may be secret: not where it is part of an object's kind or name."""
+
+    __slots__ = ()

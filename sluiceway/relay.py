@@ -13,7 +13,7 @@ from types import TracebackType
 from typing import Literal, Self, TextIO
 
 from sluiceway.escapes import without_escapes, writable
-from sluiceway.gaps import Gap, Gapped, without
+from sluiceway.gaps import Gap, Gapped, Setting, without
 
 Level = Literal["debug", "notice", "warning", "error"]
 
@@ -51,23 +51,19 @@ class Concealed:
     """
 
     def __init__(self) -> None:
-        self._forms: frozenset[str] = frozenset()
-        self._lengths: Mapping[str, frozenset[int]] = {}
-        self._adding = threading.Lock()
+        self._secrets, self._settings, self._names = _Texts(), _Texts(), _Texts()
 
     def add(self, values: Iterable[str]) -> None:
         """Conceal ``values`` from now on."""
-        written = {form for value in values for form in _forms(value)}
-        forms = frozenset(form for form in written | set(map(without_escapes, written)) if len(form) >= SHORTEST)
-        with self._adding:
-            new = forms - self._forms
-            if not new:
-                return
-            lengths = dict(self._lengths)
-            for form in new:
-                lengths[form[:SHORTEST]] = lengths.get(form[:SHORTEST], frozenset()) | {len(form)}
-            self._forms |= forms
-            self._lengths = lengths
+        secrets, settings = set[str](), set[str]()
+        for value in values:
+            (settings if isinstance(value, Setting) else secrets).update(_forms(value))
+        self._secrets.add(secrets)
+        self._settings.add(settings)
+
+    def spare(self, names: Iterable[str]) -> None:
+        """Let a :class:`Setting` stand where it lies within one of ``names``. Other values go there too."""
+        self._names.add(set(names))
 
     def clean(self, text: str) -> str:
         """Return ``text`` with ``***`` in the place of every known value; values that overlap go together."""
@@ -87,6 +83,38 @@ class Concealed:
         return shown if clean == plain else clean
 
     def _spans(self, text: str) -> Iterator[tuple[int, int]]:
+        yield from self._secrets.spans(text)
+        names = self._names.spans(text)
+        name, named_to = next(names, None), 0
+        for start, end in self._settings.spans(text):
+            while name is not None and name[0] <= start:
+                named_to = max(named_to, name[1])
+                name = next(names, None)
+            if end > named_to:
+                yield start, end
+
+
+class _Texts:
+    """Texts that are looked for in others. Safe between threads."""
+
+    def __init__(self) -> None:
+        self._forms: frozenset[str] = frozenset()
+        self._lengths: Mapping[str, frozenset[int]] = {}
+        self._adding = threading.Lock()
+
+    def add(self, written: set[str]) -> None:
+        forms = frozenset(form for form in written | set(map(without_escapes, written)) if len(form) >= SHORTEST)
+        with self._adding:
+            new = forms - self._forms
+            if not new:
+                return
+            lengths = dict(self._lengths)
+            for form in new:
+                lengths[form[:SHORTEST]] = lengths.get(form[:SHORTEST], frozenset()) | {len(form)}
+            self._forms |= forms
+            self._lengths = lengths
+
+    def spans(self, text: str) -> Iterator[tuple[int, int]]:
         """Yield where a form stands, from left to right.
 
         There may be ten thousand forms, as of a large chart, and as many lines of a diff. So what stands in the text is

@@ -13,6 +13,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from sluiceway.gaps import Setting
 from sluiceway.processes import Command, ProcessRunner
 from sluiceway.relay import Concealed, JobLog, without_logins
 
@@ -369,3 +370,12 @@ def test_a_tools_canary_never_reaches_the_log(tmp_path: Path) -> None:
         "web | (a line of 1048582 bytes left out)",
         "web | end",
     ]
+
+
+def test_a_setting_stands_within_a_name_and_a_secret_does_not() -> None:
+    concealed = Concealed()
+    concealed.add([*map(Setting, ("nginx", "admission", "postgres", "ingress-nginx!42")), "postgres"])
+    concealed.spare(["ingress-nginx", "ingress-nginx-admission", "postgres"])
+    line = "Job/ingress-nginx/ingress-nginx-admission not ready"
+    assert concealed.clean(line) == line
+    assert concealed.clean("nginx ingress-nginx!42 Service/postgres admission") == "*** *** Service/*** ***"

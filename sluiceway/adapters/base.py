@@ -37,7 +37,9 @@ class Workplace:
     relayed; it is called before the command that could print them. ``seal_key`` is the key for :class:`Seals` that
     somebody chose; empty: the adapter finds one that whoever deploys can read too, and a reader of a row can't.
     ``shared`` keeps what was read for the other stacks of the job whose tools run in the same environment.
-    ``built`` is what an adapter that :class:`Builds` made for this stack.
+    ``built`` is what an adapter that :class:`Builds` made for this stack. ``spare`` takes the kinds and names of
+    objects, in which no :class:`~sluiceway.gaps.Setting` is concealed. ``warn`` writes a line to the job log,
+    the same one once a job.
     """
 
     stack: Stack
@@ -51,6 +53,8 @@ class Workplace:
     seal_key: str = field(default="", repr=False)
     shared: dict[object, str] = field(default_factory=dict, repr=False, compare=False)
     built: Path | None = None
+    spare: Callable[[Iterable[str]], None] = lambda _names: None
+    warn: Callable[[str], None] = lambda _text: None
 
     @property
     def directory(self) -> Path:

@@ -1,11 +1,12 @@
 """Progress of long work, on stderr: which stack, for how long, and how many are left."""
 
 import io
+import time
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from dataclasses import dataclass
 from functools import partial
-from threading import RLock
+from threading import Event, RLock, Thread
 from typing import TYPE_CHECKING, Protocol, TextIO
 
 from sluiceway.model.rows import Row
@@ -21,6 +22,7 @@ if TYPE_CHECKING:
     from rich.progress import TaskID
 
 _BEFORE_A_NAME = len("- 0:00:00 ")
+_SILENT_SECONDS = 30.0
 _ENDED = {"in-sync": "in sync", "preview-failed": "preview failed"}
 
 
@@ -46,6 +48,9 @@ class Quiet(Unwatched):
         """Do nothing: nothing is in the way."""
         return nullcontext()
 
+    def close(self) -> None:
+        """Do nothing: nothing goes on."""
+
 
 class _Count:
     """How many of several stacks have ended."""
@@ -68,9 +73,12 @@ class _Count:
 
 
 class Plain(Quiet):
-    """A line when work on a stack starts, and one when it ends: for a log."""
+    """A line when work on a stack starts, one ``every`` so many seconds, and one when it ends: for a log."""
 
-    def __init__(self, log: JobLog) -> None:
+    def __init__(self, log: JobLog, every: float = _SILENT_SECONDS) -> None:
+        self._every = every
+        self._over: dict[str, Event] = {}
+        self._speaking = RLock()
         self._log = log
         self._count = _Count()
 
@@ -81,12 +89,34 @@ class Plain(Quiet):
     def begin(self, stack: Stack) -> None:
         """Say that work on ``stack`` starts."""
         self._log.say(f"{visible(stack.id)}: started")
+        over = self._over[stack.id] = Event()
+        Thread(target=self._remind, args=(stack, over), daemon=True).start()
 
     def end(self, stack: Stack, row: Row) -> None:
         """Say how work on ``stack`` ended, and how long it took."""
+        self._over.pop(stack.id, Event()).set()
         ended = row.outcome or row.state
         done = self._count.ended()
         self._log.say(f"{visible(stack.id)}: {_ENDED.get(ended, ended)} after {duration(row.seconds)}{done}")
+
+    @contextmanager
+    def aside(self) -> Iterator[None]:
+        """Hold the reminders back: somebody may be asked a question."""
+        with self._speaking:
+            yield
+
+    def close(self) -> None:
+        """Remind of no stack any more."""
+        with self._speaking:
+            for over in list(self._over.values()):
+                over.set()
+
+    def _remind(self, stack: Stack, over: Event) -> None:
+        began = time.monotonic()
+        while not over.wait(self._every):
+            with self._speaking:
+                if not over.is_set():
+                    self._log.say(f"{visible(stack.id)}: still at work after {duration(time.monotonic() - began)}")
 
 
 class Live(io.TextIOBase):

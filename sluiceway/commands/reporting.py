@@ -11,6 +11,7 @@ from sluiceway.commands.summary import add_summary
 from sluiceway.model.rows import Row
 from sluiceway.reports.lines import Line
 from sluiceway.reports.text import block_lines, closing_lines
+from sluiceway.reports.words import visible
 
 
 def report(  # noqa: PLR0913 - what is reported, and how
@@ -41,7 +42,16 @@ def report(  # noqa: PLR0913 - what is reported, and how
     if settings.github:
         annotate_rows(session.log, found, pending=act != "deploy" and not settings.quiet)
         add_summary(session, found, about)
+    elif not settings.quiet:
+        _point_to_the_log(session, found)
     return found
+
+
+def _point_to_the_log(session: Session, rows: Sequence[Row]) -> None:
+    """Say what a reason means by the job log, where there is no job."""
+    stack = next((row.stack for row in rows if row.reason and "job log" in row.reason.text), None)
+    if stack is not None:
+        session.log.say(f'sluiceway: the job log is stderr: see the lines above that begin with "{visible(stack)} |".')
 
 
 def _as_text(session: Session, rows: Iterable[Row], shown: Callable[[Row], bool]) -> list[Row]:

@@ -3,10 +3,11 @@
 import os
 import sys
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import AbstractContextManager, contextmanager
+from contextlib import AbstractContextManager, closing, contextmanager
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
+from threading import Lock
 from typing import TYPE_CHECKING, cast
 
 from sluiceway import __version__
@@ -53,7 +54,8 @@ class Session:
     private: Path
     concealed: Concealed = field(default_factory=Concealed)
     _added: dict[str, Mapping[str, str]] = field(default_factory=dict, repr=False)
-    _missed: set[str] = field(default_factory=set, repr=False)
+    _warned: set[str] = field(default_factory=set, repr=False)
+    _warning: Lock = field(default_factory=Lock, repr=False)
     _read: dict[object, dict[object, str]] = field(default_factory=dict, repr=False)
 
     def job(self) -> Job:
@@ -74,6 +76,8 @@ class Session:
             hindrance=self._hindrance,
             report_bug=self._report_bug,
             explain=self._explain,
+            spare=self.concealed.spare,
+            warn=self._warn,
             shared=self._shared,
             # A recording answers for an environment that is not here.
             seal_key=_seal_key(self.settings.environ) if place.replay is None else "",
@@ -129,12 +133,17 @@ class Session:
     def _warn_of_kubeconfig(self, stack: Stack) -> None:
         """Say once that there is no kubeconfig where one was named: kubectl and helm go elsewhere without a word."""
         missing = missing_kubeconfig(self._environment(stack))
-        if missing and missing not in self._missed:
-            self._missed.add(missing)
-            self.log.say(
-                f"sluiceway: KUBECONFIG names no file that is there: {self.concealed.clean(visible(missing))}. "
+        if missing:
+            self._warn(
+                f"KUBECONFIG names no file that is there: {self.concealed.clean(visible(missing))}. "
                 "The tools then ask the cluster whose pod they run in, or localhost."
             )
+
+    def _warn(self, text: str) -> None:
+        with self._warning:
+            if text not in self._warned:
+                self._warned.add(text)
+                self.log.say(f"sluiceway: {text}")
 
     def _explain(self, error: Exception) -> Reason:
         return unanswered() if self._is_unanswered(error) else explained(error)
@@ -207,14 +216,13 @@ def session(settings: Settings, output: Output, does: str) -> Iterator[Session]:
         live = _live(settings)
         # What a tool wrote must stand in one stream: in a job's log, `diff` itself is a tool's words.
         stream = sys.stdout if settings.github and does == "diff" else sys.stderr
-        try:
-            with private_directory() as private, JobLog(cast("TextIO", live or stream), github=settings.github) as log:
-                progress = live or (Quiet() if settings.quiet else Plain(log))
-                _begin(settings, project, log)
-                yield Session(settings, project, output, log, progress, ending, private)
-        finally:
-            if live is not None:
-                live.close()
+        with (
+            private_directory() as private,
+            JobLog(cast("TextIO", live or stream), github=settings.github) as log,
+            closing(live or (Quiet() if settings.quiet else Plain(log))) as progress,
+        ):
+            _begin(settings, project, log)
+            yield Session(settings, project, output, log, progress, ending, private)
 
 
 def _live(settings: Settings) -> Live | None:

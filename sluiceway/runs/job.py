@@ -35,8 +35,8 @@ class Job:
     stack, a time limit in minutes (None: none) and a private directory. ``conceal`` takes values that must never be
     relayed. ``concurrency`` is how many stacks are previewed side by side, at least 1. ``observe`` sees each preview
     as the adapter returned it. ``interrupted`` tells whether someone asked the run to end. ``hindrance`` tells what
-    keeps a stack from any command of its tool, asked once a stack. ``seal_key`` and ``shared`` are those of a
-    :class:`~sluiceway.adapters.base.Workplace`. ``report_bug`` is told of an exception that an
+    keeps a stack from any command of its tool, asked once a stack. ``seal_key``, ``shared``, ``spare`` and ``warn``
+    are those of a :class:`~sluiceway.adapters.base.Workplace`. ``report_bug`` is told of an exception that an
     adapter let through, and ``explain`` gives the reason for it. All of these, and ``clock`` (seconds, monotonic), are
     called from several threads. ``private`` is a private directory that lasts as long as the job.
     """
@@ -59,6 +59,8 @@ class Job:
     explain: Callable[[Exception], Reason] = internal_error
     seal_key: str = field(default="", repr=False)
     shared: Callable[[Stack], dict[object, str]] = lambda _stack: {}
+    spare: Callable[[Iterable[str]], None] = lambda _names: None
+    warn: Callable[[str], None] = lambda _text: None
     readiness: Readiness = field(default_factory=Readiness, repr=False, compare=False)
 
     def adapter(self, stack: Stack) -> Adapter:
@@ -86,5 +88,7 @@ class Job:
             conceal=self.conceal,
             seal_key=self.seal_key,
             shared=self.shared(stack),
+            spare=self.spare,
+            warn=self.warn,
             built=self.readiness.built.get(stack.id),
         )

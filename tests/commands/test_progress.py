@@ -1,5 +1,6 @@
 import io
 import re
+import time
 
 import pytest
 
@@ -42,6 +43,23 @@ def test_plain_lines() -> None:
     plain.end(WEB, ROW)
     with plain.aside():
         assert log.getvalue() == "db\\x1b[2J: started\nweb: in sync after 1 min 1 s\n"
+
+
+def test_long_work_gives_signs_of_life_but_not_into_a_question_or_after_its_end() -> None:
+    log = io.StringIO()
+    plain = Plain(JobLog(log, github=False), every=0.005)
+    with plain.aside():
+        plain.begin(WEB)
+        time.sleep(0.03)
+        assert log.getvalue() == "web: started\n"
+    limit = time.monotonic() + 10
+    while log.getvalue().count("web: still at work after ") < 2:
+        assert time.monotonic() < limit
+        time.sleep(0.005)
+    plain.close()
+    said = log.getvalue()
+    time.sleep(0.03)
+    assert log.getvalue() == said
 
 
 def test_plain_lines_count_several_stacks() -> None:

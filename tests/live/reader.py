@@ -15,7 +15,9 @@ SECONDS = 180.0
 
 _HASH = re.compile(r"\b[0-9a-f]{16}\b")
 _SHOWN_HASH = re.compile(r"^(?:  Hash: |\S+=)([0-9a-f]{16})$", re.MULTILINE)
-_PROGRESS = re.compile(r"^\S+: (?:started|[a-z -]+ after \d+\.\d s(?: \(\d+ of \d+ done\))?)\n", re.MULTILINE)
+_PROGRESS = re.compile(
+    r"^\S+: (?:started|still at work .*|[a-z -]+ after \d+\.\d s(?: \(\d+ of \d+ done\))?)\n", re.MULTILINE
+)
 """What stands in one line of a terminal, and is gone when a command ends."""
 
 _VOLATILE = (

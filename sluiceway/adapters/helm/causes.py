@@ -95,8 +95,8 @@ _OF_THE_RELEASE = (
         None,
         r'(?P<resource><name>) "(?P<object><name>)" already exists',
         "{resource} {object} is there already",
-        "Delete it by hand. Where it is what an earlier run of a hook left: give the hook the annotation "
-        "helm.sh/hook-delete-policy with before-hook-creation, and helm deletes it first.",
+        "See whose it is, and what it holds. Only a Job or Pod that an earlier run of a hook left is safe to delete: "
+        "with before-hook-creation in its annotation helm.sh/hook-delete-policy, helm does so in each deploy.",
     ),
     Pattern(
         "kind-unknown",

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from sluiceway.adapters.helm import floors
 from sluiceway.adapters.helm import said as saying
 from sluiceway.adapters.helm.said import Said, State
-from sluiceway.adapters.kubernetes import conflicts
+from sluiceway.adapters.kubernetes import conflicts, replacing
 from sluiceway.adapters.kubernetes.ends import not_exited, unexplained
 from sluiceway.adapters.kubernetes.invalid import with_fields
 from sluiceway.adapters.kubernetes.patterns import NAME, Match, Words, first_match, listed
@@ -49,7 +49,7 @@ def no_plugin(cause: str) -> Reason:
     return Reason(
         "tool-missing",
         f"{floors.PLUGIN_NAME} can't be started: {cause}",
-        f"`helm plugin install` databus23/helm-diff, {needed} or newer; helm looks for it in HELM_PLUGINS.",
+        f"Run {floors.INSTALL_PLUGIN}; helm looks for it in HELM_PLUGINS.",
         names={"tool": floors.PLUGIN_NAME, "needed": needed},
     )
 
@@ -74,7 +74,7 @@ def _reason(outcome: Outcome, doing: str, said: Said, release: str, namespace: s
         names = {**names, **_own(release, namespace)}
     words = _Words({**_own(release, namespace), **names})
     cause = match.pattern.what.format_map(words) if match else _unknown(names)
-    step = match.pattern.next_step if match else "Mend what it was."
+    step = replacing.next_step(match) if match else "Mend what it was."
     return Reason(
         "tool-error",
         f"{doing} exited with code {outcome.exit_code}: {_where(said)}{cause}{_ENDS[said.state] if said.state else ''}",

@@ -6,9 +6,10 @@ from pathlib import Path
 
 from sluiceway.adapters.base import FileProblem
 from sluiceway.adapters.helm import charts
-from sluiceway.adapters.helm.sources import Unread, mapping_of, within
+from sluiceway.adapters.helm.sources import Unread, mapping_in, no_yaml, text_of, within
 from sluiceway.adapters.helm.target import is_local
 from sluiceway.model.stacks import Stack
+from sluiceway.syntax import false_space
 
 # ruff: noqa: PTH110, PTH112, PTH113 - Path's own raise where a directory may not be read
 
@@ -22,10 +23,18 @@ def check(stack: Stack, root: Path) -> list[FileProblem]:
     directory = root / stack.path
     problems = list(_local_chart(directory, chart, root) if is_local(chart) else _reference(directory, chart))
     for index, file in enumerate(values_files):
-        says = mapping_of(directory / file, root)
-        if isinstance(says, Unread):
-            problems.append(_problem(f"options.valuesFiles[{index}]", directory / file, root, says))
+        if unread := _unread_values(directory / file, root):
+            problems.append(_problem(f"options.valuesFiles[{index}]", directory / file, root, unread))
     return problems
+
+
+def _unread_values(file: Path, root: Path) -> Unread | None:
+    """Tell also of a line that is indented by no-break spaces: helm takes it, and the value is not set."""
+    text = text_of(file, root)
+    if isinstance(text, Unread):
+        return text
+    says = mapping_in(text)
+    return says if isinstance(says, Unread) else no_yaml(false_space(text))
 
 
 def _local_chart(directory: Path, chart: str, root: Path) -> Iterator[FileProblem]:

@@ -112,6 +112,7 @@ def _ours(session: Session, version: Outcome, chart: Running | None, revisions: 
     items = references.other_version(session, chart) or _items(session, render)
     if isinstance(items, Reason):
         return items
+    session.spare_names((*items, *(start.items if start else ())))
     compared = compare(start.items if start else (), items)
     found = _not_ours(session, compared, way) or (
         custom_kinds.of_an_upgrade(session, compared, way) if start else brought

@@ -24,6 +24,8 @@ def as_deployed(session: Session, version: Outcome, *, upgrade: bool) -> tuple[O
     """
     if answered(version) and not version.stdout:  # an older recording, which holds the plain render
         return *finish(session, start(session)), Crds()
+    if warning := versions.warning(version):
+        session.place.warn(warning)
     way = Way(upgrade, versions.major_of(version) == OWN_CAPABILITIES, schemas=False)
     unfit = versions.unfit(version)
     if unfit is not None:

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from sluiceway import syntax
 from sluiceway.adapters.kubernetes import goyaml
 
 LARGEST_MIB = 16
@@ -63,20 +64,27 @@ def mapping_of(path: Path, root: Path) -> dict[str, Any] | Unread:
     Helm refuses anything but a mapping too.
     """
     text = text_of(path, root)
-    if isinstance(text, Unread):
-        return text
+    return text if isinstance(text, Unread) else mapping_in(text)
+
+
+def mapping_in(text: str) -> dict[str, Any] | Unread:
+    """Return what the first document of a text says, likewise."""
     try:
         tree = goyaml.load(text)
     except goyaml.UnreadableYAML as error:
-        if error.cause:
-            return Unread(f"can't be read as YAML: {error.cause.words}", error.cause.line)
         expected = "" if error.expected == "YAML" else f": expected {error.expected}"
-        return Unread(f"can't be read as YAML{expected}", error.line)
-    if tree is None:
-        return {}
-    return (
-        tree if isinstance(tree, dict) else Unread("holds no mapping: write keys with their values", _first_line(text))
+        cause = error.cause or syntax.foreign(text, max(error.line, 1))
+        return no_yaml(cause) or Unread(f"can't be read as YAML{expected}", error.line)
+    if tree is None or isinstance(tree, dict):
+        return tree or {}
+    return no_yaml(syntax.false_space(text)) or Unread(
+        "holds no mapping: write keys with their values", _first_line(text)
     )
+
+
+def no_yaml(cause: syntax.Cause | None) -> Unread | None:
+    """Return why a file with such a cause can't be used; None without one."""
+    return Unread(f"can't be read as YAML: {cause.words}", cause.line) if cause else None
 
 
 def _decoded(data: bytes) -> str | Unread:

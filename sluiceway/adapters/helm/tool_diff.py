@@ -1,7 +1,7 @@
 """Helm's own diff, for a person (record 0048): the plugin's diff as text, with the person's own settings of it."""
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm import crds, release, rendering
+from sluiceway.adapters.helm import crds, manifests, release, rendering
 from sluiceway.adapters.helm.commands import Way
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.kubernetes.ends import answered
@@ -33,6 +33,7 @@ def _conceal_both_sides(session: Session) -> Way | Reason:
         if not answered(outcome):
             return session.failed(outcome, doing)
         session.conceal_secrets(outcome.stdout)
+        session.spare_names(_items(outcome.stdout, session.target.namespace))
     return way
 
 
@@ -41,3 +42,11 @@ def _first_install(session: Session) -> tuple[Outcome, Way] | None:
     version = session.place.runner.run(session.commands.which_helm()) if crds.possible(session) else None
     rendered = rendering.as_deployed(session, version, upgrade=False) if version and version.stdout else None
     return rendered[:2] if isinstance(rendered, tuple) else None
+
+
+def _items(printed: bytes, namespace: str) -> list[manifests.Item]:
+    """Read the objects behind the first separator: before it stands a release's status, or nothing."""
+    try:
+        return manifests.read(manifests.decoded(printed).partition("---\n")[2], namespace)
+    except manifests.UnreadableManifest:
+        return []

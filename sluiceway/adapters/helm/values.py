@@ -2,15 +2,18 @@
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm import charts
-from sluiceway.adapters.helm.sources import Unread, text_of
+from sluiceway.adapters.helm.sources import Unread, mapping_in, text_of
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.secrets import as_go_prints
+from sluiceway.gaps import Setting
+from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import Float
 
 FILE = "values.yaml"
@@ -36,7 +39,24 @@ def values_of(place: Workplace) -> list[str]:
     own = {target.release, target.namespace, target.chart, target.chart.rpartition("/")[2]}
     own |= {chart.name for chart in list(tree.values())[-1:]}
     found = dict.fromkeys(value for file in files for value in _values_in(file, place.root))
-    return [value for value in found if value not in own]
+    return [Setting(value) for value in found if value not in own]
+
+
+def with_cause(reason: Reason, place: Workplace) -> Reason:
+    """Add line and cause where helm can't read values that no check reads: the chart's own, or a later document."""
+    target, file = Target.of(place.stack), reason.names.get("file", "")
+    places = [file] if file in target.values_files else []
+    places += [f"{target.chart}/{FILE}"] if file == FILE and target.is_local else []
+    unread = next((unread for path in places for unread in _unread(place.directory / path, place.root)), None)
+    return replace(reason, next_step=f"Line {unread.line} {unread.problem}.") if unread else reason
+
+
+def _unread(file: Path, root: Path) -> Iterator[Unread]:
+    text, above = text_of(file, root), 0
+    for document in () if isinstance(text, Unread) else _SEPARATOR.split(text):
+        if isinstance(says := mapping_in(document), Unread):
+            yield replace(says, line=above + says.line)
+        above += document.count("\n")
 
 
 def _values_in(file: Path, root: Path) -> Iterator[str]:

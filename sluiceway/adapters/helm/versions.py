@@ -35,6 +35,19 @@ def major_of(outcome: Outcome) -> int | None:
     return None if version is None or version.older_than(floors.HELM) else version.major
 
 
+def warning(outcome: Outcome) -> str:
+    """Return what is known to be wrong with the helm that printed its version; empty for nothing."""
+    version = _version(outcome)
+    if version is None or not version.older_than(floors.SOUND_HELM):
+        return ""
+    fault = (
+        "renders some charts wrongly: it takes the number 0 in values for true"
+        if version.numbers == (3, 18, 0)
+        else "has known security faults in reading charts"
+    )
+    return f"warning: helm v{dotted(version.numbers)} {fault}. Install v{dotted(floors.SOUND_HELM)} or newer."
+
+
 def _unfit_plugin(outcome: Outcome) -> Reason | None:
     version = _version(outcome)
     needed = dotted(floors.PLUGIN)
@@ -44,7 +57,8 @@ def _unfit_plugin(outcome: Outcome) -> Reason | None:
             return reason
         return _unreadable(floors.PLUGIN_NAME, needed, "Check that HELM_PLUGINS holds databus23/helm-diff", outcome)
     if version.older_than(floors.PLUGIN):
-        return _too_old(floors.PLUGIN_NAME, version, needed, "`helm plugin update diff` installs a newer one.")
+        fix = f"Run `helm plugin uninstall diff`, then {floors.INSTALL_PLUGIN}."
+        return _too_old(floors.PLUGIN_NAME, version, needed, fix)
     return None
 
 

@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from sluiceway.adapters.kubectl.misbuilt import MISBUILT
+from sluiceway.adapters.kubernetes import replacing
 from sluiceway.adapters.kubernetes.access import ACCESS, LOGIN_FAILED
 from sluiceway.adapters.kubernetes.conflicts import read
 from sluiceway.adapters.kubernetes.ends import missing, not_exited, unexplained
@@ -206,7 +207,7 @@ def _exited(outcome: Outcome, doing: str, about: Mapping[str, str]) -> Reason:
 
 def _reason(match: Match, outcome: Outcome, doing: str, *, before: str) -> Reason:
     pattern, names = match.pattern, match.names
-    step = pattern.next_step.replace("<tool>", "kubectl")
+    step = replacing.next_step(match).replace("<tool>", "kubectl")
     if pattern.detail == "conflict":
         objects = list(_OBJECT.finditer(before))
         names = _conflict_names(match.rest, objects[-1] if objects else None)

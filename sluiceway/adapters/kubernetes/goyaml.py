@@ -99,7 +99,14 @@ def _composed(text: str, *, alone: bool) -> tuple[str, yaml.Node | None]:
         raise UnreadableYAML(cause.line, "printable characters", cause) from None
     except yaml.MarkedYAMLError as error:
         # What the composer says may name an alias, which is a password without its quotes as often as not.
-        alias = Cause(_line_of(error), 1, "an alias without its anchor: put text that starts with `*` in quotes")
+        alias = Cause(
+            _line_of(error),
+            1,
+            (
+                "an alias without its anchor, which must stand above it in the same file and document: copy it there, "
+                "or put text that starts with `*` in quotes"
+            ),
+        )
         cause = alias if "undefined alias" in (error.problem or "") else cause_of(text, error)
         raise UnreadableYAML(_line_of(error), "YAML", cause) from None
     except yaml.YAMLError:

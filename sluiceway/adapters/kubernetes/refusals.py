@@ -106,14 +106,14 @@ REFUSALS = (
         r": (?:field is immutable(?: when `immutable` is set)?|may not change once set|"
         r"cannot change roleRef)<end>)",
         "{kind} {object} would change a field that can't be changed in place",
-        "Keep the field as it is, or delete the object by hand and deploy anew: <tool> never replaces one.",
+        "Keep the field as it is: <tool> never replaces an object.",
     ),
     Pattern(
         "denied",
         r'<server>(?P<resource><name>)(?: "(?P<object><name>)")? is forbidden: '
         r'User "[^"\n]{1,300}" cannot (?P<verb>[a-z]{1,20}) resource',
         "the kubeconfig's user may not {verb} {resource}{which}",
-        "Grant it (docs: rights), or take the object out of the stack.",
+        "Grant it (docs: rights).",
     ),
     Pattern(
         "denied",

@@ -81,7 +81,7 @@ def test_no_value_is_told(name: str) -> None:
         ("namespace-missing.upgrade", "Set createNamespace: true in the stack's options"),
         ("namespace-missing.other-upgrade", "createNamespace makes only the release's"),
         ("kind-unknown.diff", "put its CustomResourceDefinition into a stack of its own"),
-        ("rolled-back-immutable.upgrade", "helm never replaces one"),
+        ("rolled-back-immutable.upgrade", "helm never replaces an object"),
         ("template.required-diff", "What it says stands in the job log"),
         ("reference.oci-locked-diff", "`helm registry login` in the job"),
         ("reference.noversion-diff", "run `helm repo update` in the job"),

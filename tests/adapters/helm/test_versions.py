@@ -116,3 +116,9 @@ def test_a_tool_that_does_not_answer_in_time() -> None:
 def test_the_major_version_decides_the_flags_of_a_deploy(outcome: Outcome, major: int | None) -> None:
     assert versions.major_of(outcome) == major
     assert (versions.unfit(outcome) is None) == (major is not None)
+
+
+def test_a_warning_names_only_the_fault_that_the_version_has() -> None:
+    said = [versions.warning(printed(it)) for it in ("v3.18.0+gcc58e3f", "v3.18.1", "v3.18.4", "v3.18.5", "v4.0.0")]
+    assert ["number 0" in it for it in said] == [True, False, False, False, False]
+    assert ["v3.18.5 or newer" in it for it in said] == [True, True, True, False, False]

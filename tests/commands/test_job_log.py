@@ -1,0 +1,16 @@
+from pathlib import Path
+
+from tests.commands.conftest import Program
+
+RECORDED = Path(__file__).parents[2] / "recordings" / "helm"
+
+
+def test_a_faulty_helm_is_warned_of_in_the_log_and_once(program: Program) -> None:
+    ended = program("deploy", "charts/web", "--hash=0000000000000000", f"--replay={RECORDED}/v3.18.0/deploy")
+    assert (ended.err.count("takes the number 0"), "number 0" in ended.out) == (1, False)
+
+
+def test_outside_of_a_job_it_is_said_where_the_job_log_is(program: Program) -> None:
+    failed, fine = (program("preview", f"--replay={RECORDED}/v4.3.0/{name}") for name in ("program-error", "update"))
+    assert failed.err.endswith('see the lines above that begin with "charts/web |".\n')
+    assert "sluiceway: " not in fine.err
