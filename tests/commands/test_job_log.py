@@ -1,3 +1,4 @@
+import shutil
 from pathlib import Path
 
 from tests.commands.conftest import Program
@@ -14,3 +15,10 @@ def test_outside_of_a_job_it_is_said_where_the_job_log_is(program: Program) -> N
     failed, fine = (program("preview", f"--replay={RECORDED}/v4.3.0/{name}") for name in ("program-error", "update"))
     assert failed.err.endswith('see the lines above that begin with "charts/web |".\n')
     assert "sluiceway: " not in fine.err
+
+
+def test_words_of_a_values_file_hide_no_kind(program: Program, tmp_path: Path) -> None:
+    recording = shutil.copytree(RECORDED / "v4.3.0/log-diff", tmp_path / "recording")
+    for file in recording.glob("files/*/charts/web/values-shop.yaml"):
+        file.write_text("words: [Deploy, changed]\n")
+    assert "shop, web, Deployment (apps) has ***:" in program("diff", "charts/web", f"--replay={recording}").out

@@ -5,7 +5,7 @@ at the root of a large repo costs no more than another. The one command that wri
 """
 
 import json
-import tempfile
+import os
 from collections.abc import Collection, Iterable
 from dataclasses import asdict
 from pathlib import Path
@@ -16,7 +16,8 @@ from sluiceway.adapters.helm.charts import Dependency
 
 def begin(private: Path, missing: Iterable[Dependency]) -> Path:
     """Make a chart in ``private`` that lists ``missing`` and holds nothing else, for helm to build."""
-    copy = Path(tempfile.mkdtemp(prefix="chart-", dir=private))
+    copy = private / f"chart-{os.urandom(8).hex()}"
+    copy.mkdir(0o700)
     says = {"apiVersion": "v2", "name": "missing", "version": "1.0.0", "dependencies": list(map(asdict, missing))}
     (copy / charts.FILE).write_text(json.dumps(says, ensure_ascii=False), "utf-8", "surrogateescape")
     (copy / subcharts.DIRECTORY).mkdir()
