@@ -17,8 +17,8 @@ def test_outside_of_a_job_it_is_said_where_the_job_log_is(program: Program) -> N
     assert "sluiceway: " not in fine.err
 
 
-def test_words_of_a_values_file_hide_no_kind(program: Program, tmp_path: Path) -> None:
+def test_words_of_a_values_file_hide_no_kind_or_name(program: Program, tmp_path: Path) -> None:
     recording = shutil.copytree(RECORDED / "v4.3.0/log-diff", tmp_path / "recording")
     for file in recording.glob("files/*/charts/web/values-shop.yaml"):
-        file.write_text("words: [Deploy, changed]\n")
-    assert "shop, web, Deployment (apps) has ***:" in program("diff", "charts/web", f"--replay={recording}").out
+        file.write_text("words: [Config, settings, changed]\n")
+    assert "shop, web-settings, ConfigMap (v1) has ***:" in program("diff", "charts/web", f"--replay={recording}").out

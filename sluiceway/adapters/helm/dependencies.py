@@ -30,10 +30,11 @@ def needs(path: str, root: Path) -> Needs | Reason:
     for subchart in held:
         if _is_left_over(subchart, listed, lock):
             return left_over(path, subchart.file)
+    unpacked = [it for it in held if not it.packed]  # somebody put these there, whatever the lock says
     missing, used = [], set()
     for dependency in listed:
         pin = _pin(dependency, listed, lock)
-        found = _serving(pin or dependency, held, directory)
+        found = _serving(pin or dependency, held, directory) or _serving(dependency, unpacked, directory)
         if found is not None:
             used.add(found)
         elif not dependency.repository:

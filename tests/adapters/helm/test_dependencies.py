@@ -51,6 +51,7 @@ def needs(root: Path, listed: str, lock: str, held: str) -> tuple[str, str] | Re
         (" ", "", "db-1.0.0"),
         ("1.0.0", f"1.0.0 {FAR}", "db-1.0.0.tgz"),
         (f"2.x.x {FAR}", f"2.3.0 {FAR}/", "db-2.3.0"),
+        (f"2.x.x {FAR}", f"2.3.0 {FAR}", "db-2.4.0"),
         ("2.x.x @far", f"2.3.0 {FAR}", "db-2.3.0.tgz"),
         (f"2.0.0 {FAR}", f"1.0.0 {FAR}", "db-2.0.0"),
         (f"1.x {FAR}, * {FAR}", f"1.0.0 {FAR}, 2.0.0 {FAR}", "db-1.0.0.tgz db-2.0.0.tgz"),
@@ -70,7 +71,7 @@ def test_a_chart_that_holds_all_needs_nothing(tmp_path: Path, listed: str, lock:
         ("2.0.0 file://../db", "1.0.0 file://../moved", "db-1.0.0.tgz", "2.0.0"),
         ("* file://../db", "1.0.0 file://../db", "db-1.0.0.tgz", "*"),
         (f"2.0.0 {FAR}", "", "db-1.0.0.tgz", "2.0.0"),
-        (f"1.x {FAR}", f"1.1.0 {FAR}", "db-1.0.0.tgz db-1.2.0", "1.1.0"),
+        (f"1.x {FAR}", f"1.1.0 {FAR}", "db-1.0.0.tgz db-1.2.0.tgz db-2.0.0", "1.1.0"),
     ],
 )
 def test_what_is_stale_is_replaced(tmp_path: Path, listed: str, lock: str, stale: str, missing: str) -> None:

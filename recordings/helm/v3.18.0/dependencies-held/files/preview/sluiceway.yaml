@@ -1,0 +1,7 @@
+stacks:
+- path: charts/worker
+  tool: helm
+  options:
+    release: worker
+    namespace: shop
+    chart: ./
