@@ -71,6 +71,8 @@ nav:
       - kubectl.md
       - helm.md
       - helm-crds.md
+      - helm-hooks.md
+      - helm-drawn.md
       - dashboard.md
       - troubleshooting.md
       - messages.md

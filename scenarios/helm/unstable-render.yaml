@@ -1,4 +1,4 @@
-description: A template holds a value that is another one each time it is rendered. Such a chart is never deployed.
+description: A template draws a value anew each time that it is rendered. The row says so, and the chart is deployed.
 example: helm-basic
 repository: octo-org/shop
 stacks:

@@ -27,6 +27,8 @@ class DriftFound:
     notes: tuple[str, ...] = ()
     seals: Seals | None = None
     """In place of the preview's, where a repair puts out objects that those don't cover."""
+    changes: tuple[Change, ...] = ()
+    """What a repair does besides, to objects that are not on the preview's row."""
 
 
 @dataclass(frozen=True, slots=True)

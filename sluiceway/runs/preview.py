@@ -180,11 +180,12 @@ def _with_drift(row: Row, stack: Stack, preview: Preview, found: DriftFound | Ca
         )
     if isinstance(found, CannotCheck):
         return replace(row, drift=(), drift_checked=False, notes=_joined(row, (found.note,)))
-    drift = sort_changes(found.drift)
+    drift, changes = sort_changes(found.drift), sort_changes((*row.changes, *found.changes))
     return replace(
         row,
         state=_state(row.changes, drift),
-        hash=_hash(stack, preview, row.changes, drift),
+        hash=_hash(stack, preview, changes, drift),
+        changes=changes,
         drift=drift,
         drift_checked=True,
         notes=_joined(row, found.notes),

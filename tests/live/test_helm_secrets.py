@@ -1,4 +1,4 @@
-"""What a chart renders by chance is never deployed, and what its values hold is never seen."""
+"""What the values of a chart hold is never seen."""
 
 from base64 import b64encode
 
@@ -18,19 +18,6 @@ def hidden(answer: Answer, *texts: str) -> Answer:
         for form in (text, b64encode(text.encode()).decode()):
             assert form not in answer.out + answer.err
     return answer
-
-
-def test_what_is_rendered_by_chance_never_deploys(shop: HelmRepo) -> None:
-    shop.configure(shop.stack())
-    random = "apiVersion: v1\nkind: Secret\nmetadata: {name: made}\nstringData: {p: {{ randAlphaNum 12 | quote }} }\n"
-    shop.chart(config_map("c"), text=random)
-
-    answer = shop.deploy(shop.preview().row["hash"])
-
-    assert (answer.code, answer.row["outcome"], answer.argv("upgrade")) == (1, "moved", [])
-    reason = answer.row["reason"]
-    assert (reason["detail"], reason["names"]) == ("random-render", {"objects": f"Secret/{shop.namespace}/made"})
-    assert (shop.statuses(), shop.config_maps()) == ([], set())
 
 
 ENDS = {

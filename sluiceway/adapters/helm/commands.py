@@ -136,6 +136,16 @@ class Commands:
         flags = (*self.target.chart_flags(), *way.flags(), "--dry-run=server", *self._values())
         return replace(self._command("template", *flags), answers=frozenset({_OF_CRDS}))
 
+    def second_render(self, way: Way) -> Command:
+        """Render the chart once more, to see what it draws. The first render has held the values against its schema."""
+        command = self.render(way)
+        return _newer(replace(command, argv=(*command.argv, "--skip-schema-validation")))
+
+    def dry_upgrade(self) -> Command:
+        """Print the release that an upgrade would make: no other render knows its revision."""
+        flags = ("--dry-run=server", "--reset-values", "--disable-openapi-validation", "--output=json")
+        return _newer(self._command("upgrade", *self.target.chart_flags(), *flags, *self._values()))
+
     def first_render(self) -> Command:
         """Render the chart plainly. That it wants another Kubernetes is an answer here: see ``rendering``."""
         return replace(self.render(), answers=frozenset({f"{OTHER_KUBERNETES}*", _OF_CRDS, *_RENDER_FAILED}))

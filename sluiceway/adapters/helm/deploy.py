@@ -4,7 +4,7 @@ import json
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm import ending, first_install, namespaces, rollback, versions
+from sluiceway.adapters.helm import ending, first_install, hook_checks, namespaces, rollback, versions
 from sluiceway.adapters.helm.ending import NOTHING, Standing
 from sluiceway.adapters.helm.plan import HelmPlan
 from sluiceway.adapters.helm.render_check import other_render
@@ -25,9 +25,10 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
     All but the upgrade itself comes first: a render, a version or a metadata that can't be read deploys nothing.
     """
     session = Session.at(place)
-    stopped = other_render(session, plan) or _made_anew(session, plan)
-    if stopped is not None:
-        return replace(stopped, notes=(NOTHING,))
+    checked = other_render(session, plan) or _made_anew(session, plan) or hook_checks.before_helm(session, plan)
+    if isinstance(checked, Failure):
+        return replace(checked, notes=(NOTHING,))
+    plan = checked
     before = ending.standing(session, plan)
     if isinstance(before, Reason):
         return Failure(before, notes=(NOTHING,))

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from sluiceway.adapters.base import Preview, Workplace
-from sluiceway.adapters.helm import diff_output, release, structured
+from sluiceway.adapters.helm import diff_output, hook_checks, release, structured
 from sluiceway.adapters.helm.comparison import comparable, stated
 from sluiceway.adapters.helm.diff_output import ObjectSides
 from sluiceway.adapters.helm.manifests import HOOK
@@ -53,7 +53,7 @@ def drift(place: Workplace, preview: Preview) -> DriftFound | Failure:
         return DriftFound()
     if isinstance(checked, Reason):
         return Failure(checked)
-    found = judge(checked, preview.diff.changes)
+    found = hook_checks.of_a_repair(session, preview, judge(checked, preview.diff.changes))
     if isinstance(found, Failure) or preview.seals is None or preview.seals.digests is None:
         return found
     return _sealed(session, found, checked.release, preview.seals.digests)
@@ -61,7 +61,9 @@ def drift(place: Workplace, preview: Preview) -> DriftFound | Failure:
 
 def _sealed(session: Session, found: DriftFound, last: Release, known: Mapping[str, str]) -> DriftFound | Failure:
     """Seal what a repair puts back too. Of an object that the code does not change, that is what helm stored."""
-    repaired = at((change.address for change in found.drift if change.address not in known), last.items)
+    repaired = at(
+        (change.address for change in (*found.drift, *found.changes) if change.address not in known), last.items
+    )
     if not repaired:
         return found
     sealed = Sealing.start(session, (item for items in repaired.values() for item in items)).finish(repaired)
@@ -158,7 +160,7 @@ def _drifted(checked: Checked, address: str, of_the_code: Change | None) -> Chan
     if stored and all(item.hook for item in stored):
         return None  # a hook is made anew by every deploy, and may be gone in between
     if live is not None and live.change == "ADD":
-        return fold.delete(live.object)
+        return fold.delete(live.object) if stored else None  # else its name is one that this render drew
     if live is not None and live.change == "REMOVE":
         return None
     seen = sides.object if sides is not None else live.object if live is not None else None

@@ -35,7 +35,11 @@ def standing(session: Session, plan: HelmPlan) -> Standing | Reason:
 
 def _touched(session: Session, plan: HelmPlan) -> Iterator[Named]:
     target = session.target
-    aside = (namespaces.witness(target), recovery.next_record(target, plan.history))
+    aside = (
+        namespaces.witness(target),
+        recovery.next_record(target, plan.history),
+        recovery.record(target, plan.history.last),
+    )
     yield from (named for named in (*plan.live.objects, *plan.live.denied) if named not in aside)
     yield from (Named.of(item.object) for item in (*plan.items, *plan.stored) if not item.only_a_test)
     yield from remains.claims(plan.items)

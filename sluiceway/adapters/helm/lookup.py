@@ -30,7 +30,9 @@ _HEAD = r"""{{- define "one" }}
 {{- end }}
 {{- $_ := set (unset (unset . "resourceVersion") "generation") "managedFields" $entries }}
 {{- end }}
-{{- $_ := set $found "object" (omit $live "status") }}
+{{- if eq (get $live "type" | toString) "helm.sh/release.v1" }}{{ $live = omit $live "data" }}{{ end }}
+{{- $failed := and (has $live.kind (list "Job" "Pod")) (regexMatch `"(type|phase)":"Failed"` (toJson $live.status)) }}
+{{- $_ := set $found "object" (ternary $live (omit $live "status") $failed) }}
 {{- end }}
 {{- $text := toJson $found }}
 {{- range $code := concat (untilStep 127 160 1) (list 65279 65534 65535) }}
@@ -75,7 +77,7 @@ class Named(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Live:
-    """What the cluster holds under some names, without ``status``: None where it holds nothing.
+    """What the cluster holds under some names, None where nothing. Only a failed Job or Pod has its ``status``.
 
     ``unserved`` are those whose kind it does not serve in that version, ``denied`` those that the account may not read.
     """

@@ -14,6 +14,9 @@ from sluiceway.adapters.kubernetes.secrets import from_base64, values_of_secret
 HOOK, HOOK_DELETE, POLICY = "helm.sh/hook", "helm.sh/hook-delete-policy", "helm.sh/resource-policy"
 """The annotations that make an object a hook, that say when helm deletes that, and that keep an object."""
 
+BEFORE, SUCCEEDED, FAILED = "before-hook-creation", "hook-succeeded", "hook-failed"
+"""The times at which helm may delete the object of a hook."""
+
 Key = tuple[str, bool]
 """An address, and whether it is that of a hook."""
 
@@ -52,6 +55,8 @@ class Item:
     source: str
     hook: bool
     tree: dict[str, Any] = field(repr=False)
+    document: dict[str, Any] | None = field(default=None, repr=False, compare=False)
+    """The object as it was written, or the list that holds it: helm reads there whether it is a hook."""
 
     @property
     def object(self) -> LiveObject:
@@ -81,7 +86,7 @@ class Item:
     @property
     def only_a_test(self) -> bool:
         """Whether this is a hook that only ``helm test`` runs: no deploy does."""
-        return self.hook and self._events <= _TESTS
+        return self.hook and self.events <= _TESTS
 
     @property
     def outlives_upgrade(self) -> bool:
@@ -89,17 +94,33 @@ class Item:
 
         Helm deletes the plain object between the hooks before and those after the upgrade, whoever made it.
         """
-        if "hook-succeeded" in _words(self.tree, HOOK_DELETE):
+        if self.deleted(SUCCEEDED):
             return False
-        return "post-upgrade" in self._events or ("pre-upgrade" in self._events and self.kept)
+        return "post-upgrade" in self.events or ("pre-upgrade" in self.events and self.kept)
 
     def made_by(self, event: Event) -> bool:
         """Whether such a deploy makes the object: it runs no hooks but those of its own event."""
-        return not self.hook or not self._events.isdisjoint({f"pre-{event}", f"post-{event}"})
+        return not self.hook or not self.events.isdisjoint({f"pre-{event}", f"post-{event}"})
 
     @property
-    def _events(self) -> frozenset[str]:
-        return _words(self.tree, HOOK)
+    def only_at_install(self) -> bool:
+        """Whether this is a hook that nothing but the first install runs."""
+        return self.hook and self.events <= {"pre-install", "post-install"}
+
+    @property
+    def events(self) -> frozenset[str]:
+        """When a hook runs."""
+        return _words(self.document or self.tree, HOOK)
+
+    @property
+    def policies(self) -> frozenset[str]:
+        """When the chart wants a hook's object deleted. Any word takes the place of helm's default, known or not."""
+        tree = self.document or self.tree
+        return _words(tree, HOOK_DELETE) if HOOK_DELETE in _annotations(tree) else frozenset({BEFORE})
+
+    def deleted(self, policy: str) -> bool:
+        """Whether helm deletes a hook's object at that time: a CustomResourceDefinition never."""
+        return policy in self.policies and self.object.kind != "CustomResourceDefinition"
 
 
 def clusterwide(items: Iterable[Item]) -> frozenset[tuple[str, str]]:
@@ -128,9 +149,9 @@ def read(printed: str, namespace: str) -> list[Item]:
 
     Raises :class:`UnreadableManifest`.
     """
-    trees = [(document, tree) for document in split(printed) for tree in _objects(document)]
-    scopes = dict(_scopes(tree for _, tree in trees))
-    return [_item(document.source, tree, namespace, scopes) for document, tree in trees]
+    found = [item for document in split(printed) for item in _objects(document)]
+    scopes = dict(_scopes(item.tree for item in found))
+    return [_named(item, namespace, scopes) for item in found]
 
 
 def secret_values(printed: bytes, namespace: str) -> list[str]:
@@ -140,7 +161,7 @@ def secret_values(printed: bytes, namespace: str) -> list[str]:
         if _SECRET not in document.text:
             continue
         try:
-            found = [_item(document.source, tree, namespace, {}) for tree in _objects(document)]
+            found = [_named(item, namespace, {}) for item in _objects(document)]
         except UnreadableManifest:
             continue
         values.extend(value for item in found if item.object.is_secret for value in values_of_secret(item.tree))
@@ -174,14 +195,14 @@ def _source_of(part: str) -> str:
     return written if written != first and _SOURCE_NAME.fullmatch(written) else ""
 
 
-def _objects(document: Document) -> Iterator[dict[str, Any]]:
+def _objects(document: Document) -> Iterator[Item]:
     try:
         tree = goyaml.load(document.text)
     except goyaml.UnreadableYAML as error:
         raise UnreadableManifest(document.source or "a document", f"YAML (line {error.line})") from None
     if not isinstance(tree, dict):
         raise UnreadableManifest(document.source or "a document", "an object")
-    yield from _flat(tree)
+    yield from (Item(document.source, HOOK in _annotations(tree), one, tree) for one in _flat(tree))
 
 
 def _flat(tree: dict[str, Any]) -> Iterator[dict[str, Any]]:
@@ -208,15 +229,15 @@ def _scopes(trees: Iterable[dict[str, Any]]) -> Iterator[tuple[tuple[str, str], 
             )
 
 
-def _item(source: str, tree: dict[str, Any], namespace: str, scopes: dict[tuple[str, str], bool]) -> Item:
-    live = LiveObject(tree)
+def _named(item: Item, namespace: str, scopes: dict[tuple[str, str], bool]) -> Item:
+    live = item.object
     of_the_cluster = is_of_the_cluster(live.group, live.kind) or scopes.get((live.group, live.kind), False)
     place = None if of_the_cluster else live.namespace or namespace
     metadata = {key: node for key, node in live.metadata.items() if key != "namespace"}
     metadata = {"name": text(metadata.get("generateName")), **metadata} if "name" not in metadata else metadata
     if place is not None:
         metadata["namespace"] = place
-    return Item(source, HOOK in _annotations(tree), {**tree, "metadata": metadata})
+    return replace(item, tree={**item.tree, "metadata": metadata})
 
 
 def _annotations(tree: dict[str, Any]) -> dict[str, Any]:

@@ -6,7 +6,9 @@ from types import TracebackType
 from typing import Self
 
 from sluiceway.adapters.helm.commands import PLAIN, Way
+from sluiceway.adapters.helm.drawn import Drawn
 from sluiceway.adapters.helm.history import History
+from sluiceway.adapters.helm.hooks import Hooks
 from sluiceway.adapters.helm.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Item
 from sluiceway.model.changes import Change
@@ -25,6 +27,8 @@ class HelmPlan:
     """What a first install makes of the chart's ``crds``, before the release. It stays whatever becomes of that."""
     going: tuple[tuple[str, Named, str], ...] = field(default=(), repr=False)
     """Address, name and uid of each object that is deleted."""
+    hooks: Hooks = field(default_factory=Hooks, repr=False)
+    drawn: Drawn = field(default_factory=Drawn, repr=False)
     items: Sequence[Item] = field(default=(), repr=False)
     """What the chart rendered."""
     stored: Sequence[Item] = field(default=(), repr=False)

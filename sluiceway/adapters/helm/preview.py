@@ -9,6 +9,7 @@ from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.helm import manifests, outlook, size, stored_versions
 from sluiceway.adapters.helm.comparison import Compared
 from sluiceway.adapters.helm.custom_kinds import CustomKinds
+from sluiceway.adapters.helm.hooks import Foreseen, HelmPreview
 from sluiceway.adapters.helm.manifests import POLICY, Item
 from sluiceway.adapters.helm.merge import Merged, merge
 from sluiceway.adapters.helm.readings import Readings, as_upgrade, take
@@ -43,20 +44,26 @@ def preview(place: Workplace, *, keep: bool = False) -> Preview | Failure:
     kinds = CustomKinds(session, readings.way, readings.event, readings.compared, readings.crds, readings.live)
     made = (fold.create(item.object) for item in kinds.made)
     changes = sort_changes([*merged.changes, *made, *_of_the_release(session, readings.release)])
+    hooked = readings.hooks.foresee(session, readings.live, changes) if changes else Foreseen()
+    if isinstance(hooked, Reason):
+        return Failure(hooked)
+    changes = hooked.changes
+    drawn = readings.drawn.notes(readings.event, readings.stored, readings.live) if changes else ()
     sealed = (
-        _hopeless(session, readings, kinds) or _sealed(session, readings, merged, kinds.made)
+        _hopeless(session, readings, kinds) or _sealed(session, readings, changes, kinds.made)
         if changes
         else Sealed(Seals({}))
     )
     if isinstance(sealed, Reason):
         return Failure(sealed)
-    return Preview(
+    return HelmPreview(
         Diff(place.stack.id, changes),
-        notes=(*_notes(session, readings, merged), *kinds.notes()),
+        notes=(*hooked.notes, *drawn, *readings.notes, *_notes(session, readings, merged), *kinds.notes()),
         fingerprint=hashlib.sha256(readings.render).hexdigest(),
         plan=_plan(changes, readings, sealed, kinds.made) if keep else None,
         shape=tuple(_shape(item) for item in readings.items),
         seals=sealed.seals,
+        hooks=readings.hooks,
     )
 
 
@@ -70,13 +77,14 @@ def _hopeless(session: Session, readings: Readings, kinds: CustomKinds) -> Reaso
     )
 
 
-def _sealed(session: Session, readings: Readings, merged: Merged, crds: Sequence[Item]) -> Sealed | Reason:
+def _sealed(session: Session, readings: Readings, changes: Sequence[Change], crds: Sequence[Item]) -> Sealed | Reason:
     """Seal what the chart renders for the row. Where the release itself is on it, that is all of its objects."""
     cluster_kinds = manifests.clusterwide(readings.start.items if readings.start else ())
     items = [manifests.placed(item, cluster_kinds) for item in readings.items if not item.only_a_test]
-    stated = at((change.address for change in merged.changes), items)
+    stated = at((change.address for change in changes), items)
     stated |= {change.address: items for change in _of_the_release(session, readings.release)}
-    return (readings.sealing or Sealing.start(session)).finish(stated | {item.address: [item] for item in crds})
+    stated |= {item.address: [item] for item in crds}
+    return (readings.sealing or Sealing.start(session)).finish(stated, readings.drawn.inputs)
 
 
 def _plan(changes: tuple[Change, ...], readings: Readings, sealed: Sealed, crds: Sequence[Item]) -> "HelmPlan":
@@ -89,6 +97,8 @@ def _plan(changes: tuple[Change, ...], readings: Readings, sealed: Sealed, crds:
         readings.way,
         crds,
         sealed.going,
+        hooks=readings.hooks,
+        drawn=readings.drawn,
         items=readings.items,
         stored=readings.start.items if readings.start else (),
         live=readings.live,
@@ -99,7 +109,9 @@ def _plan(changes: tuple[Change, ...], readings: Readings, sealed: Sealed, crds:
 def _merged(session: Session, readings: Readings) -> Merged:
     # From another start the plugin shows something else than the deploy will do.
     entries = readings.entries if readings.same_start else ()
+    entries = readings.drawn.entries(entries, {it.address for it in readings.compared}, readings.stored)
     merged = merge(entries, readings.compared, session.place.shows)
+    merged = replace(merged, unseen=tuple({*merged.unseen} - readings.drawn.renamed))
     return merged if readings.same_start and not readings.way.ahead else replace(merged, unseen=())
 
 

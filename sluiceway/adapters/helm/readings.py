@@ -19,11 +19,14 @@ from sluiceway.adapters.helm import (
 from sluiceway.adapters.helm.commands import PLAIN, Way
 from sluiceway.adapters.helm.comparison import Compared, compare, stands_twice
 from sluiceway.adapters.helm.crds import Crds
+from sluiceway.adapters.helm.drawn import Drawn
 from sluiceway.adapters.helm.history import History, history_of
+from sluiceway.adapters.helm.hooks import Hooks, skipped
 from sluiceway.adapters.helm.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Event, Item
 from sluiceway.adapters.helm.release import DEPLOYED, UNINSTALLED, Release
 from sluiceway.adapters.helm.sealing import Sealing
+from sluiceway.adapters.helm.second_render import SecondRender
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.structured import Entry
 from sluiceway.adapters.kubernetes.ends import answered
@@ -57,6 +60,20 @@ class Readings:
     live: Live = field(default_factory=Live, repr=False)
     """What the cluster holds of the release and of the render; read only where a deploy has something to do."""
     history: History = field(default_factory=History)
+    drawn: Drawn = field(default_factory=Drawn)
+    """What the chart draws; ``items`` have its marks."""
+    notes: tuple[str, ...] = ()
+    """What helm said as it rendered."""
+
+    @property
+    def stored(self) -> Sequence[Item]:
+        """What the revision holds that an upgrade starts from."""
+        return self.start.items if self.start else ()
+
+    @property
+    def hooks(self) -> Hooks:
+        """The hooks of a deploy."""
+        return Hooks(self.items, self.release, self.start, helm_3=self.way.validate)
 
     @property
     def same_start(self) -> bool:
@@ -120,13 +137,37 @@ def _ours(session: Session, version: Outcome, chart: Running | None, revisions: 
     if isinstance(found, Reason):
         return found
     readings = _placed(Readings((), compared, last, start, items, render, way, found, history=history))
-    readings = replace(readings, sealing=_sealing(session, readings.compared, way))
-    if readings.same_start and all(it.op == "same" for it in compared) and not found.items:
-        return readings
-    live = lookup.read(session, _wanted(session, readings))
-    if isinstance(live, Reason):
-        return live
-    return recovery.unread_revision(session.target, history, live) or replace(readings, live=live)
+    readings = replace(
+        readings, sealing=_sealing(session, readings.compared, way), notes=tuple(skipped(outcome.stderr))
+    )
+    return _looked_closer(session, readings)
+
+
+def _looked_closer(session: Session, readings: Readings) -> Readings | Reason:
+    """Where a deploy has something to do: read the cluster, and side by side with that find what the chart draws."""
+    pending = _is_pending(readings)
+    second = SecondRender.start(session, readings.items, readings.way, pending=pending)
+    live = _live(session, readings) if pending and not second.numbered else Live()
+    drawn = second.finish()
+    if isinstance(drawn, Reason):
+        return drawn
+    if drawn.paths:
+        stored = [manifests.placed(it, readings.way.cluster_kinds) for it in readings.stored]
+        readings = replace(readings, items=drawn.items, compared=compare(drawn.stored(stored), drawn.items))
+    if second.numbered and _is_pending(readings):  # only now are the names known
+        live = _live(session, readings)
+    return live if isinstance(live, Reason) else replace(readings, live=live, drawn=drawn)
+
+
+def _is_pending(readings: Readings) -> bool:
+    return not readings.same_start or any(it.op != "same" for it in readings.compared) or bool(readings.crds.items)
+
+
+def _live(session: Session, readings: Readings) -> Live | Reason:
+    live = lookup.read(session, [*_wanted(session, readings), *readings.hooks.wanted(session)])
+    return (
+        live if isinstance(live, Reason) else recovery.unread_revision(session.target, readings.history, live) or live
+    )
 
 
 def _placed(readings: Readings) -> Readings:
@@ -222,7 +263,7 @@ def _items(session: Session, render: bytes) -> list[Item] | Reason:
         items = manifests.read(manifests.decoded(render), session.target.namespace)
     except manifests.UnreadableManifest as error:
         return unreadable(f"the render: {error.place}", error.expected)
-    for first, second in stands_twice(items):
+    for first, second in stands_twice(item for item in items if not item.only_a_test):
         return twice(first, second)
     return items
 

@@ -62,17 +62,18 @@ def _way_out(session: Session, history: History, last: Release) -> str:
 
 def _forget(target: Target, revision: int) -> str:
     return (
-        f"`kubectl delete secret {_record(target, revision).name} {target.namespace_flag()}` makes helm forget "
+        f"`kubectl delete secret {record(target, revision).name} {target.namespace_flag()}` makes helm forget "
         f"revision {revision}, and leaves every object as it is. Then `sluiceway drift` shows what is to do."
     )
 
 
 def next_record(target: Target, history: History) -> Named:
     """Return the Secret in which helm will store the next revision."""
-    return _record(target, history.last + 1)
+    return record(target, history.last + 1)
 
 
-def _record(target: Target, revision: int) -> Named:
+def record(target: Target, revision: int) -> Named:
+    """Return the Secret in which helm stores a revision."""
     return Named("v1", "Secret", target.namespace, f"sh.helm.release.v1.{target.release}.v{revision}")
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm import manifests, rendering
+from sluiceway.adapters.helm import inputs, manifests, rendering
 from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.plan import HelmPlan
 from sluiceway.adapters.helm.session import Session
@@ -25,7 +25,9 @@ def other_render(session: Session, plan: HelmPlan) -> Failure | None:
         items = manifests.read(manifests.decoded(outcome.stdout), session.target.namespace)
     except manifests.UnreadableManifest as error:
         return Failure(unreadable(f"the render: {error.place}", error.expected))
-    objects = _differing(plan.items, (manifests.placed(item, plan.way.cluster_kinds) for item in items))
+    objects = _differing(plan.items, plan.drawn.marked([manifests.placed(it, plan.way.cluster_kinds) for it in items]))
+    if not objects and plan.drawn.paths and plan.drawn.inputs != inputs.digest(session):
+        objects = sorted_unique(address for address, _ in plan.drawn.paths)
     return Failure(_moved(objects), moved=True) if objects else None
 
 
@@ -48,8 +50,8 @@ def _moved(objects: tuple[str, ...]) -> Reason:
     return Reason(
         "preparation-failed",
         f"the chart renders something else than it did for the preview: {listed(objects)}",
-        "If it does so each time, it renders something by chance (a password, a certificate, the time) and never "
-        "deploys: make that once, outside of the chart. Else the stack was changed since: preview again.",
+        "Preview again: the stack, or what its chart looks up, was changed since. If this happens each time, the chart "
+        "leaves something to chance that two renders may not show, as the order of `keys` without `sortAlpha`.",
         detail="random-render",
         names={"objects": ", ".join(objects)},
     )

@@ -47,8 +47,8 @@ class Sealing:
         wanted = [*(() if key else (_key_object(session),)), *going.values(), *secrets.values()]
         return cls(session, key, going, secrets, Lookup.start(session, wanted, validate=validate) if wanted else None)
 
-    def finish(self, stated: Mapping[str, Sequence[Item]]) -> Sealed | Reason:
-        """Seal what goes out for each address of a row."""
+    def finish(self, stated: Mapping[str, Sequence[Item]], inputs: str = "") -> Sealed | Reason:
+        """Seal what goes out for each address of a row. The ``inputs`` of a chart that draws may hold secrets."""
         uids = self.lookup.wait() if self.lookup else {}
         if isinstance(uids, Reason):
             return uids
@@ -63,8 +63,8 @@ class Sealing:
         objects = [
             Stated(
                 address,
-                [[item.tree for item in sorted(items, key=lambda item: item.key)], going.get(address), ""],
-                secret=any(item.object.is_secret for item in items),
+                [[item.tree for item in sorted(items, key=lambda item: item.key)], going.get(address), inputs],
+                secret=bool(inputs) or any(item.object.is_secret for item in items),
                 salt=salts.get(address, ""),
             )
             for address, items in sorted(stated.items())

@@ -59,16 +59,18 @@ def _unread(file: Path, root: Path) -> Iterator[Unread]:
         above += document.count("\n")
 
 
-def _values_in(file: Path, root: Path) -> Iterator[str]:
-    """Yield the values of every document of a file: Helm 4 merges them, Helm 3 reads the first."""
-    text = text_of(file, root)
-    if isinstance(text, Unread):
-        return
+def documents(text: str) -> Iterator[Any]:
+    """Yield the documents of a file, or why each can't be read: Helm 4 merges them, Helm 3 reads the first."""
     for document in _SEPARATOR.split(text):
         try:
-            yield from _scalars(goyaml.load(document))
-        except goyaml.UnreadableYAML:
-            continue
+            yield goyaml.load(document)
+        except goyaml.UnreadableYAML as error:
+            yield Unread("is no YAML", error.line)
+
+
+def _values_in(file: Path, root: Path) -> Iterator[str]:
+    text = text_of(file, root)
+    return _scalars(None if isinstance(text, Unread) else list(documents(text)))
 
 
 def _scalars(node: Any) -> Iterator[str]:

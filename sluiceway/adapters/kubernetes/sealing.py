@@ -52,7 +52,7 @@ def seal(key: str, objects: Sequence[Stated]) -> Seals:
     """
     if not key:
         return NO_KEY
-    texts = {stated.address: _canonical(stated.tree) for stated in objects}
+    texts = {stated.address: canonical(stated.tree) for stated in objects}
     secrets = [stated for stated in objects if stated.secret]
     slow = b""
     if secrets:
@@ -66,7 +66,7 @@ def seal(key: str, objects: Sequence[Stated]) -> Seals:
     )
 
 
-def _canonical(tree: Any) -> bytes:
+def canonical(tree: Any) -> bytes:
     """Return a tree as JSON that is the same for the same values, however they were written."""
     return json.dumps(_plain(tree), sort_keys=True, separators=(",", ":")).encode()
 

@@ -1,0 +1,160 @@
+"""What two renders tell of what a chart draws, and what is covered all the same."""
+
+import json
+import tarfile
+from io import BytesIO
+from pathlib import Path
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from sluiceway.adapters.helm import inputs
+from sluiceway.adapters.helm.commands import Way
+from sluiceway.adapters.helm.drawn import MARK, Drawn, between
+from sluiceway.adapters.helm.lookup import Live
+from sluiceway.adapters.helm.plan import HelmPlan
+from sluiceway.adapters.helm.render_check import other_render
+from sluiceway.adapters.helm.second_render import SecondRender
+from sluiceway.adapters.helm.session import Session
+from sluiceway.model.reasons import Reason
+from tests.adapters.helm.answering import printed, world
+from tests.adapters.helm.made import Tree, config, hook, made, manifest, said, stored, structured
+from tests.adapters.helm.scenes import OLD, RENDER, PreviewScene
+from tests.adapters.helm.test_hooks import read
+
+DRAWS = "{{ randAlphaNum 8 }}"
+TEMPLATE = "web/templates/a.yaml"
+
+
+def login(password: str, user: str = "app") -> Tree:
+    return made("Secret", "login", stringData={"user": user, "key-name": password})
+
+
+def job(name: str) -> Tree:
+    return hook(made("Job", name, "batch/v1"))
+
+
+def drawn(first: list[Tree], second: list[Tree], revision: int = 1) -> Drawn:
+    found = between(read(*first), read(*second), revision)
+    assert isinstance(found, Drawn), found
+    return found
+
+
+def stack(root: Path, files: dict[str, str], *renders: Tree) -> Session:
+    place = world(root, {RENDER: [printed(manifest(tree)) for tree in renders]}, valuesFiles=["prod.yaml"]).place
+    for name, text in {"prod.yaml": "", **files}.items():
+        (place.directory / name).parent.mkdir(parents=True, exist_ok=True)
+        (place.directory / name).write_text(text)
+    return Session.at(place)
+
+
+def finished(session: Session, first: Tree, *, pending: bool = True) -> Drawn:
+    found = SecondRender.start(session, read(first), Way(upgrade=True), pending=pending).finish()
+    assert isinstance(found, Drawn), found
+    return found
+
+
+@given(st.lists(st.text("abc123", min_size=1), min_size=3, max_size=3, unique=True))
+def test_whatever_is_drawn_the_marked_render_is_the_same(draws: list[str]) -> None:
+    first, second, third = ([OLD, login(it), job(f"run-{it}"), job(f"run-{it}x")] for it in draws)
+    found = drawn(first, second)
+    assert found.items == found.marked(read(*third)) == read(OLD, login(MARK), job("run-*"), job("run-*2"))
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "name"),
+    [
+        ("db2-migrate-xk3", "db2-migrate-xq9", "db2-migrate-*"),
+        ("migrate-2026-12-25-10-00-01", "migrate-2026-12-25-10-00-02", "migrate-*"),
+        ("ab", "ac", "*"),
+        ("db1-migrate-1", "db1-migrate-7", "db1-migrate-7"),
+    ],
+)
+def test_a_name_keeps_what_every_draw_has(first: str, second: str, name: str) -> None:
+    assert drawn([job(first)], [job(second)], 7).items == read(job(name))
+
+
+@pytest.mark.parametrize("second", [[config(drawn_key="one")], [], [OLD, login("a")]])
+def test_drawn_fields_and_objects_get_no_row(second: list[Tree]) -> None:
+    found = between(read(OLD), read(*second))
+    assert isinstance(found, Reason)
+    assert (found.detail, "drawn_key" in found.text) == ("random-render", False)
+
+
+def test_a_new_name_of_a_hook_or_a_draw_that_no_upgrade_makes_is_no_change() -> None:
+    first, second, third = ([job(f"run-{it}"), hook(config(k=it), "pre-install"), login(it)] for it in "abc")
+    found = drawn(first, second)
+    assert found.stored(read(*third)) == [*found.items[:2], *read(login("c"))]
+
+
+def test_the_notes_tell_a_first_draw_from_one_over_a_value_and_name_no_key() -> None:
+    found = drawn([login("a")], [login("b")])
+    (new,), (anew,) = found.notes("install", (), Live()), found.notes("upgrade", read(login("c")), Live())
+    assert (new.startswith("drawn by"), anew.startswith("DRAWN ANEW")) == (True, True)
+    assert all("Secret/shop/login (data)" in note and "key-name" not in note for note in (new, anew))
+
+
+def test_the_plugins_entries_of_tests_are_on_no_row(tmp_path: Path) -> None:
+    old, ours, its = (hook(made("Pod", f"test-{it}"), "test,test-success") for it in "abc")
+    diff = printed(structured(said("REMOVE", old), said("ADD", its)))
+    assert PreviewScene(tmp_path, diff, printed(manifest(OLD, ours)), release=printed(stored(OLD, old))).changes() == []
+
+
+@pytest.mark.parametrize(
+    ("files", "again"),
+    [
+        ({TEMPLATE: DRAWS}, True),
+        ({TEMPLATE: '{{ printf "}}%s" (\n  uuidv4) }}'}, True),
+        ({"prod.yaml": f"for_tpl: '{DRAWS}'"}, True),
+        ({"web/charts/db/templates/_a.tpl": DRAWS}, True),
+        ({"web/charts/db.tgz": "no package"}, True),
+        ({TEMPLATE: '{{ tpl (.Files.Get "conf/a") . }}', "web/conf/a": DRAWS}, True),
+        ({"web/requirements.yaml": "dependencies: [{name: db, repository: 'oci://example.com/db'}]"}, True),
+        ({TEMPLATE: "# for now\n{{- /* no uuidv4 */}}{{ .Values.now }}", "web/conf/a": DRAWS}, False),
+        ({TEMPLATE: '{{ "\\' * 50_000 + "{{/*" * 50_000}, False),
+    ],
+)
+def test_only_a_chart_that_may_draw_is_rendered_twice(tmp_path: Path, files: dict[str, str], again: bool) -> None:
+    session = stack(tmp_path, files, login("b"))
+    assert not finished(session, login("a"), pending=False).paths
+    assert bool(finished(session, login("a")).paths) == again
+
+
+def test_a_hook_that_is_named_after_the_revision_gets_the_next_one(tmp_path: Path) -> None:
+    release = {"version": 5, "hooks": [{"manifest": json.dumps(job("migrate-5"))}]}
+    here = world(tmp_path, {"helm upgrade": printed(json.dumps(release))}, chart="repo/web", version="1.0.0")
+    assert finished(Session.at(here.place), job("migrate-1")).items == read(job("migrate-5"))
+    assert ["--dry-run=server" in line for line in here.runner.lines] == [True]
+
+
+@pytest.mark.parametrize(
+    ("third", "file", "text", "moved"),
+    [
+        (login("c"), "prod.yaml", "# a comment\nhost: 'a'", False),
+        (login("c"), "web/notes.txt", "read by no template", False),
+        (login("c"), "prod.yaml", "host: b", True),
+        (login("c"), TEMPLATE, f"{DRAWS}@elsewhere", True),
+        (login("c", "root"), "prod.yaml", "host: a", True),
+    ],
+)
+def test_all_but_the_draw_has_to_stay(tmp_path: Path, third: Tree, file: str, text: str, moved: bool) -> None:
+    session = stack(tmp_path, {TEMPLATE: DRAWS, "prod.yaml": "host: a"}, login("b"), third)
+    found = finished(session, login("a"))
+    (session.place.directory / file).write_text(text)
+    failure = other_render(session, HelmPlan((), items=found.items, drawn=found))
+    assert (failure and failure.moved) == (moved or None)
+
+
+def test_a_package_counts_by_its_files(tmp_path: Path) -> None:
+    session = stack(tmp_path, {"web/charts/db.tgz": ""})
+
+    def packed(text: str, at: int) -> str:
+        member = tarfile.TarInfo("db/templates/a.yaml")
+        member.size, member.mtime = len(text), at
+        with tarfile.open(session.place.directory / "web/charts/db.tgz", "w:gz") as package:
+            package.addfile(member, BytesIO(text.encode()))
+        return inputs.digest(session)
+
+    assert packed("a", 1) == packed("a", 2) != packed(DRAWS, 2)
+    assert inputs.words(session) == {"randAlphaNum", "8"}

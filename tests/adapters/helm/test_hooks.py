@@ -1,0 +1,230 @@
+"""What the hooks of a deploy do to the objects of their names, and whose those are."""
+
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm.hooks import Foreseen, Hooks
+from sluiceway.adapters.helm.lookup import Live, Named
+from sluiceway.adapters.helm.manifests import BEFORE, FAILED, HOOK, HOOK_DELETE, SUCCEEDED, Item
+from sluiceway.adapters.helm.recovery import record
+from sluiceway.adapters.helm.release import Release
+from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.model.reasons import Reason
+from tests.adapters.helm.answering import printed, world
+from tests.adapters.helm.made import Tree, config, made, manifest, stored
+from tests.adapters.helm.scenes import OLD, RELEASE, PreviewScene
+
+EARLY, ENDED, LATE = (f"2026-01-0{day}T00:00:00Z" for day in (1, 2, 3))
+SETTINGS, CLAIM = config("settings", k="v"), made("PersistentVolumeClaim", "data")
+INSTANCE = "app.kubernetes.io/instance"
+NOT_OURS = "is not this release's: ConfigMap/shop/settings"
+
+
+def job(image: str = "migrate:1", **spec: Any) -> Tree:
+    return made("Job", "migrate", "batch/v1", spec={"template": {"spec": {"containers": [{"image": image}]}}, **spec})
+
+
+def about(tree: Tree, **metadata: Any) -> Tree:
+    return {**tree, "metadata": {**tree["metadata"], **metadata}}
+
+
+def hook(tree: Tree, policy: str | None = None, events: str = "pre-install,pre-upgrade") -> Tree:
+    return about(tree, annotations={HOOK: events} | ({} if policy is None else {HOOK_DELETE: policy}))
+
+
+def left(tree: Tree, manager: str = "helm", operation: str = "Apply", at: str = EARLY) -> Tree:
+    """Return the object as the cluster holds it."""
+    fields: Tree = {"f:metadata": {"f:annotations": {f"f:{HOOK}": {}}}}
+    entry = {"manager": manager, "operation": operation, "time": at, "fieldsType": "FieldsV1", "fieldsV1": fields}
+    return about(tree, creationTimestamp=at, managedFields=[entry])
+
+
+def marked(tree: Tree, release: str = "web") -> Tree:
+    return about(tree, annotations={"meta.helm.sh/release-name": release, "meta.helm.sh/release-namespace": "shop"})
+
+
+def read(*trees: Tree) -> list[Item]:
+    return manifests.read(manifest(*trees), "shop")
+
+
+def upgrade(*chart: Tree, before: list[Tree] | None = None, revision: int = 1) -> Hooks:
+    last = Release("deployed", revision, read(*(chart if before is None else before)))
+    return Hooks(read(*chart), last, last)
+
+
+def foreseen(root: Path, hooks: Hooks, *there: Tree, earlier: Tree = OLD) -> Foreseen | Reason:
+    session = Session.at(world(root, {RELEASE: printed(stored(earlier, state="failed", revision=2))}).place)
+    objects = dict.fromkeys(hooks.wanted(session)) | {Named.of(item.object): item.object for item in read(*there)}
+    if hooks.last:
+        objects[record(session.target, hooks.last.revision)] = LiveObject(left(made("Secret"), at=ENDED))
+    return hooks.foresee(session, Live(objects), ())
+
+
+def ops(found: Foreseen | Reason) -> list[str]:
+    assert isinstance(found, Foreseen), found
+    return [change.op for change in found.changes]
+
+
+def words(found: Foreseen | Reason) -> str:
+    return f"refused: {found.text}" if isinstance(found, Reason) else "\n".join(found.notes)
+
+
+@pytest.mark.parametrize(
+    ("policy", "there", "gone"),
+    [
+        (None, ["replace"], ["create"]),
+        (f" {BEFORE.upper()} ,odd", ["replace"], ["create"]),
+        (f"{BEFORE},{SUCCEEDED}", ["delete"], []),
+        (SUCCEEDED, ["delete"], []),
+        (FAILED, [], ["create"]),
+        ("odd", [], ["create"]),
+        ("", [], ["create"]),
+    ],
+)
+def test_the_policy_decides_what_becomes_of_the_object(
+    tmp_path: Path, policy: str | None, there: list[str], gone: list[str]
+) -> None:
+    tree = hook(SETTINGS, policy)
+    assert ops(foreseen(tmp_path / "there", upgrade(tree), left(tree))) == there
+    assert ops(foreseen(tmp_path / "gone", upgrade(tree))) == gone
+
+
+@pytest.mark.parametrize("events", ["pre-install", "test", "pre-delete"])
+def test_a_hook_that_this_deploy_does_not_run_touches_nothing(tmp_path: Path, events: str) -> None:
+    assert foreseen(tmp_path, upgrade(hook(SETTINGS, events=events)), SETTINGS) == Foreseen()
+
+
+@pytest.mark.parametrize(
+    ("events", "policy", "stays_plain", "op"),
+    [
+        ("pre-upgrade", None, False, "delete"),
+        ("post-upgrade", FAILED, False, "replace"),
+        ("pre-upgrade", f"{BEFORE},{SUCCEEDED}", True, "replace"),
+        ("post-upgrade", f"{BEFORE},{SUCCEEDED}", True, "delete"),
+    ],
+)
+def test_a_hook_with_the_name_of_a_plain_object(
+    tmp_path: Path, events: str, policy: str | None, stays_plain: bool, op: str
+) -> None:
+    hooks = upgrade(hook(SETTINGS, policy, events), *[SETTINGS][:stays_plain], before=[SETTINGS])
+    assert ops(foreseen(tmp_path, hooks, marked(SETTINGS))) == [op]
+
+
+def test_it_is_the_list_that_is_a_hook_and_not_what_it_holds() -> None:
+    of_list, of_item = read(hook(made("List", items=[SETTINGS])), made("List", items=[hook(CLAIM)]))
+    assert (of_list.hook, of_list.made_by("upgrade"), of_item.hook) == (True, True, False)
+
+
+def test_the_row_is_the_same_after_the_cluster_removed_a_finished_job(tmp_path: Path) -> None:
+    tree = hook(job(ttlSecondsAfterFinished=60))
+    there = foreseen(tmp_path / "there", upgrade(tree), left(tree))
+    assert (ops(there), there) == (["replace"], foreseen(tmp_path / "gone", upgrade(tree)))
+
+
+@pytest.mark.parametrize(
+    ("tree", "there", "note"),
+    [
+        (hook(job(), SUCCEEDED), False, "also runs: Job migrate"),
+        (hook(job(), FAILED), False, "no later deploy can run it while it is there: Job migrate"),
+        (hook(CLAIM), True, "DATA IS LOST: this deploy deletes PersistentVolumeClaim data"),
+        (hook(CLAIM), False, "every later deploy will delete PersistentVolumeClaim data"),
+        (hook(SETTINGS, "hook-suceeded"), False, "helm passes over an unknown word"),
+    ],
+)
+def test_notes(tmp_path: Path, tree: Tree, there: bool, note: str) -> None:
+    assert note in words(foreseen(tmp_path, upgrade(tree), *[left(tree)][:there]))
+
+
+def test_a_stack_in_sync_says_that_helm_skips_an_unknown_event(tmp_path: Path) -> None:
+    render = printed(manifest(OLD), 'level=INFO msg="skipping unknown hooks" hookTypes=pre-instal\n')
+    row = PreviewScene(tmp_path, render=render).row()
+    assert (row.diff.changes, ["unknown event" in note for note in row.notes]) == ((), [True])
+
+
+# what is left over
+
+KEPT_JOB = hook(job(), FAILED)
+
+
+def test_helm_4_does_not_run_a_job_that_is_left_over(tmp_path: Path) -> None:
+    found = foreseen(tmp_path, upgrade(KEPT_JOB), left(KEPT_JOB))
+    assert isinstance(found, Foreseen)
+    assert found.idle == ("Job.batch/shop/migrate",)
+    assert words(found).startswith("does NOT run again: Job migrate.")
+
+
+@pytest.mark.parametrize(
+    ("helm_3", "there", "why"),
+    [
+        (True, left(KEPT_JOB), "existing already"),
+        (False, left(KEPT_JOB, operation="Update"), "existing already"),
+        (False, left(KEPT_JOB) | {"status": {"conditions": [{"type": "Failed", "status": "True"}]}}, "it has failed"),
+        (False, left(hook(job("migrate:0"), FAILED)), "changes its pod template"),
+    ],
+)
+def test_what_helm_would_fail_on_is_refused(tmp_path: Path, helm_3: bool, there: Tree, why: str) -> None:
+    said = words(foreseen(tmp_path, replace(upgrade(KEPT_JOB), helm_3=helm_3), there))
+    assert why in said
+    assert "`kubectl delete job.batch/migrate --namespace=shop`" in said
+
+
+@pytest.mark.parametrize(
+    "tree", [hook(CLAIM, FAILED), hook(made("CustomResourceDefinition", "a", "apiextensions.k8s.io/v1"))]
+)
+def test_nobody_is_told_to_delete_what_holds_data(tmp_path: Path, tree: Tree) -> None:
+    said = words(foreseen(tmp_path, replace(upgrade(tree), helm_3=True), left(tree)))
+    assert (said.startswith("refused"), "delete" in said) == (True, False)
+
+
+def test_helm_3_fails_on_a_hook_that_meets_itself(tmp_path: Path) -> None:
+    hooks = Hooks(read(hook(SETTINGS, FAILED, "pre-install,post-install")), helm_3=True)
+    assert words(foreseen(tmp_path, hooks)).startswith("refused: helm would make a hook twice")
+
+
+# whose it is
+
+LABELLED = hook(about(SETTINGS, labels={INSTANCE: "web"}))
+
+
+@pytest.mark.parametrize(
+    "there",
+    [
+        SETTINGS,
+        left(LABELLED, "kubectl-create"),
+        left(LABELLED, at=LATE),
+        left(about(LABELLED, labels={INSTANCE: "other"})),
+        marked(left(LABELLED), "other"),
+    ],
+    ids=["by hand", "a copy by hand", "after our last deploy", "another's label", "another's marks"],
+)
+def test_an_object_that_took_the_place_of_the_hooks_own_is_refused(tmp_path: Path, there: Tree) -> None:
+    assert NOT_OURS in words(foreseen(tmp_path, upgrade(LABELLED), there))
+
+
+def test_a_hook_that_the_release_never_ran_is_another_ones(tmp_path: Path) -> None:
+    tree = hook(SETTINGS, events="pre-upgrade")
+    assert NOT_OURS in words(foreseen(tmp_path / "upgrade", upgrade(tree), left(tree)))
+    assert NOT_OURS in words(foreseen(tmp_path / "install", Hooks(read(hook(SETTINGS))), left(tree)))
+
+
+@pytest.mark.parametrize("there", [left(LABELLED), marked(SETTINGS)])
+def test_an_install_replaces_what_names_its_release(tmp_path: Path, there: Tree) -> None:
+    assert ops(foreseen(tmp_path, Hooks(read(LABELLED)), there)) == ["replace"]
+
+
+def test_the_hook_of_a_deploy_that_was_rolled_back_is_the_releases(tmp_path: Path) -> None:
+    tree = hook(SETTINGS)
+    hooks = upgrade(tree, before=[OLD], revision=3)
+    assert ops(foreseen(tmp_path / "ours", hooks, left(tree), earlier=tree)) == ["replace"]
+    assert NOT_OURS in words(foreseen(tmp_path / "never", hooks, left(tree)))
+
+
+def test_what_may_not_be_read_is_not_deleted_unseen(tmp_path: Path) -> None:
+    hooks, denied = upgrade(hook(SETTINGS)), Reason("tool-error", "may not get it")
+    live = Live(denied={Named.of(hooks.items[0].object): denied})
+    assert hooks.foresee(Session.at(world(tmp_path, {}).place), live, ()) is denied
