@@ -73,6 +73,7 @@ nav:
       - helm-crds.md
       - helm-hooks.md
       - helm-drawn.md
+      - helm-failures.md
       - dashboard.md
       - troubleshooting.md
       - messages.md

@@ -79,8 +79,8 @@ def test_an_upgrade_that_was_killed_is_pending_and_named(shop: HelmRepo) -> None
 
     reason = shop.preview().row["reason"]
     assert (reason["detail"], reason["names"]) == ("release-pending", {"release": "app", "namespace": space})
-    assert f"A rollback could delete Deployment.apps/{space}/web" in reason["text"]
-    gets_out(shop, reason["text"], f"kubectl delete secret sh.helm.release.v1.app.v2 --namespace={space}")
+    assert f"Going back to revision 1 could delete Deployment.apps/{space}/web" in reason["text"]
+    gets_out(shop, reason["text"], f"helm rollback app 2 --namespace={space}")
 
 
 def test_an_install_that_was_killed_is_pending_and_named(shop: HelmRepo) -> None:

@@ -71,7 +71,7 @@ def test_what_a_failed_first_deploy_leaves_is_listed(shop: HelmRepo) -> None:
     shop.chart(config_map("one"), kept, hook(config_map("hook"), "pre-install"), INVALID)
     done = shop.put_out_fails().row["done"]
     assert shop.config_maps(place) == {"hook", "kept"}
-    assert done == [f"applied ConfigMap/{place}/hook", f"applied ConfigMap/{place}/kept", f"applied Namespace/{place}"]
+    assert done["applied"] == [f"ConfigMap/{place}/hook", f"ConfigMap/{place}/kept", f"Namespace/{place}"]
 
 
 def test_a_stack_that_does_not_wait_deploys_what_is_never_ready(shop: HelmRepo) -> None:
@@ -86,7 +86,7 @@ def test_an_install_that_helm_could_not_record_has_failed(shop: HelmRepo) -> Non
     shop.configure(shop.stack(createNamespace=True))  # the account may not even get namespaces
     as_robot(shop, "create,patch")
     row = shop.put_out_fails().row
-    assert row["done"] == [f"applied ConfigMap/{shop.namespace}/one"]
+    assert row["done"]["applied"] == [f"ConfigMap/{shop.namespace}/one"]
     first = uid(shop, "one")
     del shop.environment["HELM_KUBEASUSER"]
     assert shop.follow(row["reason"]["text"]).startswith("helm rollback app 1 ")
@@ -99,7 +99,7 @@ def test_what_helm_may_not_delete_is_not_called_deleted(shop: HelmRepo) -> None:
     shop.chart(config_map("two"))
     answer = shop.deploy(shop.preview().row["hash"])
     assert shop.config_maps() == {"one", "two"}
-    assert answer.row["done"] == [f"applied ConfigMap/{shop.namespace}/two"]
+    assert answer.row["done"] == {"applied": [f"ConfigMap/{shop.namespace}/two"], "deleted": []}
 
 
 @pytest.mark.parametrize(
@@ -107,7 +107,7 @@ def test_what_helm_may_not_delete_is_not_called_deleted(shop: HelmRepo) -> None:
     [
         ({3: "failed", 4: "pending-upgrade"}, "helm rollback app 2 "),
         ({1: "deployed", 2: "failed", 3: "pending-rollback"}, "helm rollback app 1 "),
-        ({1: "failed", 2: "pending-upgrade"}, "kubectl delete secret sh.helm.release.v1.app.v2 "),
+        ({1: "failed", 2: "pending-upgrade"}, "helm rollback app 2 "),
         ({1: "uninstalling"}, "helm rollback app 1 "),
         ({1: "unknown"}, "helm rollback app 1 "),
         ({10: "uninstalled"}, "helm rollback app 10 "),

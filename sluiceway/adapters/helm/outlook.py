@@ -3,10 +3,15 @@
 from collections.abc import Iterator
 
 from sluiceway.adapters.helm import namespaces, rollback
+from sluiceway.adapters.helm.comparison import comparable
 from sluiceway.adapters.helm.lookup import Named
 from sluiceway.adapters.helm.readings import Readings
 from sluiceway.adapters.helm.release import DEPLOYED, SUPERSEDED, Release
 from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.kubernetes.managed_fields import entries_of
+from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.model.paths import write_path
+from sluiceway.model.trees import MISSING, at_path, leaves
 
 
 def notes(session: Session, readings: Readings) -> Iterator[str]:
@@ -42,6 +47,26 @@ def _loose_ends(readings: Readings, last: Release) -> Iterator[str]:
     there = (item.address for item in last.items if not item.hook and readings.live.get(Named.of(item.object)))
     if left := [address for address in there if address not in known]:
         yield f"left by revision {last.revision} and not in the chart, so no deploy deletes it: {', '.join(left)}"
+    if fields := list(_added_fields(readings, last)):
+        yield (
+            f"set by revision {last.revision} and not in the chart, and helm may leave it (take it out by hand): "
+            f"{listed(fields)}"
+        )
     skipped = [item.address for item in readings.items if item.made_by("install") and not item.made_by(readings.event)]
     if skipped and readings.history.newest(DEPLOYED, SUPERSEDED) is None:
         yield f"the install never ended, and this deploy is an upgrade, which does not run: {', '.join(skipped)}"
+
+
+def _added_fields(readings: Readings, last: Release) -> Iterator[str]:
+    """Yield the live fields that only ``last`` states: a client-side upgrade takes out only what its start had."""
+    failed = {item.key: item for item in last.items if not item.hook}
+    for it in readings.compared:
+        item = failed.get(it.after.key) if it.after else None
+        live = readings.live.get(Named.of(item.object)) if item else None
+        if not item or not live or any(entry.applied_by("helm") for entry in entries_of(live)):
+            continue
+        known = [comparable(side) for side in (it.before, it.after) if side]
+        there = (path for path in leaves(comparable(item)) if at_path(live.tree, path) is not MISSING)
+        added = (path for path in there if all(at_path(tree, path) is MISSING for tree in known))
+        written = dict.fromkeys(write_path(path[:1] if live.is_secret else path) for path in added)
+        yield from (f"{path} of {it.address}" for path in written)

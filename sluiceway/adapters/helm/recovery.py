@@ -32,32 +32,44 @@ def blocked(session: Session, history: History, last: Release | Reason | None) -
 
 
 def _way_out(session: Session, history: History, last: Release) -> str:
-    """Name a rollback where it deletes nothing, always with its revision: without, helm takes a failed one too."""
+    """Name a rollback that deletes nothing: to the last good revision, else to the one that was cut off."""
     target = session.target
-    forget = _forget(target, last.revision)
-    goes_back = last.state in ("pending-upgrade", "pending-rollback")
-    revision = (history.newest(DEPLOYED) or history.newest(SUPERSEDED)) if goes_back else last.revision
-    if revision is None:
-        return forget
-    back = release.ask(session, revision) if goes_back else last
+    good = history.newest(DEPLOYED) or history.newest(SUPERSEDED)
+    back = release.ask(session, good) if good and last.state in ("pending-upgrade", "pending-rollback") else None
     if not isinstance(back, Release):
+        return _way_on(session, last)
+    if lost := _lost(session, last, back):
+        return f"{_way_on(session, last)} Going back to revision {back.revision} could delete {listed(lost)}."
+    return _rollback(target, back.revision)
+
+
+def _way_on(session: Session, last: Release) -> str:
+    target = session.target
+    way, forget = _rollback(target, last.revision), _forget(target, last.revision)
+    hooks = [item for item in last.items if item.hook]
+    migrates = last.state == "pending-upgrade" and any(item.made_by("upgrade") for item in hooks)
+    if migrates or _lost(session, last, last):
         return forget
-    deleted = rollback.deleted_by_rollback(last.items, back.items)
-    live = lookup.read(session, (Named.of(item.object) for item in deleted))
-    if isinstance(live, Reason):
-        return forget
-    if lost := rollback.at_risk(deleted, live):
-        return f"{forget} A rollback could delete {listed(lost)}."
-    way = (
-        f"`helm rollback {target.release} {revision} {target.namespace_flag()}` puts out revision {revision} again, "
-        "and deletes nothing. Then preview again, also if that ends with an error."
-    )
-    if last.state == "pending-install" and any(item.hook and item.made_by("install") for item in last.items):
+    if last.state == "pending-install" and any(item.made_by("install") for item in hooks):
         return f"{way} It runs no hooks of the install; where they still have to run, {forget}"
     if last.state == UNINSTALLED:
         erase = f"`kubectl delete secret --selector=owner=helm,name={target.release} {target.namespace_flag()}`"
         return f"{way} Or, where the history is not needed, {erase} lets a deploy install anew."
     return way
+
+
+def _lost(session: Session, last: Release, back: Release) -> list[str]:
+    deleted = rollback.deleted_by_rollback(last.items, back.items)
+    live = lookup.read(session, (Named.of(item.object) for item in deleted))
+    return [item.address for item in deleted] if isinstance(live, Reason) else rollback.at_risk(deleted, live)
+
+
+def _rollback(target: Target, revision: int) -> str:
+    """Name the revision always: without, helm goes back by one, to a failed one too."""
+    return (
+        f"`helm rollback {target.release} {revision} {target.namespace_flag()}` puts out revision {revision} again, "
+        "and deletes nothing. Then preview again, also if that ends with an error."
+    )
 
 
 def _forget(target: Target, revision: int) -> str:

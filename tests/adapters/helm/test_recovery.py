@@ -14,7 +14,11 @@ FORGET = "`kubectl delete secret sh.helm.release.v1.web.v2 --namespace=shop`"
 
 def left(root: Path, states: str, last: tuple[Tree, ...] = (OLD,), back: tuple[Tree, ...] = (OLD,)) -> PreviewScene:
     revisions = list(enumerate(states.split(), 1))
-    release = [printed(stored(*last, state=revisions[-1][1], revision=len(revisions))), printed(stored(*back))]
+    good = 1 if "deployed" in states else states.count("superseded")
+    release = [
+        printed(stored(*last, state=revisions[-1][1], revision=len(revisions))),
+        printed(stored(*back, revision=good)),
+    ]
     return PreviewScene(root, release=release, history=printed(history(*revisions)))
 
 
@@ -25,7 +29,7 @@ def left(root: Path, states: str, last: tuple[Tree, ...] = (OLD,), back: tuple[T
         ("superseded pending-install", "`helm rollback web 2 "),
         ("deployed superseded failed pending-rollback", "`helm rollback web 1 "),
         ("superseded superseded failed pending-upgrade", "`helm rollback web 2 "),
-        ("failed pending-upgrade", FORGET),
+        ("failed pending-upgrade", "`helm rollback web 2 "),
         ("superseded uninstalling", "`helm rollback web 2 "),
         ("unknown", "`helm rollback web 1 "),
         ("superseded " * 9 + "uninstalled", "`helm rollback web 10 "),
@@ -44,7 +48,26 @@ def test_no_rollback_is_named_that_would_delete(tmp_path: Path, last: Tree, back
     scene = left(tmp_path, "deployed pending-upgrade", (last,), (back,))
     scene.live = cluster(ADDED) if there else cluster(gone=[ADDED])
     step = scene.refusal().next_step
-    assert (FORGET in step, "ConfigMap/shop/added" in step, "`helm rollback" in step) == (there, there, not there)
+    assert f"`helm rollback web {2 if there else 1} " in step
+    assert ("ConfigMap/shop/added" in step) == there
+
+
+@pytest.mark.parametrize("event", ["pre-upgrade", "pre-rollback"])
+def test_a_revision_is_not_put_out_whose_hook_would_be_skipped_or_delete(tmp_path: Path, event: str) -> None:
+    scene = left(tmp_path, "failed pending-upgrade", (OLD, hook(ADDED, event)))
+    scene.live = cluster(ADDED)
+    step = scene.refusal().next_step
+    assert (FORGET in step, "`helm rollback" in step) == (True, False)
+
+
+@pytest.mark.parametrize("operation", ["Update", "Apply"])
+def test_a_field_of_a_failed_revision_outlives_a_client_side_upgrade(tmp_path: Path, operation: str) -> None:
+    scene = left(tmp_path, "deployed failed", (config("a", k="two", more="x", never="x"),))
+    live = config("a", k="two", more="x")
+    live["metadata"]["managedFields"] = [{"manager": "helm", "operation": operation, "fieldsV1": {"f:data": {}}}]
+    scene.live = cluster(live)
+    told = [note.rpartition(": ")[2] for note in scene.row().notes if note.startswith("set by revision 2")]
+    assert told == (["data.more of ConfigMap/shop/a"] if operation == "Update" else [])
 
 
 def test_a_revision_that_helm_passes_over_blocks_the_next(tmp_path: Path) -> None:
