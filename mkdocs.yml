@@ -74,6 +74,7 @@ nav:
       - helm-hooks.md
       - helm-drawn.md
       - helm-failures.md
+      - ignore-differences.md
       - dashboard.md
       - troubleshooting.md
       - messages.md

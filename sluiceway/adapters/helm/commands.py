@@ -128,7 +128,8 @@ class Commands:
 
     def diff_for_a_person(self, told: Capabilities | None = None) -> Command:
         """Show the same diff as text, with the person's own settings of the plugin (record 0048)."""
-        argv = self._diff_argv("--output=diff", *(("--disable-validation", *told.flags()) if told else ()))
+        anew = ("--normalize-manifests",) if self.target.left else ()  # our post-renderer writes in another form
+        argv = self._diff_argv("--output=diff", *anew, *(("--disable-validation", *told.flags()) if told else ()))
         return replace(self._run(argv, without=("HELM_DEBUG",)), shown=True)
 
     def render(self, way: Way = PLAIN) -> Command:
@@ -205,6 +206,10 @@ class Commands:
         flags = (self.target.namespace_flag(), "--dry-run=server", "--disable-openapi-validation")
         argv = ("helm", "install", "sluiceway-live", str(self.live_chart), *flags)
         return _newer(self._run(argv, without=("HELM_DEBUG",)))
+
+    def plugins(self) -> Command:
+        """Ask where helm looks for plugins."""
+        return self._command("env", "HELM_PLUGINS")
 
     def which_helm(self) -> Command:
         """Ask for helm's version before a render, which decides its flags."""

@@ -5,11 +5,13 @@ It shares nothing with the diff plugin's reading but helm itself, so that what o
 """
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, Literal
 
 from sluiceway.adapters.helm.manifests import Item, Key, clusterwide, decoded_secret, placed
 from sluiceway.adapters.helm.paths import TEXT_MAPS
+from sluiceway.adapters.kubernetes.leaving import leaving
+from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, LeftFields
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import changed_paths
 
@@ -41,7 +43,7 @@ class Compared:
         return self.either.address
 
 
-def compare(before: Iterable[Item], after: Iterable[Item]) -> list[Compared]:
+def compare(before: Iterable[Item], after: Iterable[Item], left: LeftFields = NONE_LEFT) -> list[Compared]:
     """Compare what helm stored with what the chart renders now: an entry for each object of either.
 
     Hooks that only ``helm test`` runs are left out: no deploy makes them. Of two objects with one key the last counts.
@@ -66,6 +68,8 @@ def compare(before: Iterable[Item], after: Iterable[Item]) -> list[Compared]:
             new[address, hook] = turned
         elif turned.made_by("upgrade"):  # it has replaced the old one, and what that said of being kept
             gone[address, hook] = Compared("delete", old[address, hook], None)
+    if left:
+        new |= {key: _as_stored(old[key], new[key], left) for key in old.keys() & new.keys()}
     keys = [*old, *(key for key in new if key not in old)]
     return [gone.get(key) or _compared(old.get(key), new.get(key)) for key in keys]
 
@@ -77,6 +81,17 @@ def stands_twice(items: Iterable[Item]) -> Iterator[tuple[Item, Item]]:
         first = seen.setdefault(item.key, item)
         if first is not item:
             yield first, item
+
+
+def _as_stored(before: Item, after: Item, left: LeftFields) -> Item:
+    """Return an object of the render with the fields that are left to others as helm stored them: they are no change.
+
+    Nor are empty annotations, which Helm 4 drops behind a post-renderer.
+    """
+    tree = after.tree if after.hook else leaving(after.tree, before.tree, left.of(after.object))
+    if tree["metadata"].get("annotations") == {} and "annotations" not in before.object.metadata:
+        tree = {**tree, "metadata": {key: node for key, node in tree["metadata"].items() if key != "annotations"}}
+    return replace(after, tree=tree)
 
 
 def _compared(before: Item | None, after: Item | None) -> Compared:

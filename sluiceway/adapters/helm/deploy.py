@@ -4,9 +4,10 @@ import json
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm import ending, first_install, hook_checks, namespaces, rollback, versions
+from sluiceway.adapters.helm import ending, first_install, hook_checks, leaving, namespaces, rollback, versions
 from sluiceway.adapters.helm.ending import NOTHING, Standing
 from sluiceway.adapters.helm.plan import HelmPlan
+from sluiceway.adapters.helm.post_rendering import PostRendering, set_up
 from sluiceway.adapters.helm.render_check import other_render
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.uids import Denied, Lookup
@@ -36,12 +37,30 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
         reason = Reason("preparation-failed", "somebody worked on the release since the preview", "Preview again.")
         return Failure(reason, notes=(NOTHING,), moved=True)
     objection = rollback.objection(before.history, plan.stored, plan.items, before.live)
+    objection = objection or leaving.objection(
+        session.target.left, plan.stored, plan.items, before.live, helm_3=plan.way.validate
+    )
     flags = _flags(session, before, undo=session.target.rollback and not objection, repair_drift=repair_drift)
     if isinstance(flags, Reason):
         return Failure(flags, notes=(NOTHING,))
+    post = _post_rendering(session, plan)
+    if isinstance(post, Reason):
+        return Failure(post, notes=(NOTHING,))
+    upgrade = post.on(session.commands.upgrade(*flags))
     stopped = first_install.make_kinds(session, plan)
-    result = stopped or ending.result(session, plan, before, place.runner.run(session.commands.upgrade(*flags)))
+    result = stopped or ending.result(session, plan, before, place.runner.run(upgrade))
     return replace(result, notes=(*rollback.notes(session.target, objection), *result.notes))
+
+
+def _post_rendering(session: Session, plan: HelmPlan) -> PostRendering | Reason:
+    """Have the upgrade keep the fields that are left to others."""
+    if not session.target.left:
+        return PostRendering()
+    helm_3 = plan.way.validate
+    server_side = not helm_3 and (not plan.way.upgrade or _applied_server_side(session))
+    if isinstance(server_side, Reason):
+        return server_side
+    return set_up(session, plan.stored, plan.items, helm_3=helm_3, server_side=server_side)
 
 
 def _made_anew(session: Session, plan: HelmPlan) -> Failure | None:

@@ -7,7 +7,7 @@ import re
 from collections import Counter, defaultdict, deque
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import takewhile, zip_longest
+from itertools import filterfalse, takewhile, zip_longest
 from typing import Any
 
 from sluiceway.adapters.helm.lookup import Live, Named
@@ -15,6 +15,7 @@ from sluiceway.adapters.helm.manifests import Event, Item, Key
 from sluiceway.adapters.helm.naming import placed
 from sluiceway.adapters.helm.structured import Entry
 from sluiceway.adapters.kubernetes import fold
+from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, LeftFields
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path, write_path
@@ -72,13 +73,15 @@ class Drawn:
         """The addresses of the objects that have another name in each render."""
         return {address for (address, _), paths in self.paths.items() if NAME in paths}
 
-    def notes(self, event: Event, release: Sequence[Item], live: Live) -> Iterator[str]:
+    def notes(self, event: Event, release: Sequence[Item], live: Live, left: LeftFields = NONE_LEFT) -> Iterator[str]:
         """Say what a deploy draws, and what of it takes the place of a value that is in use."""
         stored = {item.key: item for item in release if not item.hook}
         new, anew = list[str](), list[str]()
         for item in (item for item in self.items if item.key in self.paths and item.made_by(event)):
             paths, named = self.paths[item.key], Named.of(item.object)
             there = live.get(named) if live.knows(named) else stored.get(item.key)
+            if there and not item.hook:
+                paths = tuple(filterfalse(left.of(item.object).cover, paths))
             held = [path for path in paths if there and _holds(item, there.tree, path)]
             new += _told(item, {*paths} - {*held} - (set() if ANY in named.name else {NAME}))
             anew += _told(item, held)

@@ -11,12 +11,15 @@ from sluiceway.adapters.helm.diff_output import ObjectSides
 from sluiceway.adapters.helm.manifests import HOOK
 from sluiceway.adapters.helm.naming import placed
 from sluiceway.adapters.helm.paths import covers, resolve
+from sluiceway.adapters.helm.post_rendering import PostRendering, set_up
+from sluiceway.adapters.helm.readings import take
 from sluiceway.adapters.helm.release import UNINSTALLED, Release
 from sluiceway.adapters.helm.sealing import Sealing, at
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.structured import Entry
 from sluiceway.adapters.kubernetes import fold
 from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, LeftFields
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
 from sluiceway.adapters.kubernetes.scopes import is_built_in
 from sluiceway.model.changes import Change, sort_changes
@@ -40,6 +43,7 @@ class Checked:
     live: Mapping[str, Entry]
     sides: Mapping[str, ObjectSides]
     release: Release = field(repr=False)
+    left: LeftFields = NONE_LEFT
 
 
 def drift(place: Workplace, preview: Preview) -> DriftFound | Failure:
@@ -48,7 +52,8 @@ def drift(place: Workplace, preview: Preview) -> DriftFound | Failure:
     A release that is not installed has none. Nothing of a value leaves the check.
     """
     session = Session.at(place)
-    checked = _read(session)
+    leaving = _leaving(session)
+    checked = leaving if isinstance(leaving, Reason) else _read(session, leaving)
     if checked is None:
         return DriftFound()
     if isinstance(checked, Reason):
@@ -87,12 +92,28 @@ def judge(checked: Checked, changes: Sequence[Change]) -> DriftFound | Failure:
     return DriftFound(sort_changes([change for change in found if change]), tuple(_notes(checked, moving)))
 
 
-def _read(session: Session) -> Checked | Reason | None:
+def _leaving(session: Session) -> PostRendering | Reason:
+    """Have the plugin's dry runs leave what a deploy leaves: the cluster may refuse the chart's value."""
+    if not session.target.left:
+        return PostRendering()
+    readings = take(session)
+    if isinstance(readings, Failure):
+        return readings.reason
+    stored = readings.release.items if readings.release else ()
+    return set_up(session, stored, readings.items, helm_3=readings.way.validate)
+
+
+def _read(session: Session, leaving: PostRendering) -> Checked | Reason | None:
     """Run the diffs side by side; None for a release that is not installed."""
     runner, commands = session.place.runner, session.commands
     plain, live, whole, stored = (
         runner.start(command)
-        for command in (commands.diff(), commands.three_way(), commands.three_way("diff"), commands.release())
+        for command in (
+            commands.diff(),
+            leaving.on(commands.three_way()),
+            leaving.on(commands.three_way("diff")),
+            commands.release(),
+        )
     )
     outcome = stored.wait()
     if release.is_missing(outcome):
@@ -110,7 +131,7 @@ def _read(session: Session) -> Checked | Reason | None:
     if isinstance(of_live, Reason):
         return of_live
     sides = _sides(session, whole.wait())
-    return sides if isinstance(sides, Reason) else Checked(of_plain, of_live, sides, last)
+    return sides if isinstance(sides, Reason) else Checked(of_plain, of_live, sides, last, session.target.left)
 
 
 def _entries(session: Session, outcome: Outcome, doing: str) -> Mapping[str, Entry] | Reason:
@@ -167,7 +188,14 @@ def _drifted(checked: Checked, address: str, of_the_code: Change | None) -> Chan
     if seen is None:
         return None
     tree = comparable(stored[-1]) if stored else {}
-    paths = [path for path in _paths(live, sides, tree) if not _explained(path, seen, plain, sides, of_the_code)]
+    left = checked.left.of(seen)
+    if left and of_the_code is None:
+        plain = None  # it shows only what is left to others, and explains nothing
+    paths = [
+        path
+        for path in _paths(live, sides, tree)
+        if not left.cover(path) and not _explained(path, seen, plain, sides, of_the_code)
+    ]
     return fold.update(seen, {}, paths, lambda _path: False) if paths else None
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from sluiceway.adapters.helm import namespaces, rollback
+from sluiceway.adapters.helm import leaving, namespaces, rollback
 from sluiceway.adapters.helm.comparison import comparable
 from sluiceway.adapters.helm.lookup import Named
 from sluiceway.adapters.helm.readings import Readings
@@ -23,6 +23,9 @@ def notes(session: Session, readings: Readings) -> Iterator[str]:
         yield from _loose_ends(readings, readings.release)
     stored = readings.start.items if readings.start else ()
     objection = rollback.objection(readings.history, stored, readings.items, readings.live)
+    objection = objection or leaving.objection(
+        session.target.left, stored, readings.items, readings.live, helm_3=readings.way.validate
+    )
     yield from rollback.notes(session.target, objection)
 
 

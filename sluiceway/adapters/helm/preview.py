@@ -48,7 +48,7 @@ def preview(place: Workplace, *, keep: bool = False) -> Preview | Failure:
     if isinstance(hooked, Reason):
         return Failure(hooked)
     changes = hooked.changes
-    drawn = readings.drawn.notes(readings.event, readings.stored, readings.live) if changes else ()
+    drawn = readings.drawn.notes(readings.event, readings.stored, readings.live, session.target.left) if changes else ()
     sealed = (
         _hopeless(session, readings, kinds) or _sealed(session, readings, changes, kinds.made)
         if changes
@@ -125,6 +125,9 @@ def _of_the_release(session: Session, release: Release | None) -> Iterator[Chang
 def _notes(session: Session, readings: Readings, merged: Merged) -> Iterator[str]:
     if merged.changes or not readings.same_start:
         yield from outlook.notes(session, readings)
+    yield from session.target.left.unmatched(
+        it.after.object for it in readings.compared if it.after and not it.after.hook
+    )
     if merged.unseen:
         yield f"not shown by helm's diff plugin, or not whole: {', '.join(sorted(merged.unseen))}"
     for compared in readings.compared:

@@ -130,13 +130,13 @@ def _ours(session: Session, version: Outcome, chart: Running | None, revisions: 
     if isinstance(items, Reason):
         return items
     session.spare_names((*items, *(start.items if start else ())))
-    compared = compare(start.items if start else (), items)
+    compared = compare(start.items if start else (), items, session.target.left)
     found = _not_ours(session, compared, way) or (
         custom_kinds.of_an_upgrade(session, compared, way) if start else brought
     )
     if isinstance(found, Reason):
         return found
-    readings = _placed(Readings((), compared, last, start, items, render, way, found, history=history))
+    readings = _placed(session, Readings((), compared, last, start, items, render, way, found, history=history))
     readings = replace(
         readings, sealing=_sealing(session, readings.compared, way), notes=tuple(skipped(outcome.stderr))
     )
@@ -146,14 +146,17 @@ def _ours(session: Session, version: Outcome, chart: Running | None, revisions: 
 def _looked_closer(session: Session, readings: Readings) -> Readings | Reason:
     """Where a deploy has something to do: read the cluster, and side by side with that find what the chart draws."""
     pending = _is_pending(readings)
-    second = SecondRender.start(session, readings.items, readings.way, pending=pending)
+    # A drawn value in a field that is left to others is no change, but a repair renders it.
+    second = SecondRender.start(session, readings.items, readings.way, pending=pending or bool(session.target.left))
     live = _live(session, readings) if pending and not second.numbered else Live()
     drawn = second.finish()
     if isinstance(drawn, Reason):
         return drawn
     if drawn.paths:
         stored = [manifests.placed(it, readings.way.cluster_kinds) for it in readings.stored]
-        readings = replace(readings, items=drawn.items, compared=compare(drawn.stored(stored), drawn.items))
+        readings = replace(
+            readings, items=drawn.items, compared=compare(drawn.stored(stored), drawn.items, session.target.left)
+        )
     if second.numbered and _is_pending(readings):  # only now are the names known
         live = _live(session, readings)
     return live if isinstance(live, Reason) else replace(readings, live=live, drawn=drawn)
@@ -170,7 +173,7 @@ def _live(session: Session, readings: Readings) -> Live | Reason:
     )
 
 
-def _placed(readings: Readings) -> Readings:
+def _placed(session: Session, readings: Readings) -> Readings:
     """Take the namespace from the objects whose kinds have none by the chart's ``crds``."""
     kinds, start = manifests.clusterwide(readings.crds.items), readings.start
     if not kinds:
@@ -179,7 +182,10 @@ def _placed(readings: Readings) -> Readings:
         [manifests.placed(it, kinds) for it in side] for side in (start.items if start else (), readings.items)
     )
     return replace(
-        readings, compared=compare(stored, items), items=items, way=replace(readings.way, cluster_kinds=kinds)
+        readings,
+        compared=compare(stored, items, session.target.left),
+        items=items,
+        way=replace(readings.way, cluster_kinds=kinds),
     )
 
 
@@ -231,7 +237,9 @@ def as_upgrade(session: Session, readings: Readings) -> Readings | Failure:
     items = _items(session, render)
     if isinstance(items, Reason):
         return Failure(items)
-    return replace(readings, compared=compare(readings.start.items if readings.start else (), items))
+    return replace(
+        readings, compared=compare(readings.start.items if readings.start else (), items, session.target.left)
+    )
 
 
 def _revisions(session: Session, stored: Outcome) -> _Revisions | Reason:

@@ -1,6 +1,6 @@
 """Releases that helm refuses to deploy, and for each a way out that deletes no object."""
 
-from sluiceway.adapters.helm import lookup, release, rollback
+from sluiceway.adapters.helm import leaving, lookup, release, rollback
 from sluiceway.adapters.helm.history import History
 from sluiceway.adapters.helm.lookup import Live, Named
 from sluiceway.adapters.helm.release import DEPLOYED, SUPERSEDED, UNINSTALLED, Release
@@ -34,6 +34,8 @@ def blocked(session: Session, history: History, last: Release | Reason | None) -
 def _way_out(session: Session, history: History, last: Release) -> str:
     """Name a rollback that deletes nothing: to the last good revision, else to the one that was cut off."""
     target = session.target
+    if history.pending and leaving.concerned(target.left, last.items):
+        return f"{_forget(target, last.revision)} A rollback could reset the fields that are left to others."
     good = history.newest(DEPLOYED) or history.newest(SUPERSEDED)
     back = release.ask(session, good) if good and last.state in ("pending-upgrade", "pending-rollback") else None
     if not isinstance(back, Release):

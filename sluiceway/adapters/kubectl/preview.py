@@ -22,6 +22,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
 from sluiceway.adapters.kubernetes.sealing import Stated, seal
 from sluiceway.model.changes import Change, Diff, repeated_address, sort_changes
 from sluiceway.model.order import sorted_unique
+from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import Failure
 from sluiceway.model.sealing import Seals
@@ -229,6 +230,8 @@ def _changes(session: Session, readings: Readings, hidden: "Hidden | None", name
             change = _being_deleted(live, change)
         if change is not None:
             changes[live.address] = change
+            if session.target.left.of(live) and change.changed_keys == (write_path(fold.LAST_APPLIED_PATH),):
+                del changes[live.address]  # the server's copy of what is applied follows the fields that are left
     return list(changes.values())
 
 

@@ -1,0 +1,13 @@
+stacks:
+- path: app
+  tool: kubectl
+  options:
+    namespace: shop
+    prune: true
+    ignoreDifferences:
+    - kind: Deployment
+      paths:
+      - spec.replicas
+    - kind: StatefulSet
+      paths:
+      - spec.replicas

@@ -1,0 +1,59 @@
+import subprocess
+from pathlib import Path
+
+from sluiceway.adapters.helm import manifests, post_rendering
+from sluiceway.adapters.helm.comparison import compare
+from sluiceway.adapters.helm.leaving import Leaving, by_address, objection
+from sluiceway.adapters.helm.lookup import Live, Named
+from sluiceway.adapters.helm.manifests import Item
+from sluiceway.adapters.helm.post_renderer import Task
+from sluiceway.adapters.kubernetes.left_fields import LeftFields
+
+LEFT = LeftFields([{"kind": "ConfigMap", "name": "a", "paths": ["data.theirs"]}])
+FILE = "annotations: {postrenderer.helm.sh/postrender-filename: web/templates/a.yaml}"
+
+
+def text(data: str, more: str = "", name: str = "a") -> str:
+    return f"---\napiVersion: v1\nkind: ConfigMap\nmetadata: {{name: {name}, {more}}}\ndata: {{{data}}}\n"
+
+
+def read(printed: str) -> list[Item]:
+    return manifests.read(printed, "shop")
+
+
+CODE = text("theirs: code, ours: one")
+LIVE = Live({Named.of(item.object): item.object for item in read(text("theirs: live, ours: hand"))})
+LEAVING = Leaving(LEFT, by_address(read(CODE)), LIVE)
+
+
+def test_a_left_field_is_no_change_but_in_a_hook() -> None:
+    (compared,) = compare(read(CODE), read(text("ours: two", "annotations: {}")), LEFT)
+    assert compared.paths == (("data", "ours"),)
+    hook = "annotations: {helm.sh/hook: pre-upgrade}"
+    (compared,) = compare(read(text("theirs: a", hook)), read(text("theirs: b", hook)), LEFT)
+    assert compared.paths == (("data", "theirs"),)
+
+
+def test_the_program_states_the_live_value_and_keeps_other_documents(tmp_path: Path) -> None:
+    plugin, other = tmp_path / "it's $a plugin", text("theirs: code", name="b")
+    (tmp_path / "pickle.py").write_text("raise SystemExit(1)")
+    post_rendering.write(plugin, Task(LEAVING, "shop", read(CODE)))
+    done = subprocess.check_output(
+        ["/bin/sh", plugin / "run.sh"], input=CODE + other, text=True, cwd=tmp_path, timeout=60
+    )
+    assert read(done)[0].tree["data"] == {"theirs": "live", "ours": "one"}
+    assert done.endswith(other)
+    assert "namespace" not in done
+
+
+def test_what_helm_4_rewrites_is_as_approved_and_what_is_drawn_is_helms() -> None:
+    approved = read(text(r'folded: "a\n b\n", empty: null, drawn: one', name="b"))
+    handed = text(r'folded: "a\n\n b", empty: "", drawn: two', FILE, "b")
+    (done,) = read(Task(LEAVING, "shop", approved).done(handed))
+    assert done.tree["data"] == {"folded": "a\n b\n", "empty": None, "drawn": "two"}
+    assert done.tree["metadata"] == read(handed)[0].tree["metadata"]
+
+
+def test_no_rollback_to_a_revision_that_states_a_left_field() -> None:
+    assert str(objection(LEFT, read(text("theirs: live")), read(CODE), LIVE, helm_3=True)).endswith("ConfigMap/shop/a")
+    assert objection(LEFT, read(text("ours: one")), read(CODE), LIVE, helm_3=True) is None
