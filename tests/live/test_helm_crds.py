@@ -71,3 +71,11 @@ def test_a_chart_may_insist_on_its_own_kind(shop: HelmRepo) -> None:
     shop.write("app/crds/a.yaml", documents(definition(group="insists.example.com")))
     shop.put_out()
     assert shop.live("Widget", "gear", "insists.example.com/v1")
+
+
+def test_two_objects_of_a_kind_without_namespaces_are_one(shop: HelmRepo) -> None:
+    shop.configure(shop.stack())
+    one = custom(group="twice.example.com")
+    shop.chart(one, {**one, "metadata": {"name": "gear", "namespace": "other"}})
+    shop.write("app/crds/a.yaml", documents(definition(group="twice.example.com", scope="Cluster")))
+    assert "renders Widget.twice.example.com/gear twice" in shop.preview().row["reason"]["text"]

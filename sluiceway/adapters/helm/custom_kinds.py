@@ -8,10 +8,11 @@ from sluiceway.adapters.helm.commands import Way
 from sluiceway.adapters.helm.comparison import Compared
 from sluiceway.adapters.helm.crds import Crds
 from sluiceway.adapters.helm.crds_command import applying
+from sluiceway.adapters.helm.hook_owners import was_applied
 from sluiceway.adapters.helm.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Event, Item
 from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.kubernetes.objects import LiveObject, group_of, items, mapping
+from sluiceway.adapters.kubernetes.objects import LiveObject, group_of
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.adapters.kubernetes.scopes import is_built_in
 from sluiceway.model.paths import Path, write_path
@@ -95,7 +96,7 @@ class CustomKinds:
         """Say what the row can't."""
         if self.way.ahead and any(self._put_out()):
             new = [item.address for item in self._put_out() if Named.of(item.object) in self.live.unserved]
-            unchecked = f". The cluster could not check {listed(new)}" if new else ""
+            unchecked = f". The cluster could not check {listed(new, 3)}" if new else ""
             yield (
                 "the kinds of the chart's crds are made first, and the release only if the chart then renders what was "
                 f"previewed{unchecked}"
@@ -174,7 +175,7 @@ class CustomKinds:
 
     def _unknown(self) -> Iterator[Reason]:
         """Yield the fields that fail a server-side apply. Any other one loses them, which a note says."""
-        server_side = self.event == "install" or any(map(_applied_by_helm, self._of_the_release()))
+        server_side = self.event == "install" or any(map(was_applied, self._of_the_release()))
         for it in self._misfits() if server_side and not self.way.validate else ():
             if it.unknown:
                 yield Reason(
@@ -204,11 +205,6 @@ class CustomKinds:
         denied = [item.object.name for item in self.brought.items if Named.of(item.object) in self.live.denied]
         if denied:
             yield f"the chart's crds are not compared with the cluster: this account may not get {listed(denied)}"
-
-
-def _applied_by_helm(live: LiveObject) -> bool:
-    entries = map(mapping, items(live.metadata.get("managedFields")))
-    return any((entry.get("manager"), entry.get("operation")) == ("helm", "Apply") for entry in entries)
 
 
 def _no_such_kind(named: Named) -> Reason:

@@ -140,7 +140,8 @@ def _ours(session: Session, version: Outcome, chart: Running | None, revisions: 
     readings = replace(
         readings, sealing=_sealing(session, readings.compared, way), notes=tuple(skipped(outcome.stderr))
     )
-    return _looked_closer(session, readings)
+    double = next(stands_twice(readings.items), None)  # two may be one now that they have no namespace
+    return twice(*double) if double else _looked_closer(session, readings)
 
 
 def _looked_closer(session: Session, readings: Readings) -> Readings | Reason:

@@ -5,6 +5,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
+from sluiceway.adapters.helm import own_chart
 from sluiceway.adapters.helm.lookup import Named
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.kubernetes.ends import answered
@@ -12,7 +13,6 @@ from sluiceway.adapters.kubernetes.sealing import KEY_OBJECT
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.processes import Command, Running
 
-_CHART = "apiVersion: v2\nname: uids\nversion: 1.0.0\n"
 # A hook, which helm holds against no schema and no owner. `lookup` fails for a kind that is no longer served.
 _TEMPLATE = """\
 apiVersion: v1
@@ -53,19 +53,12 @@ class Lookup:
     @classmethod
     def start(cls, session: Session, wanted: Sequence[Named], *, validate: bool = False) -> "Lookup":
         """Begin to read. ``validate`` is for Helm 3, which else doesn't know what kinds the cluster serves."""
-        chart = session.commands.uids_chart
-        for directory in (chart, chart / "templates"):
-            directory.mkdir(0o700, parents=True, exist_ok=True)
         names = [
             {"apiVersion": it.api_version, "kind": it.kind, "namespace": it.namespace, "name": it.name} for it in wanted
         ]
-        for file, text in {
-            "Chart.yaml": _CHART,
-            "templates/uids.yaml": _TEMPLATE,
-            "wanted.json": json.dumps(names),
-        }.items():
-            (chart / file).touch(0o600)
-            (chart / file).write_text(text, encoding="utf-8")
+        own_chart.write(
+            session.commands.uids_chart, {"templates/uids.yaml": _TEMPLATE, "wanted.json": json.dumps(names)}
+        )
         command = session.commands.uids(validate=validate and any(it.api_version != "v1" for it in wanted))
         return cls(session, wanted, command, session.place.runner.start(replace(command, tried=True)))
 

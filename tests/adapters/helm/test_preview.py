@@ -211,3 +211,12 @@ def test_values_that_are_asked_for_are_shown(scene: PreviewScene) -> None:
     scene.shows = True
     ((value,),) = (change.values for change in scene.row().diff.changes)
     assert (value.path, value.old, value.new) == ("data.k", "one", "two")
+
+
+def test_a_chart_that_renders_nothing_is_not_installed(scene: PreviewScene) -> None:
+    scene.render, scene.release = printed("\n"), exited("Error: release: not found\n")
+    row = scene.row()
+    assert (row.diff.changes, row.notes) == (
+        (),
+        ("the chart renders no object with these values: no release is installed",),
+    )
