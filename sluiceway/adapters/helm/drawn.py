@@ -89,16 +89,17 @@ class Drawn:
             yield f"drawn by the chart as it is deployed, so no approval covers the value: {', '.join(new)}"
         if anew:
             yield (
-                f"DRAWN ANEW by this deploy, in place of the value that is there: {', '.join(anew)}. A password or "
-                "certificate that is in use is lost so; to keep it, state it in the values, or name an existing Secret "
-                "there. A stack is pending as long as its chart draws anew"
+                f"DRAWN ANEW by this deploy, in place of the value that is there: {', '.join(anew)}. If that is a "
+                "password or a certificate, the one in use is lost: to keep it, state it in the values, or name an "
+                "existing Secret there. A stack is pending as long as its chart draws anew"
             )
 
     def _beside(self, others: Sequence[Item]) -> Iterator[tuple[Item, Item, tuple[Path, ...]]]:
         """Yield each of ``others`` behind the object of ours that it stands for, with the marked paths of that."""
         for own, item in _paired(self.items, others):
             paths = self.paths.get(own.key, ()) if own else ()
-            yield (own, item, paths) if own and (own.key == item.key or NAME in paths) else (item, item, ())
+            alike = own and (own.key == item.key or (NAME in paths and _may_be(own.object.name, item.object.name)))
+            yield (own, item, paths) if own and alike else (item, item, ())
 
 
 def between(first: Sequence[Item], second: Sequence[Item], revision: int = 1) -> Drawn | Reason:
@@ -145,6 +146,13 @@ def _name(first: str, second: str, revision: int) -> str:
     words = zip(first.split("-")[:-1], second.split("-"), strict=False)
     fixed = takewhile(lambda pair: pair[0] == pair[1] and not _OF_A_TIME.search(pair[0]), words)
     return "-".join([*(word for word, _ in fixed), ANY])
+
+
+def _may_be(marked: str, name: str) -> bool:
+    """Tell whether another draw or revision can have given that name."""
+    if ANY in marked:
+        return name.startswith(marked.partition(ANY)[0])
+    return _NUMBERS.sub("", marked) == _NUMBERS.sub("", name)
 
 
 def _is_value(tree: Any, path: Path) -> bool:

@@ -39,8 +39,10 @@ class SecondRender:
     @classmethod
     def start(cls, session: Session, first: Sequence[Item], way: Way, *, pending: bool) -> "SecondRender":
         """Begin to render, if the chart may give something else than ``first``."""
-        hooks = (item for item in first if item.hook and item.made_by("upgrade"))
-        numbered = way.upgrade and any(_FIRST_REVISION.search(item.object.name) for item in hooks)
+        hooks = (item.object.name for item in first if item.hook and item.made_by("upgrade"))
+        numbered = way.upgrade and any(
+            _FIRST_REVISION.search(name.replace(session.target.release, "", 1)) for name in hooks
+        )
         words = inputs.words(session) if pending or numbered else frozenset()
         numbered = numbered and (words is None or ".Revision" in words)
         if not numbered and not (pending and (words is None or any(map(_DRAWING.fullmatch, words)))):
@@ -79,6 +81,6 @@ def _holds_the_time(items: Sequence[Item]) -> bool:
 
 def _of_release(printed: bytes) -> tuple[bytes, int]:
     """Return the objects and hooks of a release in JSON as a render, and its revision."""
-    release = {"manifest": "", "hooks": [], **json.loads(printed)}
+    release = {"manifest": "", "hooks": [], **json.loads(printed.splitlines()[-1])}
     texts = [release["manifest"], *(hook["manifest"] for hook in release["hooks"])]
     return "\n---\n".join(texts).encode(), int(release["version"])

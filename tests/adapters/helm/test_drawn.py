@@ -86,6 +86,7 @@ def test_a_new_name_of_a_hook_or_a_draw_that_no_upgrade_makes_is_no_change() -> 
     first, second, third = ([job(f"run-{it}"), hook(config(k=it), "pre-install"), login(it)] for it in "abc")
     found = drawn(first, second)
     assert found.stored(read(*third)) == [*found.items[:2], *read(login("c"))]
+    assert found.stored(read(job("backup-c"))) == read(job("backup-c"))
 
 
 def test_the_notes_tell_a_first_draw_from_one_over_a_value_and_name_no_key() -> None:

@@ -7,17 +7,21 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm.hook_checks import before_helm
 from sluiceway.adapters.helm.hooks import Foreseen, Hooks
 from sluiceway.adapters.helm.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import BEFORE, FAILED, HOOK, HOOK_DELETE, SUCCEEDED, Item
+from sluiceway.adapters.helm.plan import HelmPlan
 from sluiceway.adapters.helm.recovery import record
 from sluiceway.adapters.helm.release import Release
 from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.kubernetes import fold
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
-from tests.adapters.helm.answering import printed, world
+from sluiceway.model.results import Failure
+from tests.adapters.helm.answering import LOOKUP, printed, world
 from tests.adapters.helm.made import Tree, config, made, manifest, stored
-from tests.adapters.helm.scenes import OLD, RELEASE, PreviewScene
+from tests.adapters.helm.scenes import OLD, RELEASE, PreviewScene, cluster
 
 EARLY, ENDED, LATE = (f"2026-01-0{day}T00:00:00Z" for day in (1, 2, 3))
 SETTINGS, CLAIM = config("settings", k="v"), made("PersistentVolumeClaim", "data")
@@ -228,3 +232,26 @@ def test_what_may_not_be_read_is_not_deleted_unseen(tmp_path: Path) -> None:
     hooks, denied = upgrade(hook(SETTINGS)), Reason("tool-error", "may not get it")
     live = Live(denied={Named.of(hooks.items[0].object): denied})
     assert hooks.foresee(Session.at(world(tmp_path, {}).place), live, ()) is denied
+
+
+# right before helm starts
+
+
+def checked(root: Path, tree: Tree, there: Tree) -> HelmPlan | Failure:
+    """Check a plan that creates the hook, when an object of its name has come."""
+    (item,) = read(tree)
+    plan = HelmPlan((fold.create(item.object),), (item.address,), hooks=upgrade(tree))
+    return before_helm(Session.at(world(root, {LOOKUP: cluster(there)}).place), plan)
+
+
+@pytest.mark.parametrize(("there", "why"), [(SETTINGS, NOT_OURS), (marked(SETTINGS), "was not there at the preview")])
+def test_what_came_since_the_preview_is_not_deleted(tmp_path: Path, there: Tree, why: str) -> None:
+    found = checked(tmp_path, hook(SETTINGS), there)
+    assert isinstance(found, Failure)
+    assert why in found.reason.text
+
+
+def test_what_does_not_run_is_not_applied(tmp_path: Path) -> None:
+    found = checked(tmp_path, KEPT_JOB, left(KEPT_JOB))
+    assert isinstance(found, HelmPlan)
+    assert found.applied == ()
