@@ -58,7 +58,8 @@ def test_every_hand_is_told_and_taken_back(shop: HelmRepo) -> None:
 
     seen = shop.drift()
     tolerations = "spec.template.spec.tolerations[0]"
-    assert (seen.row["state"], seen.changes) == ("pending", {f"ConfigMap/{space}/ours": ["data.k"]})
+    changes = {f"ConfigMap/{space}/ours": ["data.k"], f"ConfigMap/{space}/hooked": "replace"}
+    assert (seen.row["state"], seen.changes) == ("pending", changes)
     assert seen.drift.pop(f"Deployment.apps/{space}/web")[0] == "spec.replicas"
     assert all(key.startswith(tolerations) for key in seen.drift[f"Deployment.apps/{space}/web"][1:])
     assert {**seen.drift, f"Deployment.apps/{space}/web": []} == {

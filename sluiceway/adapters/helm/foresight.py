@@ -1,6 +1,7 @@
 """What further kinds change of a chart, carried over to the render that asked the cluster."""
 
 import json
+from collections import Counter
 from typing import Any, NamedTuple
 
 from sluiceway.adapters.helm import manifests
@@ -16,6 +17,11 @@ class _Part(NamedTuple):
     documents: list[Document]
     trees: list[Any]
 
+    @property
+    def origin(self) -> tuple[str, ...]:
+        """The template and the kinds: what stays of objects whose names the chart draws."""
+        return (self.documents[0].source, *(str(tree.get("kind")) for tree in self.trees))
+
 
 def merged(asking: str, before: str, after: str) -> str:
     """Return ``asking`` with the changes from ``before`` to ``after``, which are renders without a cluster.
@@ -27,8 +33,13 @@ def merged(asking: str, before: str, after: str) -> str:
     except manifests.UnreadableManifest:
         return asking
     texts: list[str] = []
-    for keys in sides[0] | sides[2]:
+    named = sides[0] | sides[2]
+    drawn = Counter(part.origin for keys, part in sides[1].items() if keys not in named)
+    for keys in named:
         ours, old, new = (side.get(keys, _Part([], [])) for side in sides)
+        if not ours.documents and not old.documents and drawn[new.origin]:  # no new object, only another name
+            drawn[new.origin] -= 1
+            continue
         trees = _merged(ours.trees, old.trees, new.trees)
         whole = next((part for part in (ours, new) if same(part.trees, trees)), None)
         if whole is not None:

@@ -64,7 +64,7 @@ def render(session: Session, way: Way, now: Capabilities, then: Capabilities) ->
     printed = "".join(asking[name] for name in sorted(asking))
     if answered(before) and answered(after) and before.stdout != after.stdout:
         printed = foresight.merged(printed, manifests.decoded(before.stdout), manifests.decoded(after.stdout))
-    return Outcome("exited", 0, printed.encode())
+    return Outcome("exited", 0, printed.encode(), after.stderr)
 
 
 def _in_earnest(session: Session, way: Way, failed: Outcome) -> Outcome:

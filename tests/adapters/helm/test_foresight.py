@@ -14,6 +14,7 @@ CASES = {
     "only without one": ([], [A], [A, B], [B]),
     "twice": ([], [], [A, A], [A, A]),
     "by chance": ([config(k="1")], [config(k="2")], [config(k="3")], [config(k="1")]),
+    "a drawn name": ([config("x1")], [config("x2")], [config("x3")], [config("x1")]),
     "fields of both": (
         [config(k="é", old="")],
         [config(k="", old="")],
