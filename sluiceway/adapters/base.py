@@ -39,7 +39,7 @@ class Workplace:
     ``shared`` keeps what was read for the other stacks of the job whose tools run in the same environment.
     ``built`` is what an adapter that :class:`Builds` made for this stack. ``spare`` takes the kinds and names of
     objects, in which no :class:`~sluiceway.gaps.Setting` is concealed. ``warn`` writes a line to the job log,
-    the same one once a job.
+    the same one once a job. ``next_second`` waits until the clock shows another second.
     """
 
     stack: Stack
@@ -55,6 +55,7 @@ class Workplace:
     built: Path | None = None
     spare: Callable[[Iterable[str]], None] = lambda _names: None
     warn: Callable[[str], None] = lambda _text: None
+    next_second: Callable[[], None] = lambda: None
 
     @property
     def directory(self) -> Path:

@@ -90,5 +90,6 @@ class Job:
             shared=self.shared(stack),
             spare=self.spare,
             warn=self.warn,
+            next_second=lambda: time.sleep(1 - time.time() % 1),
             built=self.readiness.built.get(stack.id),
         )

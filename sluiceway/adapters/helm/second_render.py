@@ -2,7 +2,6 @@
 
 import json
 import re
-import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 
@@ -20,6 +19,8 @@ _DRAWING = re.compile(
     r"rand(?:Alpha|AlphaNum|Ascii|Numeric|Bytes|Int)|gen(?:PrivateKey|(?:CA|SelfSignedCert|SignedCert)(?:WithKey)?)"
     r"|uuidv4|shuffle|bcrypt|htpasswd|encryptAES|now|ago"
 )
+_A_TIME = re.compile(r"\d:\d\d:\d\d|(?<![0-9a-f])(?:20\d\d(?:\D?\d\d){5}|(?:1[7-9]|20)\d{8})(?![0-9a-f])")
+"""A time of day, a date with its seconds, or the seconds since 1970."""
 _FIRST_REVISION = re.compile(r"[-.](?:r|v|rev)?1(?:-|\Z)")
 
 
@@ -47,8 +48,8 @@ class SecondRender:
         numbered = numbered and (words is None or ".Revision" in words)
         if not numbered and not (pending and (words is None or any(map(_DRAWING.fullmatch, words)))):
             return cls(session, first, way)
-        if _holds_the_time(first) if words is None else words & _CLOCK:
-            time.sleep(1 - time.time() % 1)  # two renders within one second would tell the same time
+        if _holds_a_time(first) if words is None else words & _CLOCK:
+            session.place.next_second()  # two renders within one second would tell the same time
         if way.ahead:
             return cls(session, first, way, lambda: rendering.run(session, way))
         command = session.commands.dry_upgrade() if numbered else session.commands.second_render(way)
@@ -72,11 +73,8 @@ class SecondRender:
         return replace(found, inputs=inputs.digest(self.session)) if isinstance(found, Drawn) and found.paths else found
 
 
-def _holds_the_time(items: Sequence[Item]) -> bool:
-    """Tell whether objects hold today's date, a time of day, or the seconds since 1970."""
-    days = (time.strftime("%y.?%m.?%d", day) for day in (time.gmtime(), time.localtime()))
-    now = re.compile("|".join([*days, r"[0-9]:[0-9]{2}:[0-9]{2}", f"{int(time.time()) // 100_000}[0-9]{{5}}"]))
-    return any(now.search(str(item.tree)) for item in items if item.object.kind != "CustomResourceDefinition")
+def _holds_a_time(items: Sequence[Item]) -> bool:
+    return any(_A_TIME.search(str(item.tree)) for item in items if item.object.kind != "CustomResourceDefinition")
 
 
 def _of_release(printed: bytes) -> tuple[bytes, int]:

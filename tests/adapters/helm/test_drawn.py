@@ -2,6 +2,7 @@
 
 import json
 import tarfile
+from dataclasses import replace
 from io import BytesIO
 from pathlib import Path
 
@@ -120,6 +121,15 @@ def test_only_a_chart_that_may_draw_is_rendered_twice(tmp_path: Path, files: dic
     session = stack(tmp_path, files, login("b"))
     assert not finished(session, login("a"), pending=False).paths
     assert bool(finished(session, login("a")).paths) == again
+
+
+@pytest.mark.parametrize(
+    ("text", "waits"), [("20261225041500", 1), ("2026-12-25T04:15:00Z", 1), ("1798172100", 1), ("2026-12-25", 0)]
+)
+def test_a_chart_from_elsewhere_waits_only_if_it_writes_a_time(tmp_path: Path, text: str, waits: int) -> None:
+    place, waited = world(tmp_path, {RENDER: printed()}, chart="repo/web", version="1.0.0").place, list[None]()
+    finished(Session.at(replace(place, next_second=lambda: waited.append(None))), config(at=text))
+    assert len(waited) == waits
 
 
 def test_a_hook_that_is_named_after_the_revision_gets_the_next_one(tmp_path: Path) -> None:
