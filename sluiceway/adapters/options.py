@@ -55,7 +55,9 @@ class Options(BaseModel):
     def __get_pydantic_core_schema__(cls, source: Any, handler: GetCoreSchemaHandler) -> CoreSchema:
         """Return the model's schema, with :attr:`fits` around it where there is one."""
         schema = handler(source)
-        return schema if cls.fits is None else core_schema.no_info_wrap_validator_function(Fitting(cls.fits), schema)
+        if cls.fits is None or schema["type"] == "function-wrap":  # as a part of another model it has that already
+            return schema
+        return core_schema.no_info_wrap_validator_function(Fitting(cls.fits), schema)
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,9 +5,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 from pydantic import ValidationError
 
+from sluiceway.adapters.kubectl.options import KubectlOptions
 from sluiceway.adapters.kubernetes.left_fields import LeftFields
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.options import IgnoredFields
 from sluiceway.adapters.kubernetes.path_globs import PathGlob
 from sluiceway.model.paths import Path, write_path
 
@@ -68,6 +68,6 @@ def test_an_entry_about_other_objects_leaves_nothing_and_is_noted(other: dict[st
 )
 def test_a_wrong_entry_has_one_problem(keys: dict[str, Any], said: str) -> None:
     with pytest.raises(ValidationError) as raised:
-        IgnoredFields.model_validate({"kind": "Deployment", "paths": ["spec.replicas"], **keys})
+        KubectlOptions.model_validate({"ignoreDifferences": [{"kind": "Job", "paths": ["spec"], **keys}]})
     (error,) = raised.value.errors()
     assert said in error["msg"]

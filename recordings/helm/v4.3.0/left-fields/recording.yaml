@@ -1,0 +1,326 @@
+format: 1
+scenario: left-fields
+description: Someone scales a Deployment whose replicas the stack leaves to others. A deploy keeps them.
+repository: octo-org/shop
+cluster: local
+versions:
+  helm: v4.3.0
+  helm-diff: v3.15.11
+  server: v1.37.2
+steps:
+- name: deploy
+  does: deploy
+  commands:
+  - argv:
+    - helm
+    - version
+    - --template={{.Version}}
+    cwd: <root>
+    exit: 0
+    stdout: deploy/1-version.stdout
+  - argv:
+    - helm
+    - diff
+    - version
+    cwd: <root>
+    exit: 0
+    stdout: deploy/2-diff.stdout
+  - argv:
+    - helm
+    - diff
+    - upgrade
+    - web
+    - ./
+    - --namespace=shop
+    - --install
+    - --reset-values
+    - --dry-run=server
+    - --output=structured
+    - --no-color
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/3-diff.stdout
+  - argv:
+    - helm
+    - version
+    - --short
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/4-version.stdout
+  - argv:
+    - helm
+    - get
+    - all
+    - web
+    - --namespace=shop
+    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
+
+      ---
+
+      {{.Manifest}}{{range .Hooks}}
+
+      ---
+
+      {{.Manifest}}{{end}}{{end}}
+
+      '
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/5-get.stdout
+  - argv:
+    - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/6-template.stdout
+  - argv:
+    - helm
+    - template
+    - uids
+    - <tmp>/uids
+    - --namespace=shop
+    - --dry-run=server
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/7-template.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/8-install.stdout
+  - argv:
+    - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/9-template.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/10-install.stdout
+  - argv:
+    - helm
+    - history
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/11-history.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/12-install.stdout
+  - argv:
+    - helm
+    - version
+    - --template={{.Version}}
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/13-version.stdout
+  - argv:
+    - helm
+    - get
+    - metadata
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/14-get.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/15-install.stdout
+  - argv:
+    - helm
+    - upgrade
+    - web
+    - ./
+    - --namespace=shop
+    - --install
+    - --reset-values
+    - --wait
+    - --hide-notes
+    - --values=values-shop.yaml
+    - --skip-crds
+    - --post-renderer=sluiceway-leave
+    cwd: <root>/charts/web
+    env:
+      HELM_PLUGINS: <tmp>/plugins
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/16-upgrade.stdout
+  - argv:
+    - helm
+    - history
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/17-history.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/18-install.stdout
+- name: after
+  does: preview
+  commands:
+  - argv:
+    - helm
+    - version
+    - --template={{.Version}}
+    cwd: <root>
+    exit: 0
+    stdout: after/1-version.stdout
+  - argv:
+    - helm
+    - diff
+    - version
+    cwd: <root>
+    exit: 0
+    stdout: after/2-diff.stdout
+  - argv:
+    - helm
+    - diff
+    - upgrade
+    - web
+    - ./
+    - --namespace=shop
+    - --install
+    - --reset-values
+    - --dry-run=server
+    - --output=structured
+    - --no-color
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: after/3-diff.stdout
+  - argv:
+    - helm
+    - version
+    - --short
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: after/4-version.stdout
+  - argv:
+    - helm
+    - get
+    - all
+    - web
+    - --namespace=shop
+    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
+
+      ---
+
+      {{.Manifest}}{{range .Hooks}}
+
+      ---
+
+      {{.Manifest}}{{end}}{{end}}
+
+      '
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: after/5-get.stdout
+  - argv:
+    - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: after/6-template.stdout
