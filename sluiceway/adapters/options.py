@@ -72,9 +72,7 @@ class Fitting:
         try:
             model = handler(data)
         except ValidationError as error:
-            explained = {("extra_forbidden", misfit["loc"]) for misfit in told}
-            errors = (it for it in error.errors(include_url=False) if (it["type"], it["loc"]) not in explained)
-            told = [*map(_again, errors), *told]
+            told = [*map(_again, error.errors(include_url=False)), *told]
         if told:
             raise ValidationError.from_exception_data("Options", told, hide_input=True)
         return model

@@ -2,6 +2,7 @@ import pytest
 
 from sluiceway.adapters.kubectl.options import KubectlOptions
 from sluiceway.adapters.kubectl.target import Target
+from sluiceway.adapters.kubernetes.left_fields import LeftFields
 from sluiceway.model.stacks import Stack
 
 
@@ -16,6 +17,7 @@ def test_a_stack_that_sets_nothing_adds_no_flag() -> None:
 
 
 def test_every_option_is_read_from_the_names_the_records_give_it() -> None:
+    left = [{"kind": "Job", "paths": ["spec.suspend"]}]
     options = {
         "context": "c",
         "namespace": "n",
@@ -27,10 +29,11 @@ def test_every_option_is_read_from_the_names_the_records_give_it() -> None:
         "concurrency": 4,
         "inventoryLabels": {"a": "1"},
         "inventoryAnnotations": {"b": "2"},
+        "ignoreDifferences": left,
     }
     assert options.keys() == {field.alias or name for name, field in KubectlOptions.model_fields.items()}
     assert target(**options) == Target(
-        "c", "n", True, True, True, True, "m", 4, {"labels": {"a": "1"}, "annotations": {"b": "2"}}
+        "c", "n", True, True, True, True, "m", 4, {"labels": {"a": "1"}, "annotations": {"b": "2"}}, LeftFields(left)
     )
 
 

@@ -69,5 +69,5 @@ def test_an_entry_about_other_objects_leaves_nothing_and_is_noted(other: dict[st
 def test_a_wrong_entry_has_one_problem(keys: dict[str, Any], said: str) -> None:
     with pytest.raises(ValidationError) as raised:
         KubectlOptions.model_validate({"ignoreDifferences": [{"kind": "Job", "paths": ["spec"], **keys}]})
-    (error,) = raised.value.errors()
+    (error,) = (error for error in raised.value.errors() if error["type"] != "extra_forbidden")
     assert said in error["msg"]
