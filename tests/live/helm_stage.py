@@ -22,8 +22,8 @@ class HelmStage(Stage):
     repo: HelmRepo
     checks = ("files", "processes", "message", "next")
     sayings = (
-        *_AS_BEFORE,
         "the release app is ",
+        *_AS_BEFORE,
         "`sluiceway drift` asks the cluster",
     )
 

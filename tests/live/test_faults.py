@@ -104,9 +104,9 @@ def test_who_takes_over_after_the_delete_lost_nothing(stage: KubectlStage) -> No
 @pytest.mark.parametrize(
     ("fault", "step", "said", "recovers"),
     [
-        ("the tool: SIGKILL", FIRST_OF_HELM, "how far the deploy came can't be told", True),
+        ("the tool: SIGKILL", FIRST_OF_HELM, "the release app is", True),
         # Helm 3 ends its rollback with an error here, and the release is free all the same.
-        ("the tool: SIGKILL", OWN_SECRET, "how far the deploy came can't be told", True),
+        ("the tool: SIGKILL", OWN_SECRET, "the release app is", True),
         # Helm 4 rolls back; Helm 3 fails at that too.
         ("webhook refuses", OWN_SECRET, "", False),
         ("sluiceway: SIGKILL", LAST_OF_HELM, "", False),
