@@ -105,7 +105,7 @@ def test_who_takes_over_after_the_delete_lost_nothing(stage: KubectlStage) -> No
     ("fault", "step", "said", "recovers"),
     [
         ("the tool: SIGKILL", FIRST_OF_HELM, "the release app is", True),
-        # Helm 3 ends its rollback with an error here, and the release is free all the same.
+        # Half is made and nothing deleted yet: no rollback, to either revision, would do.
         ("the tool: SIGKILL", OWN_SECRET, "the release app is", True),
         # Helm 4 rolls back; Helm 3 fails at that too.
         ("webhook refuses", OWN_SECRET, "", False),

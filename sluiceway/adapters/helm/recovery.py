@@ -41,7 +41,9 @@ def _way_out(session: Session, history: History, last: Release) -> str:
     if not isinstance(back, Release):
         return _way_on(session, last)
     if lost := _lost(session, last, back):
-        return f"{_way_on(session, last)} Going back to revision {back.revision} could delete {listed(lost)}."
+        # Once the cut-off revision is deployed, no deploy deletes what it had still to delete.
+        way = _forget(target, last.revision) if _lost(session, back, last) else _way_on(session, last)
+        return f"{way} Going back to revision {back.revision} could delete {listed(lost)}."
     return _rollback(target, back.revision)
 
 

@@ -70,6 +70,12 @@ def test_a_field_of_a_failed_revision_outlives_a_client_side_upgrade(tmp_path: P
     assert told == (["data.more of ConfigMap/shop/a"] if operation == "Update" else [])
 
 
+def test_a_revision_is_not_put_out_that_has_yet_to_delete(tmp_path: Path) -> None:
+    scene = left(tmp_path, "deployed pending-upgrade", (ADDED,))
+    scene.live = cluster(OLD, ADDED)
+    assert FORGET in scene.refusal().next_step
+
+
 def test_a_revision_that_helm_passes_over_blocks_the_next(tmp_path: Path) -> None:
     scene = left(tmp_path, "superseded")
     scene.live = cluster(made("Secret", "sh.helm.release.v1.web.v2"))
