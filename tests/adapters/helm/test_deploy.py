@@ -151,8 +151,10 @@ def test_the_options_of_the_stack_are_passed(tmp_path: Path) -> None:
     assert steps(here) == [
         f"helm template {chart} --dry-run=server {files}",
         VERSION,
-        f"helm upgrade {chart} --install --reset-values --rollback-on-failure --create-namespace --hide-notes {files}"
-        " --skip-crds",
+        (
+            f"helm upgrade {chart} --install --reset-values --rollback-on-failure --create-namespace --hide-notes"
+            f" {files} --skip-crds"
+        ),
     ]
 
 
