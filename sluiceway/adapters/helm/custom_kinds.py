@@ -117,7 +117,13 @@ class CustomKinds:
         return (it.after for it in self.compared if it.after and it.after.made_by(self.event))
 
     def _deleted(self) -> dict[tuple[str, str], LiveObject]:
-        return definitions.by_kind(it.either.object for it in self.compared if it.op == "delete")
+        dropped = (it.either for it in self.compared if it.after is None and not it.either.hook)
+        return definitions.by_kind(item.object for item in dropped if not self._is_kept(item))
+
+    def _is_kept(self, item: Item) -> bool:
+        """Tell it as helm does: by the live object."""
+        there = self.live.get(Named.of(item.object))
+        return (replace(item, tree={**there.tree}) if there else item).kept
 
     def _taken_along(self) -> Reason | None:
         """Return the reason where an object that the row lets stay would go with the definition of its kind."""

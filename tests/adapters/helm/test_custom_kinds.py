@@ -67,6 +67,12 @@ def test_but_none_that_the_row_lets_stay(tmp_path: Path, rendered: list[Tree]) -
     assert told(deploy(tmp_path, [OLD, kept(custom())], rendered)).startswith("refused: the chart's templates drop")
 
 
+def test_the_live_definition_says_whether_it_is_kept(tmp_path: Path) -> None:
+    kinds = deploy(tmp_path, [kept(OLD), custom()], [custom()])
+    assert told(kinds).startswith("refused: the chart's templates drop")
+    assert told(replace(kinds, live=Live({Named.of(LiveObject(OLD)): LiveObject(kept(OLD))}))) == ""
+
+
 def test_a_kind_that_nothing_brings(tmp_path: Path) -> None:
     kinds = replace(deploy(tmp_path, [], [custom()], [definition(kind="Gadget")]), live=UNSERVED)
     assert told(kinds).startswith("refused: the cluster serves no kind Widget in example.com/v1. Correct")
