@@ -70,6 +70,7 @@ nav:
       - reports.md
       - kubectl.md
       - helm.md
+      - helm-live.md
       - helm-crds.md
       - helm-hooks.md
       - helm-drawn.md

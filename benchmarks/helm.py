@@ -18,7 +18,7 @@ from sets import deployments
 
 from recorder import tools
 from recorder.clusters.base import open_cluster
-from sluiceway.adapters.base import Preview, Workplace
+from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm import drift, preview
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.structured import read_structured
@@ -42,21 +42,26 @@ def main() -> None:
         (root / "private").mkdir()
         with _runner(cluster.environment(), asked.minor) as runner:
             place = Workplace(STACK, root, runner, root / "private")
-            _write(root, asked.objects, "1")
+            write_chart(root, asked.objects, "1")
             flags = ("--namespace=bench", "--create-namespace")
             runner.run(Command(("helm", "install", "bench", ".", *flags), root / "chart", writes=True))
-            _write(root, asked.objects, "2")
+            write_chart(root, asked.objects, "2")
             _compare(place, asked.objects, asked.rounds)
 
 
 def _runner(cluster: Mapping[str, str], minor: str) -> ProcessRunner:
+    return ProcessRunner(environment=environment_of(cluster, minor), relay=lambda _line: None, shown=lambda _line: None)
+
+
+def environment_of(cluster: Mapping[str, str], minor: str) -> dict[str, str]:
+    """Return the environment with the cluster, its helm and the plugin."""
     helm, plugin = tools.need("helm", HELMS[minor]).path, tools.need(tools.PLUGIN, ">=3.15.11").path
     path = f"{helm.parent}{os.pathsep}{os.environ['PATH']}"
-    environment = {**os.environ, **cluster, "PATH": path, "HELM_PLUGINS": str(plugin.parent)}
-    return ProcessRunner(environment=environment, relay=lambda _line: None, shown=lambda _line: None)
+    return {**os.environ, **cluster, "PATH": path, "HELM_PLUGINS": str(plugin.parent)}
 
 
-def _write(root: Path, objects: int, version: str) -> None:
+def write_chart(root: Path, objects: int, version: str) -> None:
+    """Write a chart of so many Deployments."""
     templates = root / "chart" / "templates"
     templates.mkdir(parents=True, exist_ok=True)
     (root / "chart" / "Chart.yaml").write_text("apiVersion: v2\nname: bench\nversion: 0.1.0\n")
@@ -70,22 +75,25 @@ def _compare(place: Workplace, objects: int, rounds: int) -> None:
     def diff_alone() -> None:
         read_structured(run(commands.diff()).stdout, NAMESPACE)
 
-    def both_readings() -> Preview:
+    def both_readings() -> preview.HelmPreview:
         found = preview.preview(place)
-        if not isinstance(found, Preview):
-            raise SystemExit(found.reason.text)
+        if not isinstance(found, preview.HelmPreview):
+            raise SystemExit(repr(found))
         return found
 
     def in_turn() -> None:
-        for command in (commands.diff(), commands.three_way(), commands.three_way("diff"), commands.release()):
+        for command in (commands.three_way(), commands.three_way("diff")):
             run(command)
 
     row = both_readings()
-    _print(f"{objects} objects, a preview against the plugin's diff alone", both_readings, diff_alone, rounds)
-    _print(f"{objects} objects, drift side by side against in turn", lambda: drift.drift(place, row), in_turn, rounds)
+    print_ratio(f"{objects} objects, a preview against the plugin's diff alone", both_readings, diff_alone, rounds)
+    print_ratio(
+        f"{objects} objects, drift side by side against in turn", lambda: drift.drift(place, row), in_turn, rounds
+    )
 
 
-def _print(title: str, ours: Callable[[], object], theirs: Callable[[], object], rounds: int) -> None:
+def print_ratio(title: str, ours: Callable[[], object], theirs: Callable[[], object], rounds: int) -> None:
+    """Time both in turn, and print the median of the ratios."""
     pairs = [(_seconds(ours), _seconds(theirs)) for _ in range(rounds + 1)][1:]
     ratio = statistics.median(a / b for a, b in pairs)
     medians = ", ".join(f"{statistics.median(side):.3f} s" for side in zip(*pairs, strict=True))

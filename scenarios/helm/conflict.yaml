@@ -1,6 +1,6 @@
 description: >-
-  Someone took a field over with kubectl, and a deploy is not asked to repair drift. Helm 4 fails on the conflict and
-  so does its rollback; Helm 3 sets the field.
+  Someone took a field over with kubectl, and a deploy is not asked to repair drift. Helm 4 would fail on the conflict,
+  and is not started; Helm 3 sets the field.
 example: helm-basic
 repository: octo-org/shop
 stacks:
@@ -20,6 +20,7 @@ steps:
   - edit: charts/web/values.yaml
     old: "tag: 1.29.1"
     new: "tag: 1.29.2"
+  - preview: recorded
   - deploy: recorded
   - drift: recorded
     name: after

@@ -91,6 +91,8 @@ class Preview:
     shape: tuple[str, ...] = ()
     """What the saved plan holds, names only and in order, for snapshots."""
     seals: Seals | None = None
+    hindrance: Reason | None = None
+    """Why a deploy is sure to fail unless it repairs drift too: without a drift check the row has no hash."""
 
 
 @dataclass(frozen=True, slots=True)

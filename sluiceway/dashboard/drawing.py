@@ -183,7 +183,9 @@ class _Drawn:
         if self.failed:
             yield f"- **The last deploy failed**{self._failure(self.failed, level)}"
         if self.row.hash is None and self.row.state in DEPLOYABLE and self.settings.boxes:
-            yield "- No box: there is no whole preview to approve. The next scan draws this row anew."
+            whole = self.row.state == "drift" and self.row.drift_checked and self.row.outcome in (None, "refused")
+            why = "no deploy repairs this" if whole else "there is no whole preview to approve"
+            yield f"- No box: {why}. The next scan draws this row anew."
 
     def _failure(self, failed: FailedDeploy, level: int) -> str:
         run = f", {self.settings.run(failed.run)}" if failed.run else ""

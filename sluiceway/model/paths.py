@@ -1,9 +1,9 @@
 """Property paths in the one notation that every adapter writes (record 0046, ``spec/core.md``)."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 
-__all__ = ["Path", "Segment", "write_path"]
+__all__ = ["Path", "Segment", "is_within", "write_path"]
 
 Segment = str | int
 """A map key (``str``) or a list index (``int``)."""
@@ -20,6 +20,11 @@ def write_path(path: Sequence[Segment]) -> str:
     A key that is not a plain name is written ``["k.e-y"]``, with ``"`` as ``\"`` and a backslash as it is.
     """
     return "".join(_written(segment, first=not index) for index, segment in enumerate(path))
+
+
+def is_within(written: str, paths: Container[str]) -> bool:
+    """Tell whether a written path is one of ``paths``, or lies below one."""
+    return written in paths or any(written[:end] in paths for end, sign in enumerate(written) if sign in ".[")
 
 
 def _written(segment: Segment, *, first: bool) -> str:

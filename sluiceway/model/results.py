@@ -29,6 +29,8 @@ class DriftFound:
     """In place of the preview's, where a repair puts out objects that those don't cover."""
     changes: tuple[Change, ...] = ()
     """What a repair does besides, to objects that are not on the preview's row."""
+    repairable: bool = True
+    """False where a deploy would change nothing at all: the row has no hash, and a note names what does."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -19,6 +19,7 @@ from sluiceway.runs.preview import Progress, Seen, Unwatched, failed_row, previe
 
 INTERRUPTED = "Nothing was deployed: the run was interrupted before this stack's deploy began."
 UNSEEN = "Nothing was deployed: what would change could not be told."
+IN_VAIN = "Nothing was deployed: this deploy can't do what the row asks for."
 UNKNOWN_END = "How far the deploy came can't be told. A new preview shows what is left."
 REPAIR_HINT = "If the approved hash is one that `sluiceway drift` gave, deploy it with --repair-drift."
 
@@ -165,14 +166,15 @@ def _deployed(job: Job, stack: Stack, terms: Terms, started: float) -> Row:
         if seen.row.reason is not None or seen.row.drift_reason is not None:
             if job.interrupted():
                 return _refused(seen.row, INTERRUPTED)
-            return replace(seen.row, outcome="failed", notes=(*seen.row.notes, UNSEEN))
+            note = IN_VAIN if seen.row.reason and seen.preview else UNSEEN
+            return replace(seen.row, outcome="failed", notes=(*seen.row.notes, note))
         if seen.row.state == "in-sync" and not seen.row.upkeep:
             return replace(seen.row, outcome="in-sync")
         return _decided(job, stack, private, seen, terms)
 
 
 def _decided(job: Job, stack: Stack, private: Path, seen: Seen, terms: Terms) -> Row:
-    decision = terms.approve(seen.row)
+    decision = terms.approve(seen.row) if seen.row.hash else Declined(IN_VAIN)
     if isinstance(decision, Declined):
         return _refused(seen.row, decision.why)
     if decision.hash != seen.row.hash and not _approved_without_values(seen, decision):

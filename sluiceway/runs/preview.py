@@ -118,6 +118,8 @@ def see(job: Job, stack: Stack, private: Path, *, keep: bool = False, drift: boo
         if isinstance(found, DriftFound) and found.seals is not None:
             preview = replace(preview, seals=found.seals)
         row = _with_drift(row, stack, preview, found)
+    elif preview.hindrance is not None:
+        row = replace(row, hash=None, reason=preview.hindrance)
     return Seen(_with_note_on_values(row, preview), preview)
 
 
@@ -184,7 +186,7 @@ def _with_drift(row: Row, stack: Stack, preview: Preview, found: DriftFound | Ca
     return replace(
         row,
         state=_state(row.changes, drift),
-        hash=_hash(stack, preview, changes, drift),
+        hash=_hash(stack, preview, changes, drift) if found.repairable else None,
         changes=changes,
         drift=drift,
         drift_checked=True,

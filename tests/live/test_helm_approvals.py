@@ -70,7 +70,7 @@ def test_an_approved_delete_spares_another_object_of_that_name(shop: HelmRepo) -
     fresh = moves(shop, approved)
     # And right after the deploy's own preview has read the uid.
     kubectl = shlex.join((str(shop.kubectl), f"--namespace={shop.namespace}", *anew))
-    shop.hook(f'if [ "$2" = uids ]; then "$helm" "$@"; {kubectl} >/dev/null; exit; fi')
+    shop.hook(f'if [ "$2" = sluiceway-live ]; then "$helm" "$@"; {kubectl} >/dev/null; exit; fi')
     assert "was made anew since the preview" in moves(shop, fresh)["reason"]["text"]
 
 
@@ -96,11 +96,11 @@ def test_an_account_that_may_not_read_the_key_is_told_and_can_bring_its_own(shop
     moves(shop, own.row, SLUICEWAY_SEAL_KEY="k" * 32)
 
 
-def test_the_key_is_read_once_for_a_namespace_and_an_environment(shop: HelmRepo) -> None:
+def test_helm_is_asked_for_its_version_once_for_an_environment(shop: HelmRepo) -> None:
     for name in "abc":
         shop.chart(config_map(name), path=name)
     shop.write("c.env", "HELM_BURST_LIMIT=1000\n")
     shop.configure(shop.stack("a"), shop.stack("b"), shop.stack("c", {"envFile": "c.env"}))
     seen = shop.preview("--concurrency=1")
-    assert [command[1] for command in seen.argv("template")] == ["a", "uids", "b", "c", "uids"]
+    assert seen.argv("version").count(("version", "--short")) == 2
     assert shop.preview("b").row["hash"] == seen.rows["b"]["hash"]

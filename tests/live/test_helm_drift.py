@@ -89,7 +89,7 @@ def test_every_hand_is_told_and_taken_back(shop: HelmRepo) -> None:
     assert (settled.row["state"], settled.changes, settled.drift) == ("in-sync", {}, {})
 
 
-def test_a_field_that_code_and_hand_change_is_the_codes(shop: HelmRepo) -> None:
+def test_a_field_that_code_and_hand_change_is_the_codes_unless_it_is_a_conflict(shop: HelmRepo) -> None:
     shop.configure(shop.stack())
     shop.chart(deployment(replicas=1), config_map("c", data={"k": f"{CANARY}-1", "l": f"{CANARY}-1"}))
     shop.put_out()
@@ -104,7 +104,7 @@ def test_a_field_that_code_and_hand_change_is_the_codes(shop: HelmRepo) -> None:
         address: ["data.k"],
         f"Deployment.apps/{shop.namespace}/web": ["spec.replicas"],
     }
-    assert seen.drift == {address: ["data.l"]}
+    assert seen.drift == ({address: ["data.l"]} if shop.major == 3 else {**seen.changes, address: ["data.k", "data.l"]})
     assert shop.deploy(seen.row["hash"], "--repair-drift").code == 0
     assert shop.live("Deployment", "web", "apps/v1")["spec"]["replicas"] == 2
     assert shop.live("ConfigMap", "c")["data"] == {"k": f"{CANARY}-2", "l": f"{CANARY}-1"}
@@ -118,27 +118,11 @@ def test_a_field_that_both_change_and_nothing_else_drifts(shop: HelmRepo) -> Non
     shop.by_hand("scale", "deployment", "web", "--replicas=3")
     shop.chart(deployment(replicas=2))
     seen = shop.drift()
-    assert (seen.changes, seen.drift) == ({address: ["spec.replicas"]}, {})
+    assert (seen.changes, seen.drift) == ({address: ["spec.replicas"]}, {} if shop.major == 3 else seen.changes)
 
     answer = shop.deploy(seen.row["hash"], "--repair-drift")
 
-    if shop.major == 3:
-        assert (answer.code, answer.row["outcome"]) == (0, "deployed")
-        assert shop.live("Deployment", "web", "apps/v1")["spec"]["replicas"] == 2
-        return
-    # Nothing was approved that takes the field from its holder (record 0069).
-    assert (answer.code, answer.row["outcome"]) == (1, "failed")
-    assert (answer.row["reason"]["names"]["manager"], answer.row["reason"]["names"]["field"]) == (
-        "kubectl",
-        "spec.replicas",
-    )
-    assert shop.live("Deployment", "web", "apps/v1")["spec"]["replicas"] == 3
-    # The way out: the value as it was is drift, and taken back; then the code's change goes through.
-    shop.chart(deployment(replicas=1))
-    shop.put_out("--repair-drift")
-    assert shop.live("Deployment", "web", "apps/v1")["spec"]["replicas"] == 1
-    shop.chart(deployment(replicas=2))
-    shop.put_out()
+    assert (answer.code, answer.row["outcome"]) == (0, "deployed")
     assert shop.live("Deployment", "web", "apps/v1")["spec"]["replicas"] == 2
     assert shop.drift().row["state"] == "in-sync"
 
@@ -153,17 +137,17 @@ def test_without_a_repair_a_taken_field_is_kept_or_a_conflict(shop: HelmRepo) ->
 
     seen = shop.preview()
     assert seen.changes == {f"ConfigMap/{space}/c": ["data.k"]}
-    answer = shop.deploy(seen.row["hash"])
+    answer = shop.deploy(seen.row.get("hash"))
 
     if shop.major == 3:
+        assert "also writes over what was changed outside the code: spec.replicas" in seen.notes
         # Helm 3 merges into what is there on every upgrade: it puts drift back without being asked.
         assert (answer.code, answer.row["outcome"]) == (0, "deployed")
         assert shop.live("Deployment", "web", "apps/v1")["spec"]["replicas"] == 1
         return
     assert (answer.code, answer.row["outcome"]) == (1, "failed")
     reason = answer.row["reason"]
-    assert reason["detail"] in ("rollback-failed", "conflict")
-    assert "conflict" in reason["text"] or "holds" in reason["text"]
+    assert (reason["detail"], seen.row["reason"], answer.argv("upgrade")) == ("conflict", reason, [])
     names = reason["names"]
     assert (names["manager"], names["field"]) == ("kubectl", "spec.replicas"), names
     assert "web" in names["object"]
@@ -227,7 +211,7 @@ def test_a_chart_of_hooks_alone_has_no_drift(shop: HelmRepo) -> None:
     assert shop.drift().drift == {f"ConfigMap/{shop.namespace}/plain": "delete"}
 
 
-def test_what_can_not_be_told_of_a_custom_object_is_said(shop: HelmRepo) -> None:
+def test_a_repair_says_what_it_leaves_of_custom_objects(shop: HelmRepo) -> None:
     group = f"{shop.namespace}.example.com"
     shop.server.create(custom_kind(group, "Part"))
     shop.served(f"{group}/v1", "Part")
@@ -243,11 +227,11 @@ def test_what_can_not_be_told_of_a_custom_object_is_said(shop: HelmRepo) -> None
 
     seen = shop.drift()
 
-    assert seen.drift == {f"{address}/gone": "delete"}
-    assert "can't be told" in seen.notes
-    assert f"{address}/changed" in seen.notes
+    assert seen.drift == {f"{address}/gone": "delete", f"{address}/changed": ["spec.a"]}
+    assert (f"no deploy puts back spec.a of {address}/changed" in seen.notes) == (shop.major == 3)
     done = shop.deploy(seen.row["hash"], "--repair-drift")
     assert (done.code, done.row["outcome"]) == (0, "deployed"), done.row
+    assert (f"applied {address}/changed" in done.row["done"]) == (shop.major == 4)
     assert shop.live("Part", "gone", f"{group}/v1")["spec"] == {"a": f"{CANARY}-1"}
 
 
@@ -262,7 +246,7 @@ def test_a_release_that_is_not_there_has_no_drift(shop: HelmRepo) -> None:
     shop.chart(config_map("c"), config_map("other"))
     failed = shop.preview()
     assert (failed.code, failed.row["state"], failed.row["reason"]["names"]["object"]) == (1, "preview-failed", "other")
-    assert "never takes" in failed.row["reason"]["text"]
+    assert "`kubectl label configmap/other " in failed.row["reason"]["text"]
     assert shop.deploy(seen.row["hash"]).argv("upgrade") == []
     assert shop.config_maps() == {"other"}
 

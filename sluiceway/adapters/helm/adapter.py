@@ -54,9 +54,12 @@ class HelmAdapter:
         return preview(place, keep=keep)
 
     def drift(self, place: Workplace, preview: Preview) -> DriftFound | CannotCheck | Failure:
-        """Return what the three-way diff finds beyond the plain one."""
+        """Return what was changed outside the code."""
         from sluiceway.adapters.helm.drift import drift
+        from sluiceway.adapters.helm.preview import HelmPreview
 
+        if not isinstance(preview, HelmPreview):
+            raise TypeError("a preview of another adapter")
         return drift(place, preview)
 
     def tool_diff(self, place: Workplace) -> ToolDiff | Failure:

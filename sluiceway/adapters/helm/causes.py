@@ -1,6 +1,8 @@
 """What makes helm fail, by fixed patterns over the cause that it names (:mod:`sluiceway.adapters.helm.said`)."""
 
 from sluiceway.adapters.helm.chart_causes import IN_THE_LOG, OF_THE_CHART, OF_THE_REFERENCE
+from sluiceway.adapters.helm.failures import TAKE_BACK
+from sluiceway.adapters.helm.marks import OF_ANOTHER
 from sluiceway.adapters.helm.said import FILE, STORED
 from sluiceway.adapters.kubernetes.access import ACCESS
 from sluiceway.adapters.kubernetes.patterns import NAME, ODD, Pattern
@@ -75,10 +77,7 @@ _OF_THE_RELEASE = (
         "conflict",
         r'(?=conflict occurred while applying object [^\s"]{1,600} [A-Za-z0-9./-]+, Kind=<name>: Apply failed with )',
         "another field manager ({managers}) holds {fields}{in_object}which the chart sets",
-        "Where `sluiceway drift` shows the field, a deploy with --repair-drift takes it back. Where the code changes "
-        "it too, no drift is shown: put the value before into the chart, repair, and change it then. Where there is "
-        "nothing to repair then either (the object was handed over to the release), one `helm upgrade` by hand with "
-        "--force-conflicts takes it. Or take the field out of the chart.",
+        TAKE_BACK,
     ),
     Pattern(
         None,
@@ -87,9 +86,11 @@ _OF_THE_RELEASE = (
         r'(?:label validation error: [^;"\n]{0,80}"[^";\n]{1,80}"[^;"\n]{0,40}"[^";\n]{0,80}"'
         r'(?:: current value is "[^";\n]{0,80}")?; )?'
         r'(?:annotation validation error: key "meta\.helm\.sh/release-name" must equal "<name>": '
-        r'current value is "(?P<owner><name>)"(?=$|; ))?',
+        r'current value is "(?P<owner><name>)"(?:$|; ))?'
+        r'(?:annotation validation error: key "meta\.helm\.sh/release-namespace" must equal "<name>": '
+        r'current value is "(?P<owner_namespace><name>)"(?=$|; ))?',
         "{kind} {object} is there already, and is not this release's: {owned}",
-        "Give one of them another name, or hand the object over by hand: sluiceway never takes one from another owner.",
+        OF_ANOTHER,
     ),
     Pattern(
         None,

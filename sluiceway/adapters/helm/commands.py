@@ -187,16 +187,6 @@ class Commands:
         return _newer(replace(command, env={**command.env, "HELM_DRIVER_SQL_CONNECTION_STRING": "none"}, tried=True))
 
     @property
-    def uids_chart(self) -> Path:
-        """The directory of the chart that reads uids (see ``lookup.py``)."""
-        return self.private / "uids"
-
-    def uids(self, *, validate: bool) -> Command:
-        """Render that chart."""
-        flags = (self.target.namespace_flag(), *Way(validate=validate).flags(), "--dry-run=server")
-        return _newer(self._run(("helm", "template", "uids", str(self.uids_chart), *flags), without=("HELM_DEBUG",)))
-
-    @property
     def live_chart(self) -> Path:
         """The directory of the chart that reads live objects (see ``lookup.py``)."""
         return self.private / "live"

@@ -29,6 +29,8 @@ class Compared:
     before: Item | None
     after: Item | None
     paths: tuple[Path, ...] = ()
+    for_a_hook: bool = False
+    """A hook takes the place of the object before it is deleted, and of what that said of being kept."""
 
     @property
     def either(self) -> Item:
@@ -66,8 +68,8 @@ def compare(before: Iterable[Item], after: Iterable[Item], left: LeftFields = NO
         turned = new.pop(other)
         if turned.outlives_upgrade:
             new[address, hook] = turned
-        elif turned.made_by("upgrade"):  # it has replaced the old one, and what that said of being kept
-            gone[address, hook] = Compared("delete", old[address, hook], None)
+        elif turned.made_by("upgrade"):
+            gone[address, hook] = Compared("delete", old[address, hook], None, for_a_hook=True)
     if left:
         new |= {key: _as_stored(old[key], new[key], left) for key in old.keys() & new.keys()}
     keys = [*old, *(key for key in new if key not in old)]
@@ -77,7 +79,7 @@ def compare(before: Iterable[Item], after: Iterable[Item], left: LeftFields = NO
 def stands_twice(items: Iterable[Item]) -> Iterator[tuple[Item, Item]]:
     """Yield each object that stands twice, with the first one of its name."""
     seen: dict[tuple[str, bool], Item] = {}
-    for item in items:
+    for item in (item for item in items if not item.only_a_test):
         first = seen.setdefault(item.key, item)
         if first is not item:
             yield first, item

@@ -8,9 +8,9 @@ from sluiceway.adapters.helm.commands import Way
 from sluiceway.adapters.helm.comparison import Compared
 from sluiceway.adapters.helm.crds import Crds
 from sluiceway.adapters.helm.crds_command import applying
-from sluiceway.adapters.helm.hook_owners import was_applied
 from sluiceway.adapters.helm.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Event, Item
+from sluiceway.adapters.helm.method import Method
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.kubernetes.objects import LiveObject, group_of
 from sluiceway.adapters.kubernetes.patterns import listed
@@ -80,6 +80,7 @@ class CustomKinds:
     compared: Sequence[Compared]
     brought: Crds
     live: Live
+    method: Method
 
     @property
     def made(self) -> list[Item]:
@@ -181,18 +182,14 @@ class CustomKinds:
 
     def _unknown(self) -> Iterator[Reason]:
         """Yield the fields that fail a server-side apply. Any other one loses them, which a note says."""
-        server_side = self.event == "install" or any(map(was_applied, self._of_the_release()))
-        for it in self._misfits() if server_side and not self.way.validate else ():
-            if it.unknown:
+        for it in self._misfits():
+            if it.unknown and self.method.ask(self.session) is True:
                 yield Reason(
                     "preparation-failed",
                     f"the cluster would refuse {it.at(it.unknown)}: the definition of its kind has no such field",
                     "Take the field out, correct its name, or upgrade the CustomResourceDefinition first.",
                     names={"object": it.item.address},
                 )
-
-    def _of_the_release(self) -> Iterator[LiveObject]:
-        return filter(None, (self.live.get(Named.of(it.before.object)) for it in self.compared if it.before))
 
     def _left_alone(self) -> Iterator[str]:
         """Say where the cluster is not as the chart's ``crds`` are, and stays so."""

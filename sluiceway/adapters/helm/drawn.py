@@ -79,7 +79,7 @@ class Drawn:
         new, anew = list[str](), list[str]()
         for item in (item for item in self.items if item.key in self.paths and item.made_by(event)):
             paths, named = self.paths[item.key], Named.of(item.object)
-            there = live.get(named) if live.knows(named) else stored.get(item.key)
+            there = live.get(named) or stored.get(item.key)  # a database still wants the password of a lost Secret
             if there and not item.hook:
                 paths = tuple(filterfalse(left.of(item.object).cover, paths))
             held = [path for path in paths if there and _holds(item, there.tree, path)]

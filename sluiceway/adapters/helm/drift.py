@@ -1,271 +1,101 @@
-"""Drift: what the three-way diff finds beyond the plain one (record 0069, The drift check)."""
+"""The drift check: what the plugin's three-way diff finds, and what we find in the live objects where it is blind."""
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
-from typing import Any
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
-from sluiceway.adapters.base import Preview, Workplace
-from sluiceway.adapters.helm import diff_output, hook_checks, release, structured
-from sluiceway.adapters.helm.comparison import comparable, stated
-from sluiceway.adapters.helm.diff_output import ObjectSides
-from sluiceway.adapters.helm.manifests import HOOK
-from sluiceway.adapters.helm.naming import placed
-from sluiceway.adapters.helm.paths import covers, resolve
-from sluiceway.adapters.helm.post_rendering import PostRendering, set_up
-from sluiceway.adapters.helm.readings import take
-from sluiceway.adapters.helm.release import UNINSTALLED, Release
-from sluiceway.adapters.helm.sealing import Sealing, at
+from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.helm import outlook, three_way
+from sluiceway.adapters.helm.forecast import Forecast, forecast, joined, told
+from sluiceway.adapters.helm.marks import MANAGER
+from sluiceway.adapters.helm.preview import HelmPreview
+from sluiceway.adapters.helm.readings import Readings, with_live
+from sluiceway.adapters.helm.sealing import seals
 from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.helm.structured import Entry
-from sluiceway.adapters.kubernetes import fold
-from sluiceway.adapters.kubernetes.ends import answered
-from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, LeftFields
-from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
-from sluiceway.adapters.kubernetes.scopes import is_built_in
+from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.model.changes import Change, sort_changes
-from sluiceway.model.order import by_code_unit
-from sluiceway.model.paths import Path, write_path
-from sluiceway.model.reasons import Reason, unreadable
+from sluiceway.model.paths import is_within
+from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure
-from sluiceway.model.sealing import Seals
-from sluiceway.model.trees import changed_paths
-from sluiceway.processes import Outcome
-
-_CRD = "CustomResourceDefinition"
-_OF_A_HOOK = {"metadata.annotations", f'metadata.annotations["{HOOK}"]'}
 
 
-@dataclass(frozen=True, slots=True)
-class Checked:
-    """What one drift check read: both diffs, and the objects of the three-way one as they are and would be."""
-
-    plain: Mapping[str, Entry]
-    live: Mapping[str, Entry]
-    sides: Mapping[str, ObjectSides]
-    release: Release = field(repr=False)
-    left: LeftFields = NONE_LEFT
-
-
-def drift(place: Workplace, preview: Preview) -> DriftFound | Failure:
-    """Return what a deploy would put back: of objects and paths that the code's own changes do not explain.
-
-    A release that is not installed has none. Nothing of a value leaves the check.
-    """
-    session = Session.at(place)
-    leaving = _leaving(session)
-    checked = leaving if isinstance(leaving, Reason) else _read(session, leaving)
-    if checked is None:
+def drift(place: Workplace, preview: HelmPreview) -> DriftFound | Failure:
+    """Return what was changed outside the code. A release that is not installed has none; no value leaves the check."""
+    session, changes = Session.at(place), preview.diff.changes
+    if preview.readings.start is None:
         return DriftFound()
-    if isinstance(checked, Reason):
-        return Failure(checked)
-    found = hook_checks.of_a_repair(session, preview, judge(checked, preview.diff.changes))
-    if isinstance(found, Failure) or preview.seals is None or preview.seals.digests is None:
+    diffs = three_way.start(session, preview.readings)
+    if isinstance(diffs, Reason):
+        return Failure(diffs)
+    readings = with_live(session, preview.readings)
+    if isinstance(readings, Reason):
+        return Failure(readings)
+    found = three_way.finish(session, readings, diffs, changes)
+    ours = forecast(session, readings.compared, readings.live, readings.method)
+    if isinstance(ours, Reason):
+        return Failure(ours)
+    if isinstance(found, Failure):
+        return replace(found, notes=tuple(_maybe_why(ours)))
+    found = _with_ours(session, readings, ours, found, changes)
+    if isinstance(found, Failure) or not found.drift:
         return found
-    return _sealed(session, found, checked.release, preview.seals.digests)
+    return replace(found, seals=seals(session, readings, (*changes, *found.drift, *found.changes)))
 
 
-def _sealed(session: Session, found: DriftFound, last: Release, known: Mapping[str, str]) -> DriftFound | Failure:
-    """Seal what a repair puts back too. Of an object that the code does not change, that is what helm stored."""
-    repaired = at(
-        (change.address for change in (*found.drift, *found.changes) if change.address not in known), last.items
-    )
-    if not repaired:
+def _with_ours(
+    session: Session, readings: Readings, ours: Forecast, found: DriftFound, changes: Sequence[Change]
+) -> DriftFound | Failure:
+    found = replace(found, drift=tuple(_beyond(found.drift, ours.spared)))
+    unseen = list(_beyond(ours.unseen, joined(changes, found.drift)))
+    lasting = list(_beyond(unseen, joined(ours.outside, ours.conflicts)))
+    drifted = joined(found.drift, unseen, _beyond(ours.conflicts, found.drift))
+    notes = (*found.notes, *_not_repaired(session, readings, lasting))
+    found = DriftFound(sort_changes(list(_with_holders(drifted, ours))), notes)
+    if changes or not drifted:
         return found
-    sealed = Sealing.start(session, (item for items in repaired.values() for item in items)).finish(repaired)
-    if isinstance(sealed, Reason):
-        return Failure(sealed)
-    digests = sealed.seals.digests
-    return replace(found, seals=sealed.seals if digests is None else Seals({**known, **digests}))
+    if not any(_beyond(drifted, lasting)):
+        return replace(found, repairable=False)
+    # Nothing but drift calls for a deploy, and a repair is an upgrade like any other.
+    hooked = readings.hooks.foresee(session, readings.live, ())
+    if isinstance(hooked, Reason):
+        objects = listed([change.address for change in found.drift])
+        return Failure(hooked, notes=(f"changed outside the code, and a repair would run the hooks: {objects}",))
+    notes = (*notes, *ours.on_fields, *hooked.notes, *outlook.notes(session, readings, ours))
+    return replace(found, changes=hooked.changes, notes=notes)
 
 
-def judge(checked: Checked, changes: Sequence[Change]) -> DriftFound | Failure:
-    """Return what of the three-way diff is drift: what neither the plain diff nor the row's ``changes`` explain."""
-    of_the_code = {change.address: change for change in changes}
-    checked = _placed(checked, {*of_the_code, *(item.address for item in checked.release.items)})
-    removed = [address for address, entry in checked.live.items() if entry.change == "REMOVE"]
-    odd = next((address for address in removed if not _goes(checked, address, of_the_code.get(address))), None)
-    if odd is not None:
-        return Failure(unreadable(f"the three-way diff: {odd}", "a removal that the plain diff shows too"))
-    moving = [address for address, change in of_the_code.items() if "apiVersion" in change.changed_keys]
-    told = [address for address in _addresses(checked) if address not in moving]
-    found = (_drifted(checked, address, of_the_code.get(address)) for address in told)
-    return DriftFound(sort_changes([change for change in found if change]), tuple(_notes(checked, moving)))
+def _beyond(changes: Sequence[Change], known: Sequence[Change]) -> Iterator[Change]:
+    """Yield the changes with only those paths that the ``known`` ones do not cover."""
+    covered = {change.address: set(change.changed_keys) for change in known}
+    for change in changes:
+        keys = tuple(key for key in change.changed_keys if not is_within(key, covered.get(change.address, ())))
+        if keys or change.op != "update":
+            yield replace(change, changed_keys=keys)
 
 
-def _leaving(session: Session) -> PostRendering | Reason:
-    """Have the plugin's dry runs leave what a deploy leaves: the cluster may refuse the chart's value."""
-    if not session.target.left:
-        return PostRendering()
-    readings = take(session)
-    if isinstance(readings, Failure):
-        return readings.reason
-    stored = readings.release.items if readings.release else ()
-    return set_up(session, stored, readings.items, helm_3=readings.way.validate)
-
-
-def _read(session: Session, leaving: PostRendering) -> Checked | Reason | None:
-    """Run the diffs side by side; None for a release that is not installed."""
-    runner, commands = session.place.runner, session.commands
-    plain, live, whole, stored = (
-        runner.start(command)
-        for command in (
-            commands.diff(),
-            leaving.on(commands.three_way()),
-            leaving.on(commands.three_way("diff")),
-            commands.release(),
+def _with_holders(drifted: Sequence[Change], ours: Forecast) -> Iterator[Change]:
+    held = {change.address: change.holders for change in joined(ours.outside, ours.unseen, ours.conflicts)}
+    for change in drifted:
+        keys = set(change.changed_keys)
+        holders = (
+            replace(it, keys=tuple(key for key in it.keys if is_within(key, keys)))
+            for it in held.get(change.address, ())
         )
+        yield replace(change, holders=tuple(it for it in holders if it.keys))
+
+
+def _maybe_why(ours: Forecast) -> Iterator[str]:
+    if drifted := joined(ours.outside, ours.unseen, ours.conflicts):
+        yield f"changed outside the code; if the cluster refuses the chart for that, undo it by hand: {told(drifted)}"
+
+
+def _not_repaired(session: Session, readings: Readings, lasting: Sequence[Change]) -> Iterator[str]:
+    namespace = session.target.namespace_flag()
+    way_out = (
+        f"This does, with all that the release has: `helm get manifest {session.target.release} {namespace} | "
+        f"kubectl apply {namespace} --server-side --force-conflicts --field-manager={MANAGER} -f -`"
     )
-    outcome = stored.wait()
-    if release.is_missing(outcome):
-        return None
-    if not answered(outcome):
-        return session.failed(outcome, "helm get all")
-    session.conceal_secrets(outcome.stdout)
-    last = release.read_release(outcome, session.target.namespace)
-    if isinstance(last, Reason) or last.state == UNINSTALLED:
-        return last if isinstance(last, Reason) else None
-    of_plain = _entries(session, plain.wait(), "helm diff upgrade")
-    if isinstance(of_plain, Reason):
-        return of_plain
-    of_live = _entries(session, live.wait(), "helm diff upgrade --three-way-merge")
-    if isinstance(of_live, Reason):
-        return of_live
-    sides = _sides(session, whole.wait())
-    return sides if isinstance(sides, Reason) else Checked(of_plain, of_live, sides, last, session.target.left)
-
-
-def _entries(session: Session, outcome: Outcome, doing: str) -> Mapping[str, Entry] | Reason:
-    if not answered(outcome):
-        return session.failed(outcome, doing)
-    entries = structured.read_structured(outcome.stdout, session.target.namespace)
-    return entries if isinstance(entries, Reason) else {entry.address: entry for entry in entries}
-
-
-def _sides(session: Session, outcome: Outcome) -> Mapping[str, ObjectSides] | Reason:
-    if not answered(outcome):
-        return session.failed(outcome, "helm diff upgrade --three-way-merge --output=diff")
-    found = diff_output.read_diff_output(outcome.stdout, session.target.namespace)
-    return found if isinstance(found, Reason) else {sides.address: sides for sides in found}
-
-
-def _placed(checked: Checked, known: Collection[str]) -> Checked:
-    """Return what was read, under the addresses that the row and the release have."""
-    plain, live = (
-        {entry.address: entry for entry in (replace(it, object=placed(it.object, known)) for it in side.values())}
-        for side in (checked.plain, checked.live)
-    )
-    sides = (replace(it, object=placed(it.object, known)) for it in checked.sides.values())
-    return replace(checked, plain=plain, live=live, sides={it.address: it for it in sides})
-
-
-def _goes(checked: Checked, address: str, of_the_code: Change | None) -> bool:
-    """Tell whether the code takes an object out of what helm merges: removes it, or makes it a hook."""
-    plain = checked.plain.get(address)
-    if plain is None or plain.change == "ADD":
-        return False
-    keys = {write_path(resolve(it.path, it.field, {}, {})) for it in plain.fields}
-    keys.update(of_the_code.changed_keys if of_the_code is not None else ())
-    return plain.change == "REMOVE" or not _OF_A_HOOK.isdisjoint(keys)
-
-
-def _addresses(checked: Checked) -> Sequence[str]:
-    return by_code_unit({**checked.live, **checked.sides})
-
-
-def _drifted(checked: Checked, address: str, of_the_code: Change | None) -> Change | None:
-    """Return the drift of one object (the table of record 0069), or None."""
-    plain, live, sides = checked.plain.get(address), checked.live.get(address), checked.sides.get(address)
-    if (plain is not None and plain.change == "ADD") or (of_the_code is not None and of_the_code.op != "update"):
-        return None  # what the code makes or takes away has no drift
-    stored = [item for item in checked.release.items if item.address == address]
-    if stored and all(item.hook for item in stored):
-        return None  # a hook is made anew by every deploy, and may be gone in between
-    if live is not None and live.change == "ADD":
-        return fold.delete(live.object) if stored else None  # else its name is one that this render drew
-    if live is not None and live.change == "REMOVE":
-        return None
-    seen = sides.object if sides is not None else live.object if live is not None else None
-    if seen is None:
-        return None
-    tree = comparable(stored[-1]) if stored else {}
-    left = checked.left.of(seen)
-    if left and of_the_code is None:
-        plain = None  # it shows only what is left to others, and explains nothing
-    paths = [
-        path
-        for path in _paths(live, sides, tree)
-        if not left.cover(path) and not _explained(path, seen, plain, sides, of_the_code)
-    ]
-    return fold.update(seen, {}, paths, lambda _path: False) if paths else None
-
-
-def _paths(live: Entry | None, sides: ObjectSides | None, stored: Mapping[str, Any]) -> list[Path]:
-    """Return the paths that the three-way diff changes, from both of its forms; ``stored`` is the release's object."""
-    if sides is None or sides.before is None or sides.after is None:
-        return [resolve(it.path, it.field, {}, {}) for it in live.fields] if live is not None else []
-    before, after = (stated(_unset(side, stored)) for side in (sides.before, sides.after))
-    differing = list(changed_paths(before, after))
-    printed = [resolve(it.path, it.field, before, after) for it in live.fields] if live is not None else []
-    told = [path for path in printed if any(path == found[: len(path)] for found in differing)]
-    return [*told, *(path for path in differing if not covers(told, path))]
-
-
-def _unset(live: Any, stored: Any) -> Any:
-    """Return a side without the empty texts that an API server made of nulls.
-
-    The plugin takes a null for a field to remove. Helm 4 applies it, which leaves the empty text.
-    """
-    if not isinstance(live, dict) or not isinstance(stored, Mapping):
-        return live
-    left = {key: _unset(node, stored.get(key)) for key, node in live.items() if not _is_null(node, stored, key)}
-    return {key: node for key, node in left.items() if node != {} or None not in mapping(stored.get(key)).values()}
-
-
-def _is_null(live: Any, stored: Mapping[str, Any], key: str) -> bool:
-    return live == "" and key in stored and stored[key] is None
-
-
-def _explained(
-    path: Path, live: LiveObject, plain: Entry | None, sides: ObjectSides | None, of_the_code: Change | None
-) -> bool:
-    """Tell whether the code changes the path too: the deploy sets it to the code's value either way."""
-    before, after = (sides.before or {}, sides.after or {}) if sides is not None else ({}, {})
-    if plain is not None and covers([resolve(it.path, it.field, before, after) for it in plain.fields], path):
-        return True
-    if of_the_code is None or (live.is_secret and plain is not None):
-        return False
-    written = write_path(path)
-    return any(_at_or_below(written, key) for key in of_the_code.changed_keys)
-
-
-def _at_or_below(written: str, key: str) -> bool:
-    return written == key or (written.startswith(key) and written[len(key)] in ".[")
-
-
-def _notes(checked: Checked, moving: Sequence[str]) -> Iterator[str]:
-    """Say of which objects the plugin can't tell drift.
-
-    It merges custom resources without reading the live one, and takes the stored object for the live one where the code
-    changes the apiVersion.
-    """
-    for address, entry in checked.live.items():
-        if entry.change == "MODIFY" and address in checked.plain and checked.plain[address].change == "ADD":
-            yield (
-                f"{address} is new in the chart and in the cluster already: helm refuses the deploy, unless the object "
-                "is labelled and annotated as one of this release"
-            )
-    if moving:
-        yield (
-            "what changed outside the code can't be told where the code changes the apiVersion: helm's diff plugin "
-            f"does not look at the object as it is in the cluster ({', '.join(by_code_unit(moving))})"
-        )
-    custom = [
-        item.address
-        for item in checked.release.items
-        if not item.hook and (not is_built_in(item.object.group) or item.object.kind == _CRD)
-    ]
-    if custom:
-        yield (
-            "whether someone changed fields of custom resources can't be told, only that one is gone: helm's diff "
-            f"plugin does not look at them as they are in the cluster ({', '.join(by_code_unit(set(custom)))})"
-        )
+    elsewhere = {item.object.namespace for item in readings.stored} - {None, session.target.namespace}
+    if elsewhere or session.target.left:  # kubectl would refuse the one, and reset the other
+        way_out = "Set it by hand, with `kubectl patch --type=json`"
+    if lasting:
+        yield f"no deploy puts back {told(lasting)}: helm patches this release client-side. {way_out}"

@@ -3,7 +3,8 @@
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from sluiceway.adapters.helm import lookup, namespaces, recovery, release, remains, unknown_fields
+from sluiceway.adapters.helm import claims, lookup, namespaces, recovery, release, remains, unknown_fields
+from sluiceway.adapters.helm.forecast import not_arrived, told
 from sluiceway.adapters.helm.history import History, read_history
 from sluiceway.adapters.helm.lookup import Live, Named
 from sluiceway.adapters.helm.plan import HelmPlan
@@ -29,7 +30,9 @@ def standing(session: Session, plan: HelmPlan) -> Standing | Reason:
     history = read_history(session)
     if isinstance(history, Reason):
         return history
-    live = lookup.read(session, [*_touched(session, plan), namespaces.witness(session.target)])
+    live = lookup.read(
+        session, [*_touched(session, plan), *plan.hooks.wanted(session), namespaces.witness(session.target)]
+    )
     return live if isinstance(live, Reason) else Standing(history, live)
 
 
@@ -42,7 +45,7 @@ def _touched(session: Session, plan: HelmPlan) -> Iterator[Named]:
     )
     yield from (named for named in (*plan.live.objects, *plan.live.denied) if named not in aside)
     yield from (Named.of(item.object) for item in (*plan.items, *plan.stored) if not item.only_a_test)
-    yield from remains.claims(plan.items)
+    yield from claims.of(plan.items)
     if target.create_namespace and not plan.history.states and not namespaces.is_there(target, plan.live):
         yield namespaces.itself(target)
 
@@ -77,9 +80,15 @@ def _went_through(session: Session, plan: HelmPlan, before: Standing) -> Deploye
         unsure = f", nor that {', '.join(deletes)} is gone" if deletes else ""
         return Deployed(applied, (f"helm ended well, but the release could not be checked{unsure}: {after.what}",))
     staying = dict(_staying(set(deletes), before.live, after.live))
+    lost = not_arrived(session, plan.compared, after.live, plan.method)
+    untouched = {f"applied {it.address}" for it in lost} - {f"applied {it.address}" for it in plan.changes}
+    applied = tuple(done for done in applied if done not in untouched)
     deployed = Deployed(
         (*applied, *(f"deleted {address}" for address in deletes if address not in staying)),
-        tuple(f"{address} should go, and {why}" for address, why in staying.items()),
+        (
+            *(f"{address} should go, and {why}" for address, why in staying.items()),
+            *([f"in the release, and not so in the cluster: {told(lost)}"] if lost else ()),
+        ),
     )
     if after.history.blocks and after.history.last == before.history.last + 1:  # a later one is somebody else's
         reason = recovery.blocked(session, after.history, release.ask(session))

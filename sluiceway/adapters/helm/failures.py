@@ -5,14 +5,22 @@ from collections.abc import Mapping
 
 from sluiceway.adapters.helm import floors
 from sluiceway.adapters.helm import said as saying
+from sluiceway.adapters.helm.marks import OF_ANOTHER, hand_over
 from sluiceway.adapters.helm.said import Said, State
 from sluiceway.adapters.kubernetes import conflicts, replacing
 from sluiceway.adapters.kubernetes.ends import not_exited, unexplained
 from sluiceway.adapters.kubernetes.invalid import with_fields
+from sluiceway.adapters.kubernetes.objects import LiveObject, place_of
 from sluiceway.adapters.kubernetes.patterns import NAME, Match, Words, first_match, listed
 from sluiceway.adapters.kubernetes.versions import dotted
 from sluiceway.model.reasons import Detail, Reason
 from sluiceway.processes import Outcome
+
+TAKE_BACK = (
+    "`sluiceway drift` gives the hash of a deploy with --repair-drift, which takes it back. "
+    "Or leave the field to them: options.ignoreDifferences."
+)
+"""The next step for a field that another manager holds."""
 
 _NO_PLUGIN = 'Error: unknown command "diff" for "helm"'
 _BROKEN_PLUGIN = re.compile(r"Error: fork/exec [^\n]*: ([a-z ]{1,60})$", re.MULTILINE)
@@ -72,9 +80,14 @@ def _reason(outcome: Outcome, doing: str, said: Said, release: str, namespace: s
     names = _names(match, said)
     if match is not None and match.pattern.detail == "release-pending":
         names = {**names, **_own(release, namespace)}
+    if "owner_namespace" in names and release:
+        names.setdefault("owner", release)
     words = _Words({**_own(release, namespace), **names})
     cause = match.pattern.what.format_map(words) if match else _unknown(names)
     step = replacing.next_step(match) if match else "Mend what it was."
+    if step == OF_ANOTHER and "owner" not in names:
+        found = LiveObject({"kind": names["kind"], "metadata": {**names, "name": names["object"]}})
+        step = hand_over(found, "<release>", "<namespace>")
     return Reason(
         "tool-error",
         f"{doing} exited with code {outcome.exit_code}: {_where(said)}{cause}{_ENDS[said.state] if said.state else ''}",
@@ -184,7 +197,8 @@ class _Words(Words):
             line = f" (line {self['line']})" if get("line") else ""
             return f"the chart's template {self['file']}{line}" if get("file") else f"a template of the chart{line}"
         if key == "owned":
-            return f"it belongs to the release {self['owner']}" if get("owner") else "it is not marked as helm's"
+            owner = place_of(get("owner_namespace"), get("owner", ""))
+            return f"it belongs to the release {owner}" if owner else "it is not marked as helm's"
         if key == "in_object":
             return f"in {self['object']}, " if get("object") else ""
         if key == "named":

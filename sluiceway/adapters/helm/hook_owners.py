@@ -1,11 +1,11 @@
 """Whose an object is that has the name of a hook. Helm never asks, and puts none of its marks on what a hook makes."""
 
-import shlex
 from collections.abc import Iterable, Iterator, Sequence
 
 from sluiceway.adapters.helm import recovery, release
 from sluiceway.adapters.helm.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import HOOK, Item
+from sluiceway.adapters.helm.marks import annotations, by_hand, release_of
 from sluiceway.adapters.helm.release import Release
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.target import Target
@@ -14,7 +14,6 @@ from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import MISSING, at_path
 
-_MARKS = ("meta.helm.sh/release-name", "meta.helm.sh/release-namespace")
 _LABELS = ("app.kubernetes.io/instance", "release")
 """Where charts write the name of the release."""
 _HOOK_FIELD = ("fieldsV1", "f:metadata", "f:annotations", f"f:{HOOK}")
@@ -53,8 +52,8 @@ def was_applied(found: LiveObject) -> bool:
 def refusal(target: Target, objects: Sequence[LiveObject]) -> Reason:
     """Return why a deploy does not start whose hooks have the names of these objects."""
     addresses = [found.address for found in objects]
-    free = [found for found in objects if not any(_marks(found))]
-    marks = f"{_MARKS[0]}={target.release} {_MARKS[1]}={target.namespace}"
+    free = [found for found in objects if not any(release_of(found))]
+    marks = annotations(target.release, target.namespace)
     hand_over = (
         f" If an earlier install of this release left it, or it may be lost, {by_hand('annotate', free, marks)} "
         "gives it to the release: the next preview shows what the hook does to it."
@@ -67,24 +66,10 @@ def refusal(target: Target, objects: Sequence[LiveObject]) -> Reason:
     )
 
 
-def by_hand(verb: str, objects: Iterable[LiveObject], *more: str) -> str:
-    """Return the commands of kubectl that do something to objects, one for each namespace."""
-    places: dict[str | None, list[str]] = {}
-    for found in objects:
-        places.setdefault(found.namespace, []).append(
-            shlex.quote(f"{found.address.partition('/')[0].lower()}/{found.name}")
-        )
-    lines = (
-        ("kubectl", verb, *names, *([f"--namespace={place}"] if place else []), *more)
-        for place, names in places.items()
-    )
-    return " and ".join(f"`{' '.join(line)}`" for line in lines)
-
-
 def _is_ours(target: Target, hook: Item, found: LiveObject, until: str) -> bool | None:
     """Tell it from the object; None for the hook of some release, made before this one's last deploy ended."""
-    if any(_marks(found)):
-        return _marks(found) == (target.release, target.namespace)
+    if any(release_of(found)):
+        return release_of(found) == (target.release, target.namespace)
     by_a_hook = any(at_path(entry, _HOOK_FIELD) is not MISSING for entry in _of_helm(found))
     if not by_a_hook or "" < until < text(found.metadata.get("creationTimestamp")):
         return False
@@ -103,10 +88,6 @@ def _revisions(session: Session, last: Release | None) -> Iterator[Release]:
     for number in range(last.revision - 1, max(0, last.revision - _KEPT_REVISIONS), -1):
         if isinstance(read := release.ask(session, number), Release):
             yield read
-
-
-def _marks(found: LiveObject) -> tuple[str, ...]:
-    return tuple(text(mapping(found.metadata.get("annotations")).get(mark)) for mark in _MARKS)
 
 
 def _of_helm(found: LiveObject) -> Iterator[Tree]:

@@ -2,13 +2,11 @@
 
 from dataclasses import dataclass, replace
 
-from sluiceway.adapters.helm.comparison import comparable
+from sluiceway.adapters.helm.applying import Applying
 from sluiceway.adapters.helm.manifests import BEFORE, SUCCEEDED, Event, Item
 from sluiceway.adapters.kubernetes import fold
 from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping
 from sluiceway.model.changes import Change
-from sluiceway.model.paths import Path
-from sluiceway.model.trees import at_path, leaves
 
 _WORK = frozenset({("batch", "Job"), ("", "Pod")})
 
@@ -70,8 +68,10 @@ class Run:
             return "helm fails on it as existing already"
         if self.is_work and _has_failed(there):
             return "it has failed, which helm takes for a failure of this deploy"
-        other = self.is_work and any(path[:2] == ("spec", "template") for path in self._differing(there))
-        return "the chart changes its pod template, which the cluster refuses" if other else None
+        applying = self._applying(there)
+        if self.is_work and any(it.path[:2] == ("spec", "template") for it in applying.differing):
+            return "the chart changes its pod template, which the cluster refuses"
+        return "another field manager holds a field that the hook sets" if applying.conflicts else None
 
     def change(self, of_the_code: Change | None) -> Change | None:
         """Return what stands on the row for the object, given what the chart changes of the hook."""
@@ -84,7 +84,7 @@ class Run:
             return replace(of_the_code or made, op="replace", tracking=None)
         if of_the_code is not None and of_the_code.op == "update":
             return of_the_code
-        paths = self._differing(self.left_over)
+        paths = [it.path for it in self._applying(self.left_over).differing]
         if paths:
             return fold.update(self.left_over, {}, paths, lambda _path: False)
         return of_the_code and replace(made, op="none", tracking="import")
@@ -103,11 +103,8 @@ class Run:
     def _runs(self, when: str) -> bool:
         return f"{when}-{self.event}" in self.hook.events
 
-    def _differing(self, there: LiveObject) -> list[Path]:
-        """Return what the hook states and the object does not hold. The server writes quantities in its own way."""
-        stated, held = comparable(self.hook), comparable(replace(self.hook, tree=dict(there.tree)))
-        paths = (path for path in leaves(stated) if at_path(stated, path) and "resources" not in path)
-        return [path for path in paths if at_path(stated, path) != at_path(held, path)]
+    def _applying(self, there: LiveObject) -> Applying:
+        return Applying(None, self.hook, there, server_side=lambda: True, leaves=lambda _path: False)
 
 
 def _has_failed(work: LiveObject) -> bool:

@@ -3,12 +3,12 @@
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 
-from sluiceway.adapters.base import Preview
 from sluiceway.adapters.helm import hook_owners, recovery
 from sluiceway.adapters.helm.drawn import ANY
 from sluiceway.adapters.helm.hook_runs import Run
 from sluiceway.adapters.helm.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import BEFORE, FAILED, HOOK, HOOK_DELETE, SUCCEEDED, Event, Item
+from sluiceway.adapters.helm.marks import by_hand
 from sluiceway.adapters.helm.release import Release
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.kubernetes.objects import LiveObject
@@ -90,13 +90,6 @@ class Hooks:
                 )
 
 
-@dataclass(frozen=True, slots=True)
-class HelmPreview(Preview):
-    """A preview that tells the drift check which hooks a repair would run."""
-
-    hooks: Hooks = field(default_factory=Hooks, repr=False)
-
-
 def skipped(stderr: str) -> Iterator[str]:
     """Say that helm left something out of a render, if it said so."""
     if _SKIPPED in stderr:
@@ -128,7 +121,7 @@ def _left_over(objects: Sequence[LiveObject], why: str) -> Reason:
     if not any((it.group, it.kind) in _HOLD_DATA or it.kind == "CustomResourceDefinition" for it in objects):
         step = (
             f"If it may be made anew, add {BEFORE} to the hook's annotation {HOOK_DELETE}, or for this once "
-            f"{hook_owners.by_hand('delete', objects)}. Else let only the install run the hook."
+            f"{by_hand('delete', objects)}. Else let only the install run the hook."
         )
     return Reason(
         "preparation-failed",

@@ -6,13 +6,12 @@ from typing import Any
 
 from sluiceway.adapters.helm.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Item
+from sluiceway.adapters.helm.marks import MANAGER
 from sluiceway.adapters.kubernetes.leaving import by_apply, by_patch, leaving
 from sluiceway.adapters.kubernetes.left_fields import LeftFields
 from sluiceway.adapters.kubernetes.managed_fields import entries_of
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.model.trees import leaves, same
-
-_MANAGER = "helm"
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,7 +31,7 @@ class Leaving:
             return item.tree
         fields, before = self.left.of(live), self.before.get(item.address) or self.before.get(live.address)
         was = before.tree if before else {}
-        at_risk = by_apply(live, _MANAGER) if self.server_side else by_patch(was, item.tree, fields)
+        at_risk = by_apply(live, MANAGER) if self.server_side else by_patch(was, item.tree, fields)
         return leaving(item.tree, live.tree, fields, at_risk)
 
     def changes(self, item: Item) -> bool:
@@ -58,7 +57,7 @@ def objection(
     That a value is the live one now does not help: others may write while the deploy waits.
     """
     there = (it for item in concerned(left, stored) if (it := live.get(Named.of(item.object))))
-    server_side = not helm_3 and all(any(entry.applied_by(_MANAGER) for entry in entries_of(it)) for it in there)
+    server_side = not helm_3 and all(any(entry.applied_by(MANAGER) for entry in entries_of(it)) for it in there)
     forth = Leaving(left, by_address(stored), live, server_side)
     put_out = (replace(item, tree=forth.stated(item)) for item in concerned(left, items))
     back = replace(forth, before=by_address(put_out))

@@ -90,6 +90,15 @@ class Live:
         """Return the object; None where there is none, or that is not known."""
         return self.objects.get(named)
 
+    def uid(self, named: Named) -> str:
+        """Return the uid of the object; empty for none."""
+        found = self.get(named)
+        return found.uid if found else ""
+
+    def lacks(self, named: Named) -> bool:
+        """Tell whether the cluster answered that there is none."""
+        return self.knows(named) and self.get(named) is None
+
     def knows(self, named: Named) -> bool:
         """Tell whether the cluster was asked for it, and answered."""
         return named in self.objects

@@ -2,9 +2,11 @@
 
 from collections.abc import Iterator
 
-from sluiceway.adapters.helm import leaving, namespaces, rollback
+from sluiceway.adapters.helm import namespaces, rollback
 from sluiceway.adapters.helm.comparison import comparable
+from sluiceway.adapters.helm.forecast import Forecast
 from sluiceway.adapters.helm.lookup import Named
+from sluiceway.adapters.helm.plan import plan_of
 from sluiceway.adapters.helm.readings import Readings
 from sluiceway.adapters.helm.release import DEPLOYED, SUPERSEDED, Release
 from sluiceway.adapters.helm.session import Session
@@ -14,19 +16,14 @@ from sluiceway.model.paths import write_path
 from sluiceway.model.trees import MISSING, at_path, leaves
 
 
-def notes(session: Session, readings: Readings) -> Iterator[str]:
+def notes(session: Session, readings: Readings, ahead: Forecast) -> Iterator[str]:
     """Yield the notes of a row that has something to deploy."""
     if readings.release is None:
         yield from namespaces.notes(session, readings.live)
     elif not readings.same_start:
         yield _state(session, readings.release, readings.start)
         yield from _loose_ends(readings, readings.release)
-    stored = readings.start.items if readings.start else ()
-    objection = rollback.objection(readings.history, stored, readings.items, readings.live)
-    objection = objection or leaving.objection(
-        session.target.left, stored, readings.items, readings.live, helm_3=readings.way.validate
-    )
-    yield from rollback.notes(session.target, objection)
+    yield from rollback.notes(session.target, plan_of(readings, ahead).objection(session.target.left))
 
 
 def _state(session: Session, last: Release, start: Release | None) -> str:
@@ -35,8 +32,8 @@ def _state(session: Session, last: Release, start: Release | None) -> str:
         return f"{since}: a deploy installs it anew"
     if start is last:
         return (
-            f"{since}: no revision is deployed, and the row compares with that one: any object of it may be missing in "
-            "the cluster. `sluiceway drift` asks the cluster"
+            f"{since}: no revision is deployed, and the row compares with that one, which may not have gone out "
+            "whole. `sluiceway drift` asks the cluster"
         )
     return (
         f"{since}: revision {start.revision} is deployed, and the row compares with the deployed one: what the last "

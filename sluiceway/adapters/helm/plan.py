@@ -5,12 +5,19 @@ from dataclasses import dataclass, field
 from types import TracebackType
 from typing import Self
 
+from sluiceway.adapters.helm import leaving, rollback
 from sluiceway.adapters.helm.commands import PLAIN, Way
+from sluiceway.adapters.helm.comparison import Compared
 from sluiceway.adapters.helm.drawn import Drawn
+from sluiceway.adapters.helm.forecast import Forecast
 from sluiceway.adapters.helm.history import History
 from sluiceway.adapters.helm.hooks import Hooks
-from sluiceway.adapters.helm.lookup import Live, Named
+from sluiceway.adapters.helm.lookup import Live
 from sluiceway.adapters.helm.manifests import Item
+from sluiceway.adapters.helm.method import Method
+from sluiceway.adapters.helm.readings import Readings
+from sluiceway.adapters.kubernetes.left_fields import LeftFields
+from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.model.changes import Change
 
 
@@ -25,8 +32,9 @@ class HelmPlan:
     """How the chart was rendered, and has to be again."""
     crds: Sequence[Item] = field(default=(), repr=False)
     """What a first install makes of the chart's ``crds``, before the release. It stays whatever becomes of that."""
-    going: tuple[tuple[str, Named, str], ...] = field(default=(), repr=False)
-    """Address, name and uid of each object that is deleted."""
+    compared: Sequence[Compared] = field(default=(), repr=False)
+    forecast: Forecast = field(default_factory=Forecast)
+    method: Method = field(default_factory=Method)
     hooks: Hooks = field(default_factory=Hooks, repr=False)
     drawn: Drawn = field(default_factory=Drawn, repr=False)
     items: Sequence[Item] = field(default=(), repr=False)
@@ -45,3 +53,34 @@ class HelmPlan:
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
     ) -> None:
         """Remove nothing: the plan has nothing on disk."""
+
+    def objection(self, left: LeftFields) -> str | None:
+        """Return why helm must not undo this deploy if it fails; None where that loses nothing."""
+        lost = self.forecast.lost_by_rollback
+        return (
+            rollback.objection(self.history, self.stored, self.items, self.live)
+            or leaving.objection(left, self.stored, self.items, self.live, helm_3=self.way.validate)
+            or (f"helm's rollback would take away what others put into {listed(lost)}" if lost else None)
+        )
+
+
+def plan_of(
+    readings: Readings, ahead: Forecast, changes: tuple[Change, ...] = (), crds: Sequence[Item] = ()
+) -> HelmPlan:
+    """Return the plan of a row with these changes, for which those ``crds`` are made."""
+    applied = dict.fromkeys(item.address for item in (*crds, *readings.items) if item.made_by(readings.event))
+    return HelmPlan(
+        changes,
+        tuple(applied),
+        readings.way,
+        crds,
+        compared=readings.compared,
+        forecast=ahead,
+        method=readings.method,
+        hooks=readings.hooks,
+        drawn=readings.drawn,
+        items=readings.items,
+        stored=readings.stored,
+        live=readings.live,
+        history=readings.history,
+    )

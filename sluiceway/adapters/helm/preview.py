@@ -1,36 +1,37 @@
 """The preview of a Helm stack: what a deploy would change (record 0069; ``spec/helm.md``)."""
 
 import hashlib
-from collections.abc import Iterator, Sequence
-from dataclasses import replace
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
+from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.base import Preview, Workplace
-from sluiceway.adapters.helm import manifests, outlook, size, stored_versions
-from sluiceway.adapters.helm.comparison import Compared
+from sluiceway.adapters.helm import outlook, size, stored_versions
 from sluiceway.adapters.helm.custom_kinds import CustomKinds
-from sluiceway.adapters.helm.hooks import Foreseen, HelmPreview
-from sluiceway.adapters.helm.manifests import POLICY, Item
+from sluiceway.adapters.helm.forecast import Forecast, forecast, joined
+from sluiceway.adapters.helm.gathering import as_upgrade, take
+from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.merge import Merged, merge
-from sluiceway.adapters.helm.readings import Readings, as_upgrade, take
-from sluiceway.adapters.helm.release import Release
-from sluiceway.adapters.helm.sealing import Sealed, Sealing, at
+from sluiceway.adapters.helm.plan import plan_of
+from sluiceway.adapters.helm.readings import Readings, with_live
+from sluiceway.adapters.helm.release import RELEASE, Release
+from sluiceway.adapters.helm.sealing import seals
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.kubernetes import fold
-from sluiceway.model.changes import Change, Diff, sort_changes
+from sluiceway.model.changes import Change, Diff
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.sealing import Seals
 
-if TYPE_CHECKING:
-    from sluiceway.adapters.helm.plan import HelmPlan
 
-RELEASE = "Release"
-"""The type of the release itself on a row: it is there only while helm's own state of it has to change."""
+@dataclass(frozen=True, slots=True)
+class HelmPreview(Preview):
+    """A preview with what it has read, which the drift check does not read again."""
+
+    readings: Readings = field(kw_only=True, repr=False)
 
 
 def preview(place: Workplace, *, keep: bool = False) -> Preview | Failure:
-    """Return what a deploy of the stack would change; with ``keep``, with the digests that the deploy must meet."""
+    """Return what a deploy of the stack would change; with ``keep``, with the plan that the deploy must meet."""
     session = Session.at(place)
     readings = take(session)
     if isinstance(readings, Failure):
@@ -41,68 +42,53 @@ def preview(place: Workplace, *, keep: bool = False) -> Preview | Failure:
         if isinstance(readings, Failure):
             return readings
         merged = _merged(session, readings)
-    kinds = CustomKinds(session, readings.way, readings.event, readings.compared, readings.crds, readings.live)
-    made = (fold.create(item.object) for item in kinds.made)
-    changes = sort_changes([*merged.changes, *made, *_of_the_release(session, readings.release)])
-    hooked = readings.hooks.foresee(session, readings.live, changes) if changes else Foreseen()
-    if isinstance(hooked, Reason):
-        return Failure(hooked)
-    changes = hooked.changes
-    drawn = readings.drawn.notes(readings.event, readings.stored, readings.live, session.target.left) if changes else ()
-    sealed = (
-        _hopeless(session, readings, kinds) or _sealed(session, readings, changes, kinds.made)
-        if changes
-        else Sealed(Seals({}))
+    whole = with_live(session, readings) if keep or merged.changes else readings  # a repair may follow
+    found = whole if isinstance(whole, Reason) else _row(session, whole, merged, keep=keep)
+    return Failure(found) if isinstance(found, Reason) else found
+
+
+def _row(session: Session, readings: Readings, merged: Merged, *, keep: bool) -> Preview | Reason:
+    kinds = CustomKinds(
+        session, readings.way, readings.event, readings.compared, readings.crds, readings.live, readings.method
     )
-    if isinstance(sealed, Reason):
-        return Failure(sealed)
+    made = (fold.create(item.object) for item in kinds.made)
+    changes = (*merged.changes, *made, *_of_the_release(session, readings.release))
+    notes = [*readings.notes, *_notes(session, readings, merged)]
+    ahead = forecast(session, readings.compared, readings.live, readings.method)
+    if isinstance(ahead, Reason):
+        if changes:
+            return ahead
+        ahead = Forecast()  # the drift check of a repair tells it
+    if changes:
+        never_made = () if readings.same_start else ahead.gone  # what a deployed release lacks is drift
+        hooked = _hopeless(session, readings, kinds) or readings.hooks.foresee(
+            session, readings.live, joined(changes, ahead.changes, never_made)
+        )
+        if isinstance(hooked, Reason):
+            return hooked
+        drawn = readings.drawn.notes(readings.event, readings.stored, readings.live, session.target.left)
+        changes, notes = (
+            hooked.changes,
+            [*hooked.notes, *drawn, *ahead.notes(), *outlook.notes(session, readings, ahead), *notes],
+        )
     return HelmPreview(
-        Diff(place.stack.id, changes),
-        notes=(*hooked.notes, *drawn, *readings.notes, *_notes(session, readings, merged), *kinds.notes()),
+        Diff(session.place.stack.id, changes),
+        notes=(*notes, *kinds.notes()),
         fingerprint=hashlib.sha256(readings.render).hexdigest(),
-        plan=_plan(changes, readings, sealed, kinds.made) if keep else None,
+        plan=plan_of(readings, ahead, changes, kinds.made) if keep else None,
         shape=tuple(_shape(item) for item in readings.items),
-        seals=sealed.seals,
-        hooks=readings.hooks,
+        seals=seals(session, readings, changes) if changes else Seals({}),
+        hindrance=ahead.hindrance if changes else None,
+        readings=readings,
     )
 
 
 def _hopeless(session: Session, readings: Readings, kinds: CustomKinds) -> Reason | None:
     """Return why a deploy can't do what the row says, or None."""
-    stored = readings.start.items if readings.start else ()
     return (
-        stored_versions.refusal(session.target, stored, readings.items, readings.live)
+        stored_versions.refusal(session.target, readings.stored, readings.items, readings.live)
         or kinds.refusal()
         or size.refusal(session)
-    )
-
-
-def _sealed(session: Session, readings: Readings, changes: Sequence[Change], crds: Sequence[Item]) -> Sealed | Reason:
-    """Seal what the chart renders for the row. Where the release itself is on it, that is all of its objects."""
-    cluster_kinds = manifests.clusterwide(readings.start.items if readings.start else ())
-    items = [manifests.placed(item, cluster_kinds) for item in readings.items if not item.only_a_test]
-    stated = at((change.address for change in changes), items)
-    stated |= {change.address: items for change in _of_the_release(session, readings.release)}
-    stated |= {item.address: [item] for item in crds}
-    return (readings.sealing or Sealing.start(session)).finish(stated, readings.drawn.inputs)
-
-
-def _plan(changes: tuple[Change, ...], readings: Readings, sealed: Sealed, crds: Sequence[Item]) -> "HelmPlan":
-    from sluiceway.adapters.helm.plan import HelmPlan  # noqa: PLC0415 - only a deploy keeps one
-
-    applied = dict.fromkeys(item.address for item in (*crds, *readings.items) if item.made_by(readings.event))
-    return HelmPlan(
-        changes,
-        tuple(applied),
-        readings.way,
-        crds,
-        sealed.going,
-        hooks=readings.hooks,
-        drawn=readings.drawn,
-        items=readings.items,
-        stored=readings.start.items if readings.start else (),
-        live=readings.live,
-        history=readings.history,
     )
 
 
@@ -123,16 +109,11 @@ def _of_the_release(session: Session, release: Release | None) -> Iterator[Chang
 
 
 def _notes(session: Session, readings: Readings, merged: Merged) -> Iterator[str]:
-    if merged.changes or not readings.same_start:
-        yield from outlook.notes(session, readings)
     yield from session.target.left.unmatched(
         it.after.object for it in readings.compared if it.after and not it.after.hook
     )
     if merged.unseen:
         yield f"not shown by helm's diff plugin, or not whole: {', '.join(sorted(merged.unseen))}"
-    for compared in readings.compared:
-        if compared.op == "forget":
-            yield _left_behind(compared)
     yield from _hooks(readings)
     if not readings.crds.items and all(item.only_a_test for item in readings.items):
         yield "the chart renders no object with these values" + ("" if readings.start else ": no release is installed")
@@ -140,6 +121,9 @@ def _notes(session: Session, readings: Readings, merged: Merged) -> Iterator[str
 
 def _hooks(readings: Readings) -> Iterator[str]:
     """Say of which hooks a deploy does something else than the row suggests."""
+    for dropped in (it.address for it in readings.compared if it.op == "forget" and it.either.hook):
+        why = "a hook, which helm never deletes for that"
+        yield f"{dropped} is no longer in the chart, and stays in the cluster if it is there: {why}"
     hooks = {item.address for item in readings.items if item.hook}
     turned = [it.address for it in readings.compared if it.op == "delete" and it.address in hooks]
     if turned:
@@ -148,14 +132,6 @@ def _hooks(readings: Readings) -> Iterator[str]:
     idle = [item.address for item in changed if item is not None and not item.made_by(readings.event)]
     if idle:
         yield f"a hook that no {readings.event} runs: this deploy only stores it with the release ({', '.join(idle)})"
-
-
-def _left_behind(compared: Compared) -> str:
-    item = compared.either
-    if item.hook:
-        why = "a hook, which helm never deletes for that"
-        return f"{item.address} is no longer in the chart, and stays in the cluster if it is there: {why}"
-    return f"{item.address} is no longer in the chart and stays in the cluster: its annotation {POLICY} says so"
 
 
 def _shape(item: Item) -> str:

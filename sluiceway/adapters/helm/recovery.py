@@ -1,6 +1,6 @@
 """Releases that helm refuses to deploy, and for each a way out that deletes no object."""
 
-from sluiceway.adapters.helm import leaving, lookup, release, rollback
+from sluiceway.adapters.helm import claims, leaving, lookup, release, rollback
 from sluiceway.adapters.helm.history import History
 from sluiceway.adapters.helm.lookup import Live, Named
 from sluiceway.adapters.helm.release import DEPLOYED, SUPERSEDED, UNINSTALLED, Release
@@ -63,9 +63,10 @@ def _way_on(session: Session, last: Release) -> str:
 
 
 def _lost(session: Session, last: Release, back: Release) -> list[str]:
-    deleted = rollback.deleted_by_rollback(last.items, back.items)
-    live = lookup.read(session, (Named.of(item.object) for item in deleted))
-    return [item.address for item in deleted] if isinstance(live, Reason) else rollback.at_risk(deleted, live)
+    deleted = [Named.of(item.object) for item in rollback.deleted_by_rollback(last.items, back.items)]
+    deleted += claims.deleted(last.items, back.items)
+    live = lookup.read(session, deleted)
+    return [named.address for named in deleted] if isinstance(live, Reason) else rollback.at_risk(deleted, live)
 
 
 def _rollback(target: Target, revision: int) -> str:

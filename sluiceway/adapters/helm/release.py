@@ -13,6 +13,9 @@ from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.processes import Outcome
 
 DEPLOYED, FAILED, SUPERSEDED, UNINSTALLED = "deployed", "failed", "superseded", "uninstalled"
+RELEASE = "Release"
+"""The type of the release itself on a row: it is there only while helm's own state of it has to change."""
+
 _HEAD = re.compile(r"([a-z]{1,20}(?:-[a-z]{1,20}){0,2}) ([0-9]{1,9})\n")
 
 

@@ -1,20 +1,17 @@
 """What a deploy that failed left in the cluster: from a reading before it and one after, else by helm's word."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Any
 
 from sluiceway.adapters.helm.lookup import Live, Named
-from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.said import State, state_of
-from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping, text
+from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
 from sluiceway.model.order import by_code_unit
 from sluiceway.processes import Outcome
 
 _COUNTERS = ("deployment.kubernetes.io/revision", "deprecated.daemonset.template.generation")
 """Annotations that count each rollout, also the one back."""
-
-_MOST_REPLICAS = 100
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,21 +62,6 @@ class Remains:
 def _content(live: LiveObject) -> dict[str, Any]:
     annotations = {key: it for key, it in mapping(live.metadata.get("annotations")).items() if key not in _COUNTERS}
     return {**live.tree, "metadata": (live.metadata.get("labels"), annotations, live.deletion_time)}
-
-
-def claims(rendered: Iterable[Item]) -> Iterator[Named]:
-    """Yield the volume claims that the StatefulSets make: they outlive a rollback, with their data."""
-    for live in (item.object for item in rendered if item.group_kind == ("apps", "StatefulSet")):
-        spec = mapping(live.tree.get("spec"))
-        first, count = _number(mapping(spec.get("ordinals")).get("start"), 0), _number(spec.get("replicas"), 1)
-        for template in items(spec.get("volumeClaimTemplates")):
-            name = text(mapping(mapping(template).get("metadata")).get("name"))
-            for number in range(first, first + min(count, _MOST_REPLICAS)):
-                yield Named("v1", "PersistentVolumeClaim", live.namespace or "", f"{name}-{live.name}-{number}")
-
-
-def _number(node: Any, default: int) -> int:
-    return node if type(node) is int else default
 
 
 _SAID: dict[State | None, str] = {

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from sluiceway.adapters.helm import claims
 from sluiceway.adapters.helm.history import History
 from sluiceway.adapters.helm.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Item
@@ -25,7 +26,9 @@ def objection(history: History, stored: Sequence[Item], items: Sequence[Item], l
         undoing, deleted = "uninstall", [item for item in items if item.made_by("delete")]
     # What the deploy's own hooks do to their objects is on the row.
     approved = {item.key for item in items if item.hook and item.made_by("upgrade" if history.states else "install")}
-    lost = at_risk([item for item in deleted if item.key not in approved], live)
+    lost = at_risk(
+        [*(Named.of(it.object) for it in deleted if it.key not in approved), *claims.deleted(items, stored)], live
+    )
     return f"helm's {undoing} could delete what was there before: {listed(lost)}" if lost else None
 
 
@@ -36,12 +39,11 @@ def deleted_by_rollback(last: Sequence[Item], back: Sequence[Item]) -> list[Item
     return [*dropped, *(item for item in back if item.hook and item.made_by("rollback"))]
 
 
-def at_risk(items: Sequence[Item], live: Live) -> list[str]:
+def at_risk(names: Sequence[Named], live: Live) -> list[str]:
     """Return the addresses of those that are in the cluster, or may be."""
-    names = {Named.of(item.object): item.address for item in items}
     return [
-        address if live.get(named) else f"{address} (may not be read)"
-        for named, address in names.items()
+        named.address if live.get(named) else f"{named.address} (may not be read)"
+        for named in dict.fromkeys(names)
         if live.get(named) or named in live.denied
     ]
 

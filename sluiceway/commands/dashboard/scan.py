@@ -27,7 +27,7 @@ from sluiceway.model.words import number
 from sluiceway.reports.words import visible
 from sluiceway.runs.diff import diff_stack
 from sluiceway.runs.job import Job
-from sluiceway.runs.preview import preview_stacks
+from sluiceway.runs.preview import preview_stack, preview_stacks
 
 LARGEST_MIB = 256
 TRIES = 3
@@ -138,7 +138,12 @@ def previews(session: Session, job: Job, stacks: Sequence[Stack], drift: bool | 
         )
         for with_drift in (False, True)
     )
-    return chain.from_iterable(groups)
+    by_id = {stack.id: stack for stack in stacks}
+    # A pending row with a reason can be deployed only with a repair, and nobody can ask the issue for that.
+    return (
+        preview_stack(job, by_id[row.stack], drift=True) if row.state == "pending" and row.reason else row
+        for row in chain.from_iterable(groups)
+    )
 
 
 def _log_diffs(session: Session, job: Job, rows: Sequence[Row]) -> None:

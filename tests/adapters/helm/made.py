@@ -10,6 +10,9 @@ Tree = dict[str, Any]
 MISSING = "Error: release: not found\n"
 """What helm says of a release that is not there."""
 
+OURS = {"meta.helm.sh/release-name": "web", "meta.helm.sh/release-namespace": "shop"}
+"""The annotations of a live object of the release."""
+
 
 def made(kind: str = "ConfigMap", name: str = "a", api_version: str = "v1", **more: Any) -> Tree:
     """Return an object. ``annotations`` and ``namespace`` go to its metadata."""

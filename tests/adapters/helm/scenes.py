@@ -10,11 +10,15 @@ from sluiceway.adapters.base import Preview
 from sluiceway.adapters.helm import drift as drifts
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm import preview as previews
+from sluiceway.adapters.helm.comparison import compare
 from sluiceway.adapters.helm.lookup import Named
+from sluiceway.adapters.helm.method import Method
+from sluiceway.adapters.helm.readings import Readings
+from sluiceway.adapters.helm.release import Release
+from sluiceway.adapters.helm.structured import read_structured
 from sluiceway.model.changes import Change, Diff
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure
-from sluiceway.model.sealing import Seals
 from sluiceway.processes import Outcome
 from tests.adapters.helm.answering import LOOKUP, Answering, printed, world
 from tests.adapters.helm.made import Tree, config, history, manifest, said, stored, structured
@@ -27,7 +31,7 @@ ARGV = f"helm diff upgrade {CHART} --install --reset-values --dry-run=server"
 DIFF, RENDER, RELEASE = "helm diff upgrade", "helm template", "helm get all"
 AGAIN, HISTORY, VERSION = f"helm template {CHART} --is-upgrade", "helm history", "helm version"
 VALIDATED = f"helm template {CHART} --validate"
-WHICH, UIDS = "helm version --short", "helm template uids"
+WHICH = "helm version --short"
 PLAIN, LIVE, WHOLE = (
     f"{ARGV} --output=structured",
     f"{ARGV} --three-way-merge --no-hooks --output=structured",
@@ -62,7 +66,6 @@ class PreviewScene:
     version: Outcome = field(default_factory=lambda: printed("v4.3.0"))
     which: Outcome = field(default_factory=lambda: printed("v4.3.0+g0123456"))
     """An older recording answers nothing here."""
-    uids: Outcome = field(default_factory=printed)
     live: Outcome = field(default_factory=printed)
     crds: Outcome = field(default_factory=printed)
     shows: bool = False
@@ -82,8 +85,8 @@ class PreviewScene:
             HISTORY: self.history,
             VERSION: self.version,
             WHICH: self.which,
-            UIDS: self.uids,
             LOOKUP: self.live,
+            "helm get metadata": printed('{"name": "web"}'),
             "helm show crds": self.crds,
         }
         there = world(self.root, answers, **options)
@@ -136,7 +139,7 @@ class DriftScene:
     sides: list[tuple[Tree | None, Tree | None]] = field(default_factory=list)
     release: list[Tree] = field(default_factory=lambda: [OLD])
     state: str = "deployed"
-    seals: Seals | None = None
+    server_side: bool = True
     code: list[Change] = field(default_factory=list)
     ends: dict[str, Outcome] = field(default_factory=dict)
     events: list[str] = field(default_factory=list)
@@ -144,10 +147,8 @@ class DriftScene:
 
     def check(self) -> DriftFound | Failure:
         answers = {
-            PLAIN: printed(structured(*self.plain)),
             LIVE: printed(structured(*self.live)),
             WHOLE: printed("".join(of_trees(*map(_placed, sides)) for sides in self.sides)),
-            RELEASE: printed(stored(*self.release, state=self.state)),
         }
         there = world(self.root, {**answers, **self.ends})
         self.runner, self.events = there.runner, there.runner.waited
@@ -155,9 +156,14 @@ class DriftScene:
         def conceal(values: Iterable[str]) -> None:
             self.events.extend(f"conceal {value}" for value in values)
 
-        return drifts.drift(
-            replace(there.place, conceal=conceal), Preview(Diff("shop/web", tuple(self.code)), seals=self.seals)
-        )
+        items = manifests.read(manifest(*self.release), "shop")
+        last = Release(self.state, 1, items)
+        entries = read_structured(structured(*self.plain).encode(), "shop")
+        assert not isinstance(entries, Reason)
+        start = None if self.state == "uninstalled" else last
+        readings = Readings(entries, compare(items, items), last, start, items, b"", method=Method(self.server_side))
+        preview = previews.HelmPreview(Diff("shop/web", tuple(self.code)), readings=readings)
+        return drifts.drift(replace(there.place, conceal=conceal), preview)
 
     def found(self) -> DriftFound:
         found = self.check()

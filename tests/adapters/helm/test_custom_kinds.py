@@ -12,6 +12,7 @@ from sluiceway.adapters.helm.comparison import compare
 from sluiceway.adapters.helm.crds import Crds
 from sluiceway.adapters.helm.custom_kinds import CustomKinds
 from sluiceway.adapters.helm.lookup import Live, Named
+from sluiceway.adapters.helm.method import Method
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from tests.adapters.helm.answering import world
@@ -27,7 +28,15 @@ def deploy(root: Path, stored: Sequence[Tree], rendered: Sequence[Tree], crds: S
     before, after, brought = (manifests.read(manifest(*side), "shop") for side in (stored, rendered, crds))
     live = Live({Named.of(LiveObject(OLD)): LiveObject(OLD)})
     session = Session.at(world(root, {}).place)
-    return CustomKinds(session, Way(), "upgrade" if stored else "install", compare(before, after), Crds(brought), live)
+    return CustomKinds(
+        session,
+        Way(),
+        "upgrade" if stored else "install",
+        compare(before, after),
+        Crds(brought),
+        live,
+        Method(not stored),
+    )
 
 
 def told(kinds: CustomKinds) -> str:
@@ -51,7 +60,7 @@ def test_a_served_kind_is_not_made_by_who_may_not_read_its_definition(tmp_path: 
 def test_a_field_of_no_schema_fails_only_a_server_side_apply(tmp_path: Path) -> None:
     kinds = deploy(tmp_path, [], [custom("color")])
     assert told(kinds).startswith("refused: the cluster would refuse spec.color of Widget")
-    assert told(replace(kinds, way=Way(validate=True))).startswith("the cluster drops spec.color of Widget")
+    assert told(replace(kinds, method=Method(False))).startswith("the cluster drops spec.color of Widget")
 
 
 def test_a_definition_of_the_templates_may_come_too_late(tmp_path: Path) -> None:

@@ -358,4 +358,4 @@ def test_an_upgrade_that_never_started(tmp_path: Path, ended: End) -> None:
 def test_a_conflict_names_the_repair(tmp_path: Path) -> None:
     result = failed(at(tmp_path, ended=exited(TEXTS["conflict.one-4.3.0"])))
     assert dict(result.reason.names) == {"manager": "kubectl-patch", "field": "data.k", "object": "ConfigMap settings"}
-    assert "a deploy with --repair-drift takes it back" in result.reason.next_step
+    assert "a deploy with --repair-drift, which takes it back" in result.reason.next_step

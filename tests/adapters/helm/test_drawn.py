@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 from sluiceway.adapters.helm import inputs
 from sluiceway.adapters.helm.commands import Way
 from sluiceway.adapters.helm.drawn import MARK, Drawn, between
-from sluiceway.adapters.helm.lookup import Live
+from sluiceway.adapters.helm.lookup import Live, Named
 from sluiceway.adapters.helm.plan import HelmPlan
 from sluiceway.adapters.helm.render_check import other_render
 from sluiceway.adapters.helm.second_render import SecondRender
@@ -95,6 +95,8 @@ def test_the_notes_tell_a_first_draw_from_one_over_a_value_and_name_no_key() -> 
     (new,), (anew,) = found.notes("install", (), Live()), found.notes("upgrade", read(login("c")), Live())
     assert (new.startswith("drawn by"), anew.startswith("DRAWN ANEW")) == (True, True)
     assert all("Secret/shop/login (data)" in note and "key-name" not in note for note in (new, anew))
+    gone = Live({Named("v1", "Secret", "shop", "login"): None})
+    assert list(found.notes("upgrade", read(login("c")), gone)) == [anew]
 
 
 def test_the_plugins_entries_of_tests_are_on_no_row(tmp_path: Path) -> None:

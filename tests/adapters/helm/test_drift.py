@@ -6,14 +6,13 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.helm.commands import PLUGIN_VARIABLES, RELEASE_TEMPLATE
+from sluiceway.adapters.helm.commands import PLUGIN_VARIABLES
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Kind
 from sluiceway.model.results import DriftFound
 from sluiceway.processes import Outcome
 from tests.adapters.helm.answering import exited, printed
 from tests.adapters.helm.made import (
-    MISSING,
     Tree,
     config,
     hook,
@@ -23,11 +22,11 @@ from tests.adapters.helm.made import (
 from tests.adapters.helm.scenes import (
     CANARY,
     LIVE,
+    LOOKUP,
     OLD,
-    PLAIN,
-    RELEASE,
     WHOLE,
     DriftScene,
+    cluster,
 )
 
 GONE = [Change("ConfigMap/shop/a", "ConfigMap", "shop/a", "delete")]
@@ -46,23 +45,18 @@ def scene(tmp_path: Path) -> DriftScene:
 # commands
 
 
-def test_four_commands_are_started_side_by_side(scene: DriftScene) -> None:
+def test_only_what_the_preview_lacks_is_asked_for_side_by_side(scene: DriftScene) -> None:
     assert scene.found() == DriftFound()
-    assert scene.runner.lines == [
-        f"{PLAIN} --no-color",
-        f"{LIVE} --no-color",
-        f"{WHOLE} --no-color",
-        f"helm get all web --namespace=shop --template={RELEASE_TEMPLATE}",
-    ]
-    assert [event for event in scene.events if event.startswith("helm")] == [RELEASE, PLAIN, LIVE, WHOLE]
-    assert [command.without for command in scene.runner.asked] == [PLUGIN_VARIABLES] * 3 + [()]
+    assert scene.runner.lines[:2] == [f"{LIVE} --no-color", f"{WHOLE} --no-color"]
+    assert [event for event in scene.events if event.startswith("helm")] == [LOOKUP, LIVE, WHOLE]
+    assert [command.without for command in scene.runner.asked[:2]] == [PLUGIN_VARIABLES] * 2
     assert not any(command.writes or command.shown for command in scene.runner.asked)
 
 
-def test_what_stored_secrets_hold_is_concealed_before_a_diff_is_waited_for(scene: DriftScene) -> None:
-    scene.release = [made("Secret", stringData={"p": "of-the-secret"})]
+def test_what_live_secrets_hold_is_concealed_before_a_diff_is_waited_for(scene: DriftScene) -> None:
+    scene.ends = {LOOKUP: cluster(made("Secret", stringData={"p": "of-the-secret"}))}
     scene.found()
-    assert scene.events.index(RELEASE) < scene.events.index("conceal of-the-secret") < scene.events.index(PLAIN)
+    assert scene.events.index("conceal of-the-secret") < scene.events.index(LIVE)
 
 
 # the table of record 0069
@@ -195,13 +189,6 @@ def test_a_path_above_what_the_code_changes_is_told_by_what_is_below(scene: Drif
 # releases
 
 
-def test_a_release_that_is_not_installed_has_no_drift(scene: DriftScene) -> None:
-    scene.ends = {RELEASE: exited(MISSING)}
-    scene.plain = scene.live = [said("ADD", OLD)]
-    assert scene.found() == DriftFound()
-    assert scene.events == [RELEASE]
-
-
 def test_an_uninstalled_release_has_no_drift(scene: DriftScene) -> None:
     scene.state = "uninstalled"
     scene.live = [said("ADD", OLD)]
@@ -321,19 +308,6 @@ CRD = made(
 )
 
 
-def test_of_custom_resources_a_note_says_what_cannot_be_told(scene: DriftScene) -> None:
-    scene.release = [OLD, widget(), made("Widget", "b", "example.com/v1"), hook(made("Gadget", "g", "example.com/v1"))]
-    (note,) = scene.found().notes
-    assert note.startswith("whether someone changed fields of custom resources can't be told, only that one is gone")
-    assert note.endswith("(Widget.example.com/shop/b, Widget.example.com/shop/x)")
-
-
-def test_a_definition_of_a_custom_resource_is_one_too(scene: DriftScene) -> None:
-    scene.release = [CRD]
-    (note,) = scene.found().notes
-    assert note.endswith("(CustomResourceDefinition.apiextensions.k8s.io/widgets.example.com)")
-
-
 def test_without_one_there_is_no_note(scene: DriftScene) -> None:
     scene.release = [OLD, hook(widget()), made("Role", "r", "rbac.authorization.k8s.io/v1")]
     assert scene.found().notes == ()
@@ -371,13 +345,11 @@ def test_an_object_whose_api_version_the_code_changes_is_not_told_and_named(scen
     assert found.notes[0].endswith("(ConfigMap/shop/a)")
 
 
-def test_a_new_object_that_is_in_the_cluster_already_is_named(scene: DriftScene) -> None:
+def test_a_new_object_that_is_in_the_cluster_already_has_no_drift(scene: DriftScene) -> None:
     scene.release, scene.plain, scene.code = [], [said("ADD", OLD)], [updated(op="create")]
     scene.moves(config("a", k="hand"), OLD, "data.k")
     found = scene.found()
     assert found.drift == ()
-    (note,) = found.notes
-    assert note.startswith("ConfigMap/shop/a is new in the chart and in the cluster already: helm refuses the deploy")
 
 
 @pytest.mark.parametrize("op", ["create", "delete", "forget"])
@@ -399,8 +371,6 @@ def test_drift_is_sorted_by_address(scene: DriftScene) -> None:
 
 
 DOING = {
-    RELEASE: "helm get all",
-    PLAIN: "helm diff upgrade",
     LIVE: "helm diff upgrade --three-way-merge",
     WHOLE: "helm diff upgrade --three-way-merge --output=diff",
 }
@@ -436,15 +406,14 @@ def test_an_output_that_is_not_one_is_a_failure(scene: DriftScene, name: str, te
     assert scene.refusal().kind == "unreadable-output"
 
 
-@pytest.mark.parametrize("name", [RELEASE, PLAIN, LIVE])
-def test_no_output_is_a_failure_where_something_is_always_printed(scene: DriftScene, name: str) -> None:
-    scene.ends = {name: printed()}
+def test_no_output_is_a_failure_where_something_is_always_printed(scene: DriftScene) -> None:
+    scene.ends = {LIVE: printed()}
     assert scene.refusal().kind == "unreadable-output"
 
 
 def test_the_first_failure_in_the_order_of_waiting_is_told(scene: DriftScene) -> None:
-    scene.ends = dict.fromkeys((WHOLE, LIVE, PLAIN), exited())
-    assert scene.refusal().what == "helm diff upgrade exited with code 1"
+    scene.ends = dict.fromkeys((WHOLE, LIVE), exited())
+    assert scene.refusal().what == "helm diff upgrade --three-way-merge exited with code 1"
 
 
 # values

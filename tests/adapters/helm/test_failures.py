@@ -93,9 +93,7 @@ def test_the_next_step(case: str, version: str, step: str) -> None:
 
 def test_a_conflict_is_taken_back_by_a_repair_also_where_the_rollback_failed() -> None:
     for case in ("conflict.one-4.3.0", "conflict.one-plain-4.3.0"):
-        assert told(case).next_step.startswith(
-            "Where `sluiceway drift` shows the field, a deploy with --repair-drift takes it back. Where the code"
-        )
+        assert told(case).next_step.startswith("`sluiceway drift` gives the hash of a deploy with --repair-drift")
 
 
 def test_without_a_release_none_is_named() -> None:

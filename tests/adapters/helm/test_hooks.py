@@ -7,8 +7,10 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.helm import manifests
-from sluiceway.adapters.helm.hook_checks import before_helm
+from sluiceway.adapters.helm.ending import Standing
+from sluiceway.adapters.helm.history import History
 from sluiceway.adapters.helm.hooks import Foreseen, Hooks
+from sluiceway.adapters.helm.last_look import last_look
 from sluiceway.adapters.helm.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import BEFORE, FAILED, HOOK, HOOK_DELETE, SUCCEEDED, Item
 from sluiceway.adapters.helm.plan import HelmPlan
@@ -19,9 +21,9 @@ from sluiceway.adapters.kubernetes import fold
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
-from tests.adapters.helm.answering import LOOKUP, printed, world
+from tests.adapters.helm.answering import printed, world
 from tests.adapters.helm.made import Tree, config, made, manifest, stored
-from tests.adapters.helm.scenes import OLD, RELEASE, PreviewScene, cluster
+from tests.adapters.helm.scenes import OLD, RELEASE, PreviewScene
 
 EARLY, ENDED, LATE = (f"2026-01-0{day}T00:00:00Z" for day in (1, 2, 3))
 SETTINGS, CLAIM = config("settings", k="v"), made("PersistentVolumeClaim", "data")
@@ -241,7 +243,8 @@ def checked(root: Path, tree: Tree, there: Tree) -> HelmPlan | Failure:
     """Check a plan that creates the hook, when an object of its name has come."""
     (item,) = read(tree)
     plan = HelmPlan((fold.create(item.object),), (item.address,), hooks=upgrade(tree))
-    return before_helm(Session.at(world(root, {LOOKUP: cluster(there)}).place), plan)
+    now = Standing(History(), Live({Named.of(it.object): it.object for it in read(there)}))
+    return last_look(Session.at(world(root, {}).place), plan, now)
 
 
 @pytest.mark.parametrize(("there", "why"), [(SETTINGS, NOT_OURS), (marked(SETTINGS), "was not there at the preview")])

@@ -11,9 +11,9 @@ import pytest
 
 from sluiceway.adapters.helm import diff_output, manifests, release, structured
 from sluiceway.adapters.helm.comparison import compare, stands_twice
-from sluiceway.adapters.helm.drift import Checked, judge
 from sluiceway.adapters.helm.merge import Merged, merge
 from sluiceway.adapters.helm.release import UNINSTALLED, Release
+from sluiceway.adapters.helm.three_way import Checked, judge
 from sluiceway.model.changes import Change
 from sluiceway.model.results import DriftFound
 from sluiceway.processes import Outcome
@@ -76,7 +76,7 @@ class Case:
         plain = {entry.address: entry for entry in self.entries()}
         live = {entry.address: entry for entry in self.entries("three-way.json")}
         sides = {found.address: found for found in self.sides()}
-        found = judge(Checked(plain, live, sides, self.release), self.merged().changes)
+        found = judge(Checked(plain, live, sides, self.release.items), self.merged().changes)
         assert isinstance(found, DriftFound)
         return found
 

@@ -41,7 +41,7 @@ def test_a_new_release_is_all_made(scene: PreviewScene) -> None:
     found = scene.row()
     assert found.diff.changes == (Change("ConfigMap/shop/a", "ConfigMap", "shop/a", "create"),)
     assert found.notes == ()
-    assert scene.started == ["diff upgrade", "version --short", "get all", "template web", "template uids"]
+    assert scene.started == ["diff upgrade", "version --short", "get all", "template web"]
 
 
 def test_an_uninstalled_release_is_made_anew_whatever_the_plugin_says(scene: PreviewScene) -> None:
@@ -125,7 +125,7 @@ def test_what_helm_leaves_behind_is_forgotten_and_told(scene: PreviewScene) -> N
 
 def test_the_notes_say_why_it_stays(scene: PreviewScene) -> None:
     scene.release = printed(stored(OLD, kept(config("k")), hook(config("h"))))
-    lost, of_kept, of_hook = scene.row().notes
+    of_kept, lost, of_hook = scene.row().notes
     assert lost == "not shown by helm's diff plugin, or not whole: ConfigMap/shop/h, ConfigMap/shop/k"
     assert of_kept.startswith("ConfigMap/shop/k is no longer in the chart and stays in the cluster: its annotation")
     assert of_hook.startswith(

@@ -87,7 +87,7 @@ def test_what_only_an_install_makes_is_no_change_in_an_older_recording(scene: Pr
     scene.render, scene.again = printed(manifest(OLD, ONLY_INSTALL)), printed(manifest(OLD))
     found = scene.row()
     assert (found.diff.changes, found.notes) == ((), ())
-    assert scene.started[5:] == ["version --template={{.Version}}", "template web"]
+    assert scene.started[4:] == ["version --template={{.Version}}", "template web"]
     assert scene.runner.lines[-1] == "helm template web ./web --namespace=shop --is-upgrade --dry-run=server"
 
 
@@ -111,7 +111,7 @@ def test_what_the_plugin_loses_is_shown_and_told(scene: PreviewScene) -> None:
 def test_readings_that_agree_ask_for_no_more(scene: PreviewScene) -> None:
     scene.render, scene.diff = printed(manifest(NEW)), printed(structured(said("MODIFY", NEW, "data.k")))
     assert scene.changes() == ["update ConfigMap/shop/a data.k"]
-    assert scene.started[3:] == ["template web", "template uids"]
+    assert scene.started[3:] == ["template web"]
 
 
 @pytest.mark.parametrize(
@@ -131,12 +131,6 @@ def test_helm_3_is_asked_to_tell_the_chart_what_the_cluster_can_do(
     assert [line for line in scene.runner.lines if line.startswith(f"{RENDER} web")] == [
         f"{RENDER} {CHART} {flags}{RENDERS}"
     ]
-
-
-def test_helm_4_is_asked_whose_the_objects_are_that_an_upgrade_adds(scene: PreviewScene) -> None:
-    scene.again, scene.render = printed(manifest(OLD, ONLY_UPGRADE)), exited()
-    assert scene.refusal().what == "helm template exited with code 1"
-    assert scene.runner.lines[-1] == f"{RENDER} {CHART} {RENDERS}"
 
 
 def test_what_helm_3_renders_only_without_the_cluster_is_no_change(scene: PreviewScene) -> None:
@@ -214,13 +208,13 @@ def test_a_plugin_that_drops_an_object_where_we_know_of_none_is_not_read(scene: 
         (Outcome("not-started", stderr="helm: not found on PATH"), "tool-missing"),
     ],
 )
-@pytest.mark.parametrize("name", ["diff", "render", "release", "history", "version", "again", "which", "uids"])
+@pytest.mark.parametrize("name", ["diff", "render", "release", "history", "version", "again", "which", "live"])
 def test_a_command_that_does_not_end_well_is_a_failure(
     scene: PreviewScene, name: str, outcome: Outcome, kind: Kind
 ) -> None:
     if name == "history":
         scene.release = printed(stored(OLD, state="failed"))
-    if name in ("again", "version", "uids"):
+    if name in ("again", "version", "live"):
         scene.which, scene.render = printed(), printed(manifest(NEW))
     setattr(scene, name, outcome)
     reason = scene.refusal()

@@ -1,5 +1,6 @@
 """What moves the seal of a release's row, and what does not."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 from tempfile import mkdtemp
@@ -7,22 +8,26 @@ from typing import Any
 
 import pytest
 
-from sluiceway.model.sealing import UNSEALED, Seals
+from sluiceway.model.sealing import UNSEALED
 from sluiceway.processes import Outcome
 from tests.adapters.helm.answering import printed
-from tests.adapters.helm.made import Tree, config, history, hook, made, manifest, stored
-from tests.adapters.helm.scenes import NEW, OLD, UIDS, DriftScene, PreviewScene
+from tests.adapters.helm.made import OURS, Tree, config, history, hook, made, manifest, stored
+from tests.adapters.helm.scenes import LOOKUP, NEW, OLD, DriftScene, PreviewScene, cluster
 
 THIRD = config("a", k="three")
 
 
-def uids(*found: str) -> Outcome:
-    return printed("".join(f'    uid: "{uid}"\n' for uid in found))
+def uids(*found: str, of: Sequence[Tree] = ()) -> Outcome:
+    """Return a cluster that has the key, and then these objects, with those uids."""
+    pairs = zip([config("kube-root-ca.crt"), *of], found, strict=False)
+    return cluster(
+        *({**tree, "metadata": {**tree["metadata"], "uid": uid, "annotations": OURS}} for tree, uid in pairs)
+    )
 
 
 def sealed(root: Path, before: list[Tree], after: list[Tree], *found: str, **more: Any) -> str:
     scene = PreviewScene(Path(mkdtemp(dir=root)), release=printed(stored(*before)), render=printed(manifest(*after)))
-    row = replace(scene, uids=uids(*found), **more).row()
+    row = replace(scene, live=uids(*found, of=before), **more).row()
     assert row.seals is not None
     return row.seals.over(row.diff.changes)
 
@@ -69,7 +74,7 @@ def test_the_row_of_a_failed_release_covers_all_of_it(tmp_path: Path) -> None:
 
 def test_a_repair_covers_what_it_puts_back(tmp_path: Path) -> None:
     def repair(tree: Tree) -> str:
-        scene = DriftScene(Path(mkdtemp(dir=tmp_path)), release=[tree], ends={UIDS: uids("key")}, seals=Seals({}))
+        scene = DriftScene(Path(mkdtemp(dir=tmp_path)), release=[tree], ends={LOOKUP: uids("key")})
         scene.moves(OLD, tree, "data.k")
         found = scene.found()
         assert found.seals is not None
@@ -83,11 +88,11 @@ def test_without_a_key_nothing_is_sealed(tmp_path: Path) -> None:
 
 
 def test_the_key_is_concealed(tmp_path: Path) -> None:
-    scene = PreviewScene(tmp_path, render=printed(manifest(NEW)), uids=uids("the-key"))
+    scene = PreviewScene(tmp_path, render=printed(manifest(NEW)), live=uids("the-key"))
     assert "the-key" not in repr(scene.run(keep=True))
     assert "conceal the-key" in scene.events
 
 
-@pytest.mark.parametrize("answer", [printed("something"), uids("one", "too many")])
+@pytest.mark.parametrize("answer", [printed("something"), printed("    {}")])
 def test_an_answer_that_is_none_fails_the_preview(tmp_path: Path, answer: Outcome) -> None:
-    assert PreviewScene(tmp_path, render=printed(manifest(NEW)), uids=answer).refusal().kind == "unreadable-output"
+    assert PreviewScene(tmp_path, render=printed(manifest(NEW)), live=answer).refusal().kind == "unreadable-output"

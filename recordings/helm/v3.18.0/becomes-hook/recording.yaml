@@ -93,16 +93,17 @@ steps:
     stdout: preview/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/7-template.stdout
+    stdout: preview/7-install.stdout
 - name: drift
   does: drift
   commands:
@@ -187,16 +188,17 @@ steps:
     stdout: drift/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/7-template.stdout
+    stdout: drift/7-install.stdout
   - argv:
     - helm
     - diff
@@ -207,6 +209,8 @@ steps:
     - --install
     - --reset-values
     - --dry-run=server
+    - --three-way-merge
+    - --no-hooks
     - --output=structured
     - --no-color
     - --values=values-shop.yaml
@@ -227,26 +231,6 @@ steps:
     - --dry-run=server
     - --three-way-merge
     - --no-hooks
-    - --output=structured
-    - --no-color
-    - --values=values-shop.yaml
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: drift/9-diff.stdout
-  - argv:
-    - helm
-    - diff
-    - upgrade
-    - web
-    - ./
-    - --namespace=shop
-    - --install
-    - --reset-values
-    - --dry-run=server
-    - --three-way-merge
-    - --no-hooks
     - --output=diff
     - --no-color
     - --values=values-shop.yaml
@@ -254,29 +238,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/10-diff.stdout
-  - argv:
-    - helm
-    - get
-    - all
-    - web
-    - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: drift/11-get.stdout
+    stdout: drift/9-diff.stdout
 - name: deploy
   does: deploy
   commands:
@@ -361,16 +323,17 @@ steps:
     stdout: deploy/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/7-template.stdout
+    stdout: deploy/7-install.stdout
   - argv:
     - helm
     - template
@@ -389,16 +352,28 @@ steps:
     stdout: deploy/8-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - history
+    - web
     - --namespace=shop
-    - --dry-run=server
+    - --output=json
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/9-template.stdout
+    stdout: deploy/9-history.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/10-install.stdout
   - argv:
     - helm
     - version
@@ -407,7 +382,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/10-version.stdout
+    stdout: deploy/11-version.stdout
   - argv:
     - helm
     - upgrade
@@ -419,11 +394,36 @@ steps:
     - --atomic
     - --hide-notes
     - --values=values-shop.yaml
+    - --skip-crds
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/11-upgrade.stdout
+    stdout: deploy/12-upgrade.stdout
+  - argv:
+    - helm
+    - history
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/13-history.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/14-install.stdout
 - name: after
   does: preview
   commands:

@@ -92,13 +92,14 @@ steps:
     stdout: preview/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/7-template.stdout
+    stdout: preview/7-install.stdout

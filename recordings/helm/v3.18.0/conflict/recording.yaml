@@ -1,7 +1,7 @@
 format: 1
 scenario: conflict
-description: Someone took a field over with kubectl, and a deploy is not asked to repair drift. Helm 4 fails on the conflict
-  and so does its rollback; Helm 3 sets the field.
+description: Someone took a field over with kubectl, and a deploy is not asked to repair drift. Helm 4 would fail on the conflict,
+  and is not started; Helm 3 sets the field.
 repository: octo-org/shop
 cluster: local
 versions:
@@ -9,6 +9,101 @@ versions:
   helm-diff: v3.15.11
   server: v1.34.4
 steps:
+- name: preview
+  does: preview
+  commands:
+  - argv:
+    - helm
+    - version
+    - --template={{.Version}}
+    cwd: <root>
+    exit: 0
+    stdout: preview/1-version.stdout
+  - argv:
+    - helm
+    - diff
+    - version
+    cwd: <root>
+    exit: 0
+    stdout: preview/2-diff.stdout
+  - argv:
+    - helm
+    - diff
+    - upgrade
+    - web
+    - ./
+    - --namespace=shop
+    - --install
+    - --reset-values
+    - --dry-run=server
+    - --output=structured
+    - --no-color
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/3-diff.stdout
+  - argv:
+    - helm
+    - version
+    - --short
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/4-version.stdout
+  - argv:
+    - helm
+    - get
+    - all
+    - web
+    - --namespace=shop
+    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
+
+      ---
+
+      {{.Manifest}}{{range .Hooks}}
+
+      ---
+
+      {{.Manifest}}{{end}}{{end}}
+
+      '
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/5-get.stdout
+  - argv:
+    - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/6-template.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/7-install.stdout
 - name: deploy
   does: deploy
   commands:
@@ -93,16 +188,17 @@ steps:
     stdout: deploy/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/7-template.stdout
+    stdout: deploy/7-install.stdout
   - argv:
     - helm
     - template
@@ -121,13 +217,37 @@ steps:
     stdout: deploy/8-template.stdout
   - argv:
     - helm
+    - history
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/9-history.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/10-install.stdout
+  - argv:
+    - helm
     - version
     - --template={{.Version}}
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/9-version.stdout
+    stdout: deploy/11-version.stdout
   - argv:
     - helm
     - upgrade
@@ -139,11 +259,36 @@ steps:
     - --atomic
     - --hide-notes
     - --values=values-shop.yaml
+    - --skip-crds
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/10-upgrade.stdout
+    stdout: deploy/12-upgrade.stdout
+  - argv:
+    - helm
+    - history
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/13-history.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/14-install.stdout
 - name: after
   does: drift
   commands:
@@ -236,24 +381,6 @@ steps:
     - --install
     - --reset-values
     - --dry-run=server
-    - --output=structured
-    - --no-color
-    - --values=values-shop.yaml
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: after/7-diff.stdout
-  - argv:
-    - helm
-    - diff
-    - upgrade
-    - web
-    - ./
-    - --namespace=shop
-    - --install
-    - --reset-values
-    - --dry-run=server
     - --three-way-merge
     - --no-hooks
     - --output=structured
@@ -263,7 +390,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: after/8-diff.stdout
+    stdout: after/7-diff.stdout
   - argv:
     - helm
     - diff
@@ -285,23 +412,14 @@ steps:
     exit: 0
   - argv:
     - helm
-    - get
-    - all
-    - web
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
+    - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: after/10-get.stdout
+    stdout: after/9-install.stdout

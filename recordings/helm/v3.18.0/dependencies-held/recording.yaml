@@ -119,15 +119,19 @@ steps:
   - argv:
     - helm
     - template
-    - uids
-    - <tmp>/uids
+    - worker
+    - ./
     - --namespace=shop
+    - --validate
+    - --disable-openapi-validation
     - --dry-run=server
+    - --skip-schema-validation
     cwd: <root>/charts/worker
     env:
       TMPDIR: <tmp>
     exit: 0
     stdout: preview/10-template.stdout
+    stderr: preview/10-template.stderr
   - argv:
     - helm
     - install
@@ -232,10 +236,13 @@ steps:
   - argv:
     - helm
     - template
-    - uids
-    - <tmp>/uids
+    - worker
+    - ./
     - --namespace=shop
+    - --validate
+    - --disable-openapi-validation
     - --dry-run=server
+    - --skip-schema-validation
     cwd: <root>/charts/worker
     env:
       TMPDIR: <tmp>

@@ -93,16 +93,17 @@ steps:
     stdout: drift/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/7-template.stdout
+    stdout: drift/7-install.stdout
   - argv:
     - helm
     - diff
@@ -113,6 +114,8 @@ steps:
     - --install
     - --reset-values
     - --dry-run=server
+    - --three-way-merge
+    - --no-hooks
     - --output=structured
     - --no-color
     - --values=values-shop.yaml
@@ -133,26 +136,6 @@ steps:
     - --dry-run=server
     - --three-way-merge
     - --no-hooks
-    - --output=structured
-    - --no-color
-    - --values=values-shop.yaml
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: drift/9-diff.stdout
-  - argv:
-    - helm
-    - diff
-    - upgrade
-    - web
-    - ./
-    - --namespace=shop
-    - --install
-    - --reset-values
-    - --dry-run=server
-    - --three-way-merge
-    - --no-hooks
     - --output=diff
     - --no-color
     - --values=values-shop.yaml
@@ -160,26 +143,4 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/10-diff.stdout
-  - argv:
-    - helm
-    - get
-    - all
-    - web
-    - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: drift/11-get.stdout
+    stdout: drift/9-diff.stdout

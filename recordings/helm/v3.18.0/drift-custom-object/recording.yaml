@@ -100,24 +100,6 @@ steps:
     - --install
     - --reset-values
     - --dry-run=server
-    - --output=structured
-    - --no-color
-    - --values=values-shop.yaml
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: drift/7-diff.stdout
-  - argv:
-    - helm
-    - diff
-    - upgrade
-    - web
-    - ./
-    - --namespace=shop
-    - --install
-    - --reset-values
-    - --dry-run=server
     - --three-way-merge
     - --no-hooks
     - --output=structured
@@ -127,7 +109,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/8-diff.stdout
+    stdout: drift/7-diff.stdout
   - argv:
     - helm
     - diff
@@ -149,26 +131,17 @@ steps:
     exit: 0
   - argv:
     - helm
-    - get
-    - all
-    - web
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
+    - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/10-get.stdout
+    stdout: drift/9-install.stdout
 - name: deploy
   does: deploy
   commands:
@@ -253,22 +226,17 @@ steps:
     stdout: deploy/6-template.stdout
   - argv:
     - helm
-    - diff
-    - upgrade
-    - web
-    - ./
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
-    - --install
-    - --reset-values
     - --dry-run=server
-    - --output=structured
-    - --no-color
-    - --values=values-shop.yaml
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/7-diff.stdout
+    stdout: deploy/7-install.stdout
   - argv:
     - helm
     - diff
@@ -308,28 +276,6 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-  - argv:
-    - helm
-    - get
-    - all
-    - web
-    - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/10-get.stdout
 - name: repaired
   does: drift
   commands:
@@ -422,24 +368,6 @@ steps:
     - --install
     - --reset-values
     - --dry-run=server
-    - --output=structured
-    - --no-color
-    - --values=values-shop.yaml
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: repaired/7-diff.stdout
-  - argv:
-    - helm
-    - diff
-    - upgrade
-    - web
-    - ./
-    - --namespace=shop
-    - --install
-    - --reset-values
-    - --dry-run=server
     - --three-way-merge
     - --no-hooks
     - --output=structured
@@ -449,7 +377,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: repaired/8-diff.stdout
+    stdout: repaired/7-diff.stdout
   - argv:
     - helm
     - diff
@@ -471,23 +399,14 @@ steps:
     exit: 0
   - argv:
     - helm
-    - get
-    - all
-    - web
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
+    - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: repaired/10-get.stdout
+    stdout: repaired/9-install.stdout

@@ -92,22 +92,17 @@ steps:
     stdout: deploy/6-template.stdout
   - argv:
     - helm
-    - diff
-    - upgrade
-    - web
-    - ./
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
-    - --install
-    - --reset-values
     - --dry-run=server
-    - --output=structured
-    - --no-color
-    - --values=values-shop.yaml
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/7-diff.stdout
+    stdout: deploy/7-install.stdout
   - argv:
     - helm
     - diff
@@ -150,40 +145,6 @@ steps:
     stdout: deploy/9-diff.stdout
   - argv:
     - helm
-    - get
-    - all
-    - web
-    - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/10-get.stdout
-  - argv:
-    - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/11-template.stdout
-  - argv:
-    - helm
     - template
     - web
     - ./
@@ -197,7 +158,31 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/12-template.stdout
+    stdout: deploy/10-template.stdout
+  - argv:
+    - helm
+    - history
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/11-history.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/12-install.stdout
   - argv:
     - helm
     - version
@@ -218,11 +203,36 @@ steps:
     - --atomic
     - --hide-notes
     - --values=values-shop.yaml
+    - --skip-crds
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
     stdout: deploy/14-upgrade.stdout
+  - argv:
+    - helm
+    - history
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/15-history.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/16-install.stdout
 - name: repaired
   does: drift
   commands:
@@ -315,24 +325,6 @@ steps:
     - --install
     - --reset-values
     - --dry-run=server
-    - --output=structured
-    - --no-color
-    - --values=values-shop.yaml
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: repaired/7-diff.stdout
-  - argv:
-    - helm
-    - diff
-    - upgrade
-    - web
-    - ./
-    - --namespace=shop
-    - --install
-    - --reset-values
-    - --dry-run=server
     - --three-way-merge
     - --no-hooks
     - --output=structured
@@ -342,7 +334,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: repaired/8-diff.stdout
+    stdout: repaired/7-diff.stdout
   - argv:
     - helm
     - diff
@@ -364,23 +356,14 @@ steps:
     exit: 0
   - argv:
     - helm
-    - get
-    - all
-    - web
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
+    - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: repaired/10-get.stdout
+    stdout: repaired/9-install.stdout

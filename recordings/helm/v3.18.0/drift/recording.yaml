@@ -101,6 +101,8 @@ steps:
     - --install
     - --reset-values
     - --dry-run=server
+    - --three-way-merge
+    - --no-hooks
     - --output=structured
     - --no-color
     - --values=values-shop.yaml
@@ -121,7 +123,7 @@ steps:
     - --dry-run=server
     - --three-way-merge
     - --no-hooks
-    - --output=structured
+    - --output=diff
     - --no-color
     - --values=values-shop.yaml
     cwd: <root>/charts/web
@@ -131,55 +133,14 @@ steps:
     stdout: drift/8-diff.stdout
   - argv:
     - helm
-    - diff
-    - upgrade
-    - web
-    - ./
-    - --namespace=shop
-    - --install
-    - --reset-values
-    - --dry-run=server
-    - --three-way-merge
-    - --no-hooks
-    - --output=diff
-    - --no-color
-    - --values=values-shop.yaml
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: drift/9-diff.stdout
-  - argv:
-    - helm
-    - get
-    - all
-    - web
-    - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: drift/10-get.stdout
-  - argv:
-    - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/11-template.stdout
+    stdout: drift/9-install.stdout

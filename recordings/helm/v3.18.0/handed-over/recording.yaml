@@ -101,6 +101,8 @@ steps:
     - --install
     - --reset-values
     - --dry-run=server
+    - --three-way-merge
+    - --no-hooks
     - --output=structured
     - --no-color
     - --values=values-shop.yaml
@@ -121,7 +123,7 @@ steps:
     - --dry-run=server
     - --three-way-merge
     - --no-hooks
-    - --output=structured
+    - --output=diff
     - --no-color
     - --values=values-shop.yaml
     cwd: <root>/charts/web
@@ -131,58 +133,17 @@ steps:
     stdout: drift/8-diff.stdout
   - argv:
     - helm
-    - diff
-    - upgrade
-    - web
-    - ./
-    - --namespace=shop
-    - --install
-    - --reset-values
-    - --dry-run=server
-    - --three-way-merge
-    - --no-hooks
-    - --output=diff
-    - --no-color
-    - --values=values-shop.yaml
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: drift/9-diff.stdout
-  - argv:
-    - helm
-    - get
-    - all
-    - web
-    - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: drift/10-get.stdout
-  - argv:
-    - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/11-template.stdout
+    stdout: drift/9-install.stdout
 - name: deploy
   does: deploy
   commands:
@@ -267,22 +228,17 @@ steps:
     stdout: deploy/6-template.stdout
   - argv:
     - helm
-    - diff
-    - upgrade
-    - web
-    - ./
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
-    - --install
-    - --reset-values
     - --dry-run=server
-    - --output=structured
-    - --no-color
-    - --values=values-shop.yaml
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/7-diff.stdout
+    stdout: deploy/7-install.stdout
   - argv:
     - helm
     - diff
@@ -325,40 +281,6 @@ steps:
     stdout: deploy/9-diff.stdout
   - argv:
     - helm
-    - get
-    - all
-    - web
-    - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/10-get.stdout
-  - argv:
-    - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/11-template.stdout
-  - argv:
-    - helm
     - template
     - web
     - ./
@@ -372,7 +294,31 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/12-template.stdout
+    stdout: deploy/10-template.stdout
+  - argv:
+    - helm
+    - history
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/11-history.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/12-install.stdout
   - argv:
     - helm
     - version
@@ -393,11 +339,36 @@ steps:
     - --atomic
     - --hide-notes
     - --values=values-shop.yaml
+    - --skip-crds
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
     stdout: deploy/14-upgrade.stdout
+  - argv:
+    - helm
+    - history
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/15-history.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/16-install.stdout
 - name: repaired
   does: drift
   commands:
@@ -490,24 +461,6 @@ steps:
     - --install
     - --reset-values
     - --dry-run=server
-    - --output=structured
-    - --no-color
-    - --values=values-shop.yaml
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: repaired/7-diff.stdout
-  - argv:
-    - helm
-    - diff
-    - upgrade
-    - web
-    - ./
-    - --namespace=shop
-    - --install
-    - --reset-values
-    - --dry-run=server
     - --three-way-merge
     - --no-hooks
     - --output=structured
@@ -517,7 +470,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: repaired/8-diff.stdout
+    stdout: repaired/7-diff.stdout
   - argv:
     - helm
     - diff
@@ -539,23 +492,14 @@ steps:
     exit: 0
   - argv:
     - helm
-    - get
-    - all
-    - web
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
+    - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: repaired/10-get.stdout
+    stdout: repaired/9-install.stdout

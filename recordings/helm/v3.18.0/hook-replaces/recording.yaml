@@ -93,22 +93,17 @@ steps:
     stdout: deploy/6-template.stdout
   - argv:
     - helm
-    - diff
-    - upgrade
-    - web
-    - ./
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
-    - --install
-    - --reset-values
     - --dry-run=server
-    - --output=structured
-    - --no-color
-    - --values=values-shop.yaml
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/7-diff.stdout
+    stdout: deploy/7-install.stdout
   - argv:
     - helm
     - diff
@@ -151,53 +146,6 @@ steps:
     stdout: deploy/9-diff.stdout
   - argv:
     - helm
-    - get
-    - all
-    - web
-    - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/10-get.stdout
-  - argv:
-    - helm
-    - install
-    - sluiceway-live
-    - <tmp>/live
-    - --namespace=shop
-    - --dry-run=server
-    - --disable-openapi-validation
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/11-install.stdout
-  - argv:
-    - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/12-template.stdout
-  - argv:
-    - helm
     - template
     - web
     - ./
@@ -211,7 +159,18 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/13-template.stdout
+    stdout: deploy/10-template.stdout
+  - argv:
+    - helm
+    - history
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/11-history.stdout
   - argv:
     - helm
     - install
@@ -224,7 +183,33 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/14-install.stdout
+    stdout: deploy/12-install.stdout
+  - argv:
+    - helm
+    - version
+    - --template={{.Version}}
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/13-version.stdout
+  - argv:
+    - helm
+    - upgrade
+    - web
+    - ./
+    - --namespace=shop
+    - --install
+    - --reset-values
+    - --atomic
+    - --hide-notes
+    - --values=values-shop.yaml
+    - --skip-crds
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/14-upgrade.stdout
   - argv:
     - helm
     - history
@@ -249,56 +234,6 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: deploy/16-install.stdout
-  - argv:
-    - helm
-    - version
-    - --template={{.Version}}
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/17-version.stdout
-  - argv:
-    - helm
-    - upgrade
-    - web
-    - ./
-    - --namespace=shop
-    - --install
-    - --reset-values
-    - --atomic
-    - --hide-notes
-    - --values=values-shop.yaml
-    - --skip-crds
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/18-upgrade.stdout
-  - argv:
-    - helm
-    - history
-    - web
-    - --namespace=shop
-    - --output=json
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/19-history.stdout
-  - argv:
-    - helm
-    - install
-    - sluiceway-live
-    - <tmp>/live
-    - --namespace=shop
-    - --dry-run=server
-    - --disable-openapi-validation
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/20-install.stdout
 - name: preview
   does: preview
   commands:
@@ -383,18 +318,6 @@ steps:
     stdout: preview/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: preview/7-template.stdout
-  - argv:
-    - helm
     - install
     - sluiceway-live
     - <tmp>/live
@@ -405,7 +328,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/8-install.stdout
+    stdout: preview/7-install.stdout
 - name: by-hand
   does: preview
   commands:
@@ -490,18 +413,6 @@ steps:
     stdout: by-hand/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: by-hand/7-template.stdout
-  - argv:
-    - helm
     - install
     - sluiceway-live
     - <tmp>/live
@@ -512,4 +423,4 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: by-hand/8-install.stdout
+    stdout: by-hand/7-install.stdout

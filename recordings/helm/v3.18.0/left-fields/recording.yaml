@@ -92,18 +92,6 @@ steps:
     stdout: deploy/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/7-template.stdout
-  - argv:
-    - helm
     - install
     - sluiceway-live
     - <tmp>/live
@@ -114,7 +102,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/8-install.stdout
+    stdout: deploy/7-install.stdout
   - argv:
     - helm
     - template
@@ -130,7 +118,18 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/9-template.stdout
+    stdout: deploy/8-template.stdout
+  - argv:
+    - helm
+    - history
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/9-history.stdout
   - argv:
     - helm
     - install
@@ -146,15 +145,13 @@ steps:
     stdout: deploy/10-install.stdout
   - argv:
     - helm
-    - history
-    - web
-    - --namespace=shop
-    - --output=json
+    - version
+    - --template={{.Version}}
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/11-history.stdout
+    stdout: deploy/11-version.stdout
   - argv:
     - helm
     - install
@@ -168,28 +165,6 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: deploy/12-install.stdout
-  - argv:
-    - helm
-    - version
-    - --template={{.Version}}
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/13-version.stdout
-  - argv:
-    - helm
-    - install
-    - sluiceway-live
-    - <tmp>/live
-    - --namespace=shop
-    - --dry-run=server
-    - --disable-openapi-validation
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/14-install.stdout
   - argv:
     - helm
     - upgrade
@@ -208,7 +183,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/15-upgrade.stdout
+    stdout: deploy/13-upgrade.stdout
   - argv:
     - helm
     - history
@@ -219,7 +194,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/16-history.stdout
+    stdout: deploy/14-history.stdout
   - argv:
     - helm
     - install
@@ -232,7 +207,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/17-install.stdout
+    stdout: deploy/15-install.stdout
 - name: after
   does: preview
   commands:

@@ -41,6 +41,7 @@ steps:
     cwd: <root>/charts/worker
     exit: 0
     stdout: preview/4-dependency.stdout
+    stderr: preview/4-dependency.stderr
   - argv:
     - helm
     - diff
@@ -108,16 +109,17 @@ steps:
     stdout: preview/8-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/9-template.stdout
+    stdout: preview/9-install.stdout
   - argv:
     - helm
     - diff
@@ -181,15 +183,17 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: preview/13-template.stdout
+    stderr: preview/13-template.stderr
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/worker
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/14-template.stdout
+    stdout: preview/14-install.stdout

@@ -403,18 +403,6 @@ steps:
     stdout: deploy/14-show.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/15-template.stdout
-  - argv:
-    - helm
     - install
     - sluiceway-live
     - <tmp>/live
@@ -425,7 +413,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/16-install.stdout
+    stdout: deploy/15-install.stdout
   - argv:
     - helm
     - template
@@ -440,7 +428,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/17-template.stdout
+    stdout: deploy/16-template.stdout
   - argv:
     - helm
     - template
@@ -455,7 +443,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/18-template.stdout
+    stdout: deploy/17-template.stdout
   - argv:
     - helm
     - template
@@ -471,7 +459,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/19-template.stdout
+    stdout: deploy/18-template.stdout
   - argv:
     - helm
     - show
@@ -481,7 +469,18 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/20-show.stdout
+    stdout: deploy/19-show.stdout
+  - argv:
+    - helm
+    - history
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 1
+    stderr: deploy/20-history.stderr
   - argv:
     - helm
     - install
@@ -497,37 +496,13 @@ steps:
     stdout: deploy/21-install.stdout
   - argv:
     - helm
-    - history
-    - web
-    - --namespace=shop
-    - --output=json
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 1
-    stderr: deploy/22-history.stderr
-  - argv:
-    - helm
-    - install
-    - sluiceway-live
-    - <tmp>/live
-    - --namespace=shop
-    - --dry-run=server
-    - --disable-openapi-validation
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/23-install.stdout
-  - argv:
-    - helm
     - version
     - --template={{.Version}}
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/24-version.stdout
+    stdout: deploy/22-version.stdout
   - argv:
     - helm
     - install
@@ -539,7 +514,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 1
-    stderr: deploy/25-install.stderr
+    stderr: deploy/23-install.stderr
   - argv:
     - helm
     - template
@@ -554,7 +529,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/26-template.stdout
+    stdout: deploy/24-template.stdout
   - argv:
     - helm
     - upgrade
@@ -571,7 +546,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/27-upgrade.stdout
+    stdout: deploy/25-upgrade.stdout
   - argv:
     - helm
     - history
@@ -582,7 +557,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/28-history.stdout
+    stdout: deploy/26-history.stdout
   - argv:
     - helm
     - install
@@ -595,7 +570,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/29-install.stdout
+    stdout: deploy/27-install.stdout
 - name: preview
   does: preview
   commands:
@@ -732,18 +707,6 @@ steps:
     stdout: preview/10-show.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: preview/11-template.stdout
-  - argv:
-    - helm
     - install
     - sluiceway-live
     - <tmp>/live
@@ -754,4 +717,4 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/12-install.stdout
+    stdout: preview/11-install.stdout

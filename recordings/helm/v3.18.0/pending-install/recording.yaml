@@ -169,18 +169,6 @@ steps:
     stdout: after/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: after/7-template.stdout
-  - argv:
-    - helm
     - install
     - sluiceway-live
     - <tmp>/live
@@ -191,4 +179,4 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: after/8-install.stdout
+    stdout: after/7-install.stdout

@@ -193,18 +193,6 @@ steps:
     stdout: rolled-back/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: rolled-back/7-template.stdout
-  - argv:
-    - helm
     - install
     - sluiceway-live
     - <tmp>/live
@@ -215,7 +203,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: rolled-back/8-install.stdout
+    stdout: rolled-back/7-install.stdout
   - argv:
     - helm
     - template
@@ -231,7 +219,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: rolled-back/9-template.stdout
+    stdout: rolled-back/8-template.stdout
   - argv:
     - helm
     - history
@@ -242,7 +230,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: rolled-back/10-history.stdout
+    stdout: rolled-back/9-history.stdout
   - argv:
     - helm
     - install
@@ -255,7 +243,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: rolled-back/11-install.stdout
+    stdout: rolled-back/10-install.stdout
   - argv:
     - helm
     - version
@@ -264,7 +252,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: rolled-back/12-version.stdout
+    stdout: rolled-back/11-version.stdout
   - argv:
     - helm
     - upgrade
@@ -276,11 +264,12 @@ steps:
     - --atomic
     - --hide-notes
     - --values=values-shop.yaml
+    - --skip-crds
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: rolled-back/13-upgrade.stdout
+    stdout: rolled-back/12-upgrade.stdout
   - argv:
     - helm
     - history
@@ -291,7 +280,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: rolled-back/14-history.stdout
+    stdout: rolled-back/13-history.stdout
   - argv:
     - helm
     - install
@@ -304,4 +293,4 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: rolled-back/15-install.stdout
+    stdout: rolled-back/14-install.stdout

@@ -93,18 +93,6 @@ steps:
   - argv:
     - helm
     - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: preview/7-template.stdout
-  - argv:
-    - helm
-    - template
     - web
     - ./
     - --namespace=shop
@@ -118,7 +106,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/8-template.stdout
+    stdout: preview/7-template.stdout
   - argv:
     - helm
     - install
@@ -131,7 +119,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/9-install.stdout
+    stdout: preview/8-install.stdout
 - name: deploy
   does: deploy
   commands:
@@ -217,18 +205,6 @@ steps:
   - argv:
     - helm
     - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/7-template.stdout
-  - argv:
-    - helm
-    - template
     - web
     - ./
     - --namespace=shop
@@ -242,7 +218,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/8-template.stdout
+    stdout: deploy/7-template.stdout
   - argv:
     - helm
     - install
@@ -255,7 +231,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/9-install.stdout
+    stdout: deploy/8-install.stdout
   - argv:
     - helm
     - template
@@ -271,7 +247,18 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/10-template.stdout
+    stdout: deploy/9-template.stdout
+  - argv:
+    - helm
+    - history
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/10-history.stdout
   - argv:
     - helm
     - install
@@ -287,37 +274,13 @@ steps:
     stdout: deploy/11-install.stdout
   - argv:
     - helm
-    - history
-    - web
-    - --namespace=shop
-    - --output=json
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/12-history.stdout
-  - argv:
-    - helm
-    - install
-    - sluiceway-live
-    - <tmp>/live
-    - --namespace=shop
-    - --dry-run=server
-    - --disable-openapi-validation
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/13-install.stdout
-  - argv:
-    - helm
     - version
     - --template={{.Version}}
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/14-version.stdout
+    stdout: deploy/12-version.stdout
   - argv:
     - helm
     - upgrade
@@ -334,7 +297,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/15-upgrade.stdout
+    stdout: deploy/13-upgrade.stdout
   - argv:
     - helm
     - history
@@ -345,7 +308,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/16-history.stdout
+    stdout: deploy/14-history.stdout
   - argv:
     - helm
     - install
@@ -358,4 +321,4 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/17-install.stdout
+    stdout: deploy/15-install.stdout

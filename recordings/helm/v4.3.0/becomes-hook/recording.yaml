@@ -92,16 +92,17 @@ steps:
     stdout: preview/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/7-template.stdout
+    stdout: preview/7-install.stdout
 - name: drift
   does: drift
   commands:
@@ -185,16 +186,17 @@ steps:
     stdout: drift/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/7-template.stdout
+    stdout: drift/7-install.stdout
   - argv:
     - helm
     - diff
@@ -205,6 +207,8 @@ steps:
     - --install
     - --reset-values
     - --dry-run=server
+    - --three-way-merge
+    - --no-hooks
     - --output=structured
     - --no-color
     - --values=values-shop.yaml
@@ -225,26 +229,6 @@ steps:
     - --dry-run=server
     - --three-way-merge
     - --no-hooks
-    - --output=structured
-    - --no-color
-    - --values=values-shop.yaml
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: drift/9-diff.stdout
-  - argv:
-    - helm
-    - diff
-    - upgrade
-    - web
-    - ./
-    - --namespace=shop
-    - --install
-    - --reset-values
-    - --dry-run=server
-    - --three-way-merge
-    - --no-hooks
     - --output=diff
     - --no-color
     - --values=values-shop.yaml
@@ -252,29 +236,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/10-diff.stdout
-  - argv:
-    - helm
-    - get
-    - all
-    - web
-    - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: drift/11-get.stdout
+    stdout: drift/9-diff.stdout
 - name: deploy
   does: deploy
   commands:
@@ -358,16 +320,17 @@ steps:
     stdout: deploy/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/7-template.stdout
+    stdout: deploy/7-install.stdout
   - argv:
     - helm
     - template
@@ -385,16 +348,28 @@ steps:
     stdout: deploy/8-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - history
+    - web
     - --namespace=shop
-    - --dry-run=server
+    - --output=json
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/9-template.stdout
+    stdout: deploy/9-history.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/10-install.stdout
   - argv:
     - helm
     - version
@@ -403,7 +378,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/10-version.stdout
+    stdout: deploy/11-version.stdout
   - argv:
     - helm
     - upgrade
@@ -415,11 +390,36 @@ steps:
     - --rollback-on-failure
     - --hide-notes
     - --values=values-shop.yaml
+    - --skip-crds
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/11-upgrade.stdout
+    stdout: deploy/12-upgrade.stdout
+  - argv:
+    - helm
+    - history
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/13-history.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/14-install.stdout
 - name: after
   does: preview
   commands:

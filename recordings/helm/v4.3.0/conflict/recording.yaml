@@ -1,7 +1,7 @@
 format: 1
 scenario: conflict
-description: Someone took a field over with kubectl, and a deploy is not asked to repair drift. Helm 4 fails on the conflict
-  and so does its rollback; Helm 3 sets the field.
+description: Someone took a field over with kubectl, and a deploy is not asked to repair drift. Helm 4 would fail on the conflict,
+  and is not started; Helm 3 sets the field.
 repository: octo-org/shop
 cluster: local
 versions:
@@ -9,6 +9,112 @@ versions:
   helm-diff: v3.15.11
   server: v1.37.2
 steps:
+- name: preview
+  does: preview
+  commands:
+  - argv:
+    - helm
+    - version
+    - --template={{.Version}}
+    cwd: <root>
+    exit: 0
+    stdout: preview/1-version.stdout
+  - argv:
+    - helm
+    - diff
+    - version
+    cwd: <root>
+    exit: 0
+    stdout: preview/2-diff.stdout
+  - argv:
+    - helm
+    - diff
+    - upgrade
+    - web
+    - ./
+    - --namespace=shop
+    - --install
+    - --reset-values
+    - --dry-run=server
+    - --output=structured
+    - --no-color
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/3-diff.stdout
+  - argv:
+    - helm
+    - version
+    - --short
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/4-version.stdout
+  - argv:
+    - helm
+    - get
+    - all
+    - web
+    - --namespace=shop
+    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
+
+      ---
+
+      {{.Manifest}}{{range .Hooks}}
+
+      ---
+
+      {{.Manifest}}{{end}}{{end}}
+
+      '
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/5-get.stdout
+  - argv:
+    - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/6-template.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/7-install.stdout
+  - argv:
+    - helm
+    - get
+    - metadata
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: preview/8-get.stdout
 - name: deploy
   does: deploy
   commands:
@@ -92,56 +198,29 @@ steps:
     stdout: deploy/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/7-template.stdout
-  - argv:
-    - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
-    - --is-upgrade
     - --disable-openapi-validation
-    - --dry-run=server
-    - --values=values-shop.yaml
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/8-template.stdout
+    stdout: deploy/7-install.stdout
   - argv:
     - helm
-    - version
-    - --template={{.Version}}
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/9-version.stdout
-  - argv:
-    - helm
-    - upgrade
+    - get
+    - metadata
     - web
-    - ./
     - --namespace=shop
-    - --install
-    - --reset-values
-    - --rollback-on-failure
-    - --hide-notes
-    - --values=values-shop.yaml
+    - --output=json
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
-    exit: 1
-    stderr: deploy/10-upgrade.stderr
+    exit: 0
+    stdout: deploy/8-get.stdout
 - name: after
   does: drift
   commands:
@@ -210,40 +289,6 @@ steps:
     stdout: after/5-get.stdout
   - argv:
     - helm
-    - history
-    - web
-    - --namespace=shop
-    - --output=json
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: after/6-history.stdout
-  - argv:
-    - helm
-    - get
-    - all
-    - web
-    - --namespace=shop
-    - --revision=1
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: after/7-get.stdout
-  - argv:
-    - helm
     - template
     - web
     - ./
@@ -256,37 +301,32 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: after/8-template.stdout
+    stdout: after/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: after/9-template.stdout
+    stdout: after/7-install.stdout
   - argv:
     - helm
-    - diff
-    - upgrade
+    - get
+    - metadata
     - web
-    - ./
     - --namespace=shop
-    - --install
-    - --reset-values
-    - --dry-run=server
-    - --output=structured
-    - --no-color
-    - --values=values-shop.yaml
+    - --output=json
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: after/10-diff.stdout
+    stdout: after/8-get.stdout
   - argv:
     - helm
     - diff
@@ -306,7 +346,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: after/11-diff.stdout
+    stdout: after/9-diff.stdout
   - argv:
     - helm
     - diff
@@ -326,38 +366,4 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: after/12-diff.stdout
-  - argv:
-    - helm
-    - get
-    - all
-    - web
-    - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: after/13-get.stdout
-  - argv:
-    - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: after/14-template.stdout
+    stdout: after/10-diff.stdout

@@ -91,27 +91,14 @@ steps:
     stdout: preview/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: preview/7-template.stdout
-  - argv:
-    - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
     - --disable-openapi-validation
-    - --dry-run=server
-    - --values=values-shop.yaml
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/8-template.stdout
+    stdout: preview/7-install.stdout

@@ -91,16 +91,17 @@ steps:
     stdout: preview/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/7-template.stdout
+    stdout: preview/7-install.stdout
 - name: deploy
   does: deploy
   commands:
@@ -184,16 +185,17 @@ steps:
     stdout: deploy/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/7-template.stdout
+    stdout: deploy/7-install.stdout
   - argv:
     - helm
     - template
@@ -211,16 +213,28 @@ steps:
     stdout: deploy/8-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - history
+    - web
     - --namespace=shop
-    - --dry-run=server
+    - --output=json
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/9-template.stdout
+    stdout: deploy/9-history.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/10-install.stdout
   - argv:
     - helm
     - version
@@ -229,7 +243,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/10-version.stdout
+    stdout: deploy/11-version.stdout
   - argv:
     - helm
     - upgrade
@@ -241,11 +255,36 @@ steps:
     - --rollback-on-failure
     - --hide-notes
     - --values=values-shop.yaml
+    - --skip-crds
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/11-upgrade.stdout
+    stdout: deploy/12-upgrade.stdout
+  - argv:
+    - helm
+    - history
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/13-history.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/14-install.stdout
 - name: after
   does: preview
   commands:

@@ -99,13 +99,14 @@ steps:
     stdout: preview/7-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/8-template.stdout
+    stdout: preview/8-install.stdout

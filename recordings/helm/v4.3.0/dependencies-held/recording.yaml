@@ -118,15 +118,18 @@ steps:
   - argv:
     - helm
     - template
-    - uids
-    - <tmp>/uids
+    - worker
+    - ./
     - --namespace=shop
+    - --disable-openapi-validation
     - --dry-run=server
+    - --skip-schema-validation
     cwd: <root>/charts/worker
     env:
       TMPDIR: <tmp>
     exit: 0
     stdout: preview/10-template.stdout
+    stderr: preview/10-template.stderr
   - argv:
     - helm
     - install
@@ -230,10 +233,12 @@ steps:
   - argv:
     - helm
     - template
-    - uids
-    - <tmp>/uids
+    - worker
+    - ./
     - --namespace=shop
+    - --disable-openapi-validation
     - --dry-run=server
+    - --skip-schema-validation
     cwd: <root>/charts/worker
     env:
       TMPDIR: <tmp>

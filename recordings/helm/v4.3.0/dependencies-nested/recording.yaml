@@ -117,18 +117,6 @@ steps:
     stderr: preview/9-template.stderr
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/worker
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: preview/10-template.stdout
-  - argv:
-    - helm
     - install
     - sluiceway-live
     - <tmp>/live
@@ -139,7 +127,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/11-install.stdout
+    stdout: preview/10-install.stdout
 - name: deploy
   does: deploy
   commands:
@@ -248,18 +236,6 @@ steps:
     stderr: deploy/9-template.stderr
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/worker
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/10-template.stdout
-  - argv:
-    - helm
     - install
     - sluiceway-live
     - <tmp>/live
@@ -270,7 +246,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/11-install.stdout
+    stdout: deploy/10-install.stdout
   - argv:
     - helm
     - template
@@ -283,8 +259,19 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/12-template.stdout
-    stderr: deploy/12-template.stderr
+    stdout: deploy/11-template.stdout
+    stderr: deploy/11-template.stderr
+  - argv:
+    - helm
+    - history
+    - worker
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/worker
+    env:
+      TMPDIR: <tmp>
+    exit: 1
+    stderr: deploy/12-history.stderr
   - argv:
     - helm
     - install
@@ -324,6 +311,30 @@ steps:
     exit: 0
     stdout: deploy/15-upgrade.stdout
     stderr: deploy/15-upgrade.stderr
+  - argv:
+    - helm
+    - history
+    - worker
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/worker
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/16-history.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/worker
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/17-install.stdout
 - name: after
   does: preview
   commands:

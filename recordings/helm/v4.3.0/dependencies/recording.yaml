@@ -101,6 +101,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
+    stderr: preview/7-show.stderr
   - argv:
     - helm
     - template
@@ -114,18 +115,20 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: preview/8-template.stdout
+    stderr: preview/8-template.stderr
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/worker
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/9-template.stdout
+    stdout: preview/9-install.stdout
 - name: changed
   does: preview
   commands:
@@ -213,15 +216,17 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: changed/7-template.stdout
+    stderr: changed/7-template.stderr
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/worker
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: changed/8-template.stdout
+    stdout: changed/8-install.stdout

@@ -92,34 +92,29 @@ steps:
     stdout: drift/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/7-template.stdout
+    stdout: drift/7-install.stdout
   - argv:
     - helm
-    - diff
-    - upgrade
+    - get
+    - metadata
     - web
-    - ./
     - --namespace=shop
-    - --install
-    - --reset-values
-    - --dry-run=server
-    - --output=structured
-    - --no-color
-    - --values=values-shop.yaml
+    - --output=json
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/8-diff.stdout
+    stdout: drift/8-get.stdout
   - argv:
     - helm
     - diff
@@ -160,25 +155,3 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: drift/10-diff.stdout
-  - argv:
-    - helm
-    - get
-    - all
-    - web
-    - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: drift/11-get.stdout

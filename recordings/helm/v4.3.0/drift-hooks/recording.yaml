@@ -100,24 +100,6 @@ steps:
     - --install
     - --reset-values
     - --dry-run=server
-    - --output=structured
-    - --no-color
-    - --values=values-shop.yaml
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: drift/7-diff.stdout
-  - argv:
-    - helm
-    - diff
-    - upgrade
-    - web
-    - ./
-    - --namespace=shop
-    - --install
-    - --reset-values
-    - --dry-run=server
     - --three-way-merge
     - --no-hooks
     - --output=structured
@@ -127,7 +109,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/8-diff.stdout
+    stdout: drift/7-diff.stdout
   - argv:
     - helm
     - diff
@@ -149,23 +131,14 @@ steps:
     exit: 0
   - argv:
     - helm
-    - get
-    - all
-    - web
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
+    - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/10-get.stdout
+    stdout: drift/9-install.stdout

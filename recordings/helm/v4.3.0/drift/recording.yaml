@@ -100,6 +100,8 @@ steps:
     - --install
     - --reset-values
     - --dry-run=server
+    - --three-way-merge
+    - --no-hooks
     - --output=structured
     - --no-color
     - --values=values-shop.yaml
@@ -120,7 +122,7 @@ steps:
     - --dry-run=server
     - --three-way-merge
     - --no-hooks
-    - --output=structured
+    - --output=diff
     - --no-color
     - --values=values-shop.yaml
     cwd: <root>/charts/web
@@ -130,55 +132,26 @@ steps:
     stdout: drift/8-diff.stdout
   - argv:
     - helm
-    - diff
-    - upgrade
-    - web
-    - ./
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
-    - --install
-    - --reset-values
     - --dry-run=server
-    - --three-way-merge
-    - --no-hooks
-    - --output=diff
-    - --no-color
-    - --values=values-shop.yaml
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/9-diff.stdout
+    stdout: drift/9-install.stdout
   - argv:
     - helm
     - get
-    - all
+    - metadata
     - web
     - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
+    - --output=json
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
     stdout: drift/10-get.stdout
-  - argv:
-    - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: drift/11-template.stdout

@@ -92,22 +92,17 @@ steps:
     stdout: deploy/6-template.stdout
   - argv:
     - helm
-    - diff
-    - upgrade
-    - web
-    - ./
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
-    - --install
-    - --reset-values
     - --dry-run=server
-    - --output=structured
-    - --no-color
-    - --values=values-shop.yaml
+    - --disable-openapi-validation
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/7-diff.stdout
+    stdout: deploy/7-install.stdout
   - argv:
     - helm
     - diff
@@ -150,53 +145,6 @@ steps:
     stdout: deploy/9-diff.stdout
   - argv:
     - helm
-    - get
-    - all
-    - web
-    - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/10-get.stdout
-  - argv:
-    - helm
-    - install
-    - sluiceway-live
-    - <tmp>/live
-    - --namespace=shop
-    - --dry-run=server
-    - --disable-openapi-validation
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/11-install.stdout
-  - argv:
-    - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/12-template.stdout
-  - argv:
-    - helm
     - template
     - web
     - ./
@@ -209,20 +157,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/13-template.stdout
-  - argv:
-    - helm
-    - install
-    - sluiceway-live
-    - <tmp>/live
-    - --namespace=shop
-    - --dry-run=server
-    - --disable-openapi-validation
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/14-install.stdout
+    stdout: deploy/10-template.stdout
   - argv:
     - helm
     - history
@@ -233,7 +168,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/15-history.stdout
+    stdout: deploy/11-history.stdout
   - argv:
     - helm
     - install
@@ -246,7 +181,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/16-install.stdout
+    stdout: deploy/12-install.stdout
   - argv:
     - helm
     - version
@@ -255,7 +190,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/17-version.stdout
+    stdout: deploy/13-version.stdout
   - argv:
     - helm
     - get
@@ -267,7 +202,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/18-get.stdout
+    stdout: deploy/14-get.stdout
   - argv:
     - helm
     - upgrade
@@ -285,7 +220,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/19-upgrade.stdout
+    stdout: deploy/15-upgrade.stdout
   - argv:
     - helm
     - history
@@ -296,7 +231,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/20-history.stdout
+    stdout: deploy/16-history.stdout
   - argv:
     - helm
     - install
@@ -309,7 +244,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/21-install.stdout
+    stdout: deploy/17-install.stdout
 - name: preview
   does: preview
   commands:
@@ -393,18 +328,6 @@ steps:
     stdout: preview/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: preview/7-template.stdout
-  - argv:
-    - helm
     - install
     - sluiceway-live
     - <tmp>/live
@@ -415,7 +338,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/8-install.stdout
+    stdout: preview/7-install.stdout
 - name: by-hand
   does: preview
   commands:
@@ -499,18 +422,6 @@ steps:
     stdout: by-hand/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: by-hand/7-template.stdout
-  - argv:
-    - helm
     - install
     - sluiceway-live
     - <tmp>/live
@@ -521,4 +432,4 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: by-hand/8-install.stdout
+    stdout: by-hand/7-install.stdout

@@ -91,18 +91,6 @@ steps:
     stdout: deploy/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/7-template.stdout
-  - argv:
-    - helm
     - install
     - sluiceway-live
     - <tmp>/live
@@ -113,7 +101,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/8-install.stdout
+    stdout: deploy/7-install.stdout
   - argv:
     - helm
     - template
@@ -128,7 +116,18 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/9-template.stdout
+    stdout: deploy/8-template.stdout
+  - argv:
+    - helm
+    - history
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/9-history.stdout
   - argv:
     - helm
     - install
@@ -144,37 +143,13 @@ steps:
     stdout: deploy/10-install.stdout
   - argv:
     - helm
-    - history
-    - web
-    - --namespace=shop
-    - --output=json
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/11-history.stdout
-  - argv:
-    - helm
-    - install
-    - sluiceway-live
-    - <tmp>/live
-    - --namespace=shop
-    - --dry-run=server
-    - --disable-openapi-validation
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/12-install.stdout
-  - argv:
-    - helm
     - version
     - --template={{.Version}}
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/13-version.stdout
+    stdout: deploy/11-version.stdout
   - argv:
     - helm
     - get
@@ -186,7 +161,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/14-get.stdout
+    stdout: deploy/12-get.stdout
   - argv:
     - helm
     - install
@@ -199,7 +174,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/15-install.stdout
+    stdout: deploy/13-install.stdout
   - argv:
     - helm
     - upgrade
@@ -218,7 +193,7 @@ steps:
       HELM_PLUGINS: <tmp>/plugins
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/16-upgrade.stdout
+    stdout: deploy/14-upgrade.stdout
   - argv:
     - helm
     - history
@@ -229,7 +204,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/17-history.stdout
+    stdout: deploy/15-history.stdout
   - argv:
     - helm
     - install
@@ -242,7 +217,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/18-install.stdout
+    stdout: deploy/16-install.stdout
 - name: after
   does: preview
   commands:

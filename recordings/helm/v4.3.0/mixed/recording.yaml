@@ -41,6 +41,7 @@ steps:
     cwd: <root>/charts/worker
     exit: 0
     stdout: preview/4-dependency.stdout
+    stderr: preview/4-dependency.stderr
   - argv:
     - helm
     - diff
@@ -107,30 +108,17 @@ steps:
     stdout: preview/8-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: preview/9-template.stdout
-  - argv:
-    - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
     - --disable-openapi-validation
-    - --dry-run=server
-    - --values=values-shop.yaml
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/10-template.stdout
+    stdout: preview/9-install.stdout
   - argv:
     - helm
     - diff
@@ -147,7 +135,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/11-diff.stdout
+    stdout: preview/10-diff.stdout
   - argv:
     - helm
     - version
@@ -156,7 +144,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/12-version.stdout
+    stdout: preview/11-version.stdout
   - argv:
     - helm
     - get
@@ -178,7 +166,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/13-get.stdout
+    stdout: preview/12-get.stdout
   - argv:
     - helm
     - template
@@ -192,16 +180,18 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/14-template.stdout
+    stdout: preview/13-template.stdout
+    stderr: preview/13-template.stderr
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/worker
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/15-template.stdout
+    stdout: preview/14-install.stdout

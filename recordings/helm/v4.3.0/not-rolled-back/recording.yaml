@@ -91,18 +91,6 @@ steps:
     stdout: deploy/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/7-template.stdout
-  - argv:
-    - helm
     - install
     - sluiceway-live
     - <tmp>/live
@@ -113,7 +101,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/8-install.stdout
+    stdout: deploy/7-install.stdout
   - argv:
     - helm
     - template
@@ -127,7 +115,18 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/9-template.stdout
+    stdout: deploy/8-template.stdout
+  - argv:
+    - helm
+    - history
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 1
+    stderr: deploy/9-history.stderr
   - argv:
     - helm
     - install
@@ -143,37 +142,13 @@ steps:
     stdout: deploy/10-install.stdout
   - argv:
     - helm
-    - history
-    - web
-    - --namespace=shop
-    - --output=json
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 1
-    stderr: deploy/11-history.stderr
-  - argv:
-    - helm
-    - install
-    - sluiceway-live
-    - <tmp>/live
-    - --namespace=shop
-    - --dry-run=server
-    - --disable-openapi-validation
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/12-install.stdout
-  - argv:
-    - helm
     - version
     - --template={{.Version}}
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/13-version.stdout
+    stdout: deploy/11-version.stdout
   - argv:
     - helm
     - upgrade
@@ -190,8 +165,8 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 1
-    stdout: deploy/14-upgrade.stdout
-    stderr: deploy/14-upgrade.stderr
+    stdout: deploy/12-upgrade.stdout
+    stderr: deploy/12-upgrade.stderr
   - argv:
     - helm
     - history
@@ -202,7 +177,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/15-history.stdout
+    stdout: deploy/13-history.stdout
   - argv:
     - helm
     - install
@@ -215,7 +190,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/16-install.stdout
+    stdout: deploy/14-install.stdout
 - name: after
   does: preview
   commands:
@@ -321,15 +296,3 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: after/8-install.stdout
-  - argv:
-    - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: after/9-template.stdout

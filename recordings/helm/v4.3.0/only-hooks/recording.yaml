@@ -88,16 +88,17 @@ steps:
     stdout: preview/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/notice
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/7-template.stdout
+    stdout: preview/7-install.stdout
 - name: deploy
   does: deploy
   commands:
@@ -178,16 +179,17 @@ steps:
     stdout: deploy/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
     - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/notice
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/7-template.stdout
+    stdout: deploy/7-install.stdout
   - argv:
     - helm
     - template
@@ -203,13 +205,37 @@ steps:
     stdout: deploy/8-template.stdout
   - argv:
     - helm
+    - history
+    - notice
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/notice
+    env:
+      TMPDIR: <tmp>
+    exit: 1
+    stderr: deploy/9-history.stderr
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/notice
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/10-install.stdout
+  - argv:
+    - helm
     - version
     - --template={{.Version}}
     cwd: <root>/charts/notice
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/9-version.stdout
+    stdout: deploy/11-version.stdout
   - argv:
     - helm
     - upgrade
@@ -220,11 +246,36 @@ steps:
     - --reset-values
     - --rollback-on-failure
     - --hide-notes
+    - --skip-crds
     cwd: <root>/charts/notice
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/10-upgrade.stdout
+    stdout: deploy/12-upgrade.stdout
+  - argv:
+    - helm
+    - history
+    - notice
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/notice
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/13-history.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/notice
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/14-install.stdout
 - name: drift
   does: drift
   commands:
@@ -314,23 +365,6 @@ steps:
     - --install
     - --reset-values
     - --dry-run=server
-    - --output=structured
-    - --no-color
-    cwd: <root>/charts/notice
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: drift/7-diff.stdout
-  - argv:
-    - helm
-    - diff
-    - upgrade
-    - notice
-    - ./
-    - --namespace=shop
-    - --install
-    - --reset-values
-    - --dry-run=server
     - --three-way-merge
     - --no-hooks
     - --output=structured
@@ -339,7 +373,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/8-diff.stdout
+    stdout: drift/7-diff.stdout
   - argv:
     - helm
     - diff
@@ -360,23 +394,14 @@ steps:
     exit: 0
   - argv:
     - helm
-    - get
-    - all
-    - notice
+    - install
+    - sluiceway-live
+    - <tmp>/live
     - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
-
-      ---
-
-      {{.Manifest}}{{range .Hooks}}
-
-      ---
-
-      {{.Manifest}}{{end}}{{end}}
-
-      '
+    - --dry-run=server
+    - --disable-openapi-validation
     cwd: <root>/charts/notice
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: drift/10-get.stdout
+    stdout: drift/9-install.stdout

@@ -192,18 +192,6 @@ steps:
     stdout: rolled-back/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: rolled-back/7-template.stdout
-  - argv:
-    - helm
     - install
     - sluiceway-live
     - <tmp>/live
@@ -214,7 +202,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: rolled-back/8-install.stdout
+    stdout: rolled-back/7-install.stdout
   - argv:
     - helm
     - template
@@ -229,7 +217,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: rolled-back/9-template.stdout
+    stdout: rolled-back/8-template.stdout
   - argv:
     - helm
     - history
@@ -240,7 +228,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: rolled-back/10-history.stdout
+    stdout: rolled-back/9-history.stdout
   - argv:
     - helm
     - install
@@ -253,7 +241,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: rolled-back/11-install.stdout
+    stdout: rolled-back/10-install.stdout
   - argv:
     - helm
     - version
@@ -262,7 +250,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: rolled-back/12-version.stdout
+    stdout: rolled-back/11-version.stdout
   - argv:
     - helm
     - upgrade
@@ -274,11 +262,12 @@ steps:
     - --rollback-on-failure
     - --hide-notes
     - --values=values-shop.yaml
+    - --skip-crds
     cwd: <root>/charts/web
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: rolled-back/13-upgrade.stdout
+    stdout: rolled-back/12-upgrade.stdout
   - argv:
     - helm
     - history
@@ -289,7 +278,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: rolled-back/14-history.stdout
+    stdout: rolled-back/13-history.stdout
   - argv:
     - helm
     - install
@@ -302,4 +291,4 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: rolled-back/15-install.stdout
+    stdout: rolled-back/14-install.stdout

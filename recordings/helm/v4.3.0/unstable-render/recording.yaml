@@ -95,32 +95,6 @@ steps:
     - web
     - ./
     - --namespace=shop
-    - --disable-openapi-validation
-    - --dry-run=server
-    - --values=values-shop.yaml
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: preview/7-template.stdout
-  - argv:
-    - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: preview/8-template.stdout
-  - argv:
-    - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
     - --is-upgrade
     - --disable-openapi-validation
     - --dry-run=server
@@ -130,7 +104,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/9-template.stdout
+    stdout: preview/7-template.stdout
   - argv:
     - helm
     - install
@@ -143,7 +117,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/10-install.stdout
+    stdout: preview/8-install.stdout
 - name: deploy
   does: deploy
   commands:
@@ -231,32 +205,6 @@ steps:
     - web
     - ./
     - --namespace=shop
-    - --disable-openapi-validation
-    - --dry-run=server
-    - --values=values-shop.yaml
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/7-template.stdout
-  - argv:
-    - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/8-template.stdout
-  - argv:
-    - helm
-    - template
-    - web
-    - ./
-    - --namespace=shop
     - --is-upgrade
     - --disable-openapi-validation
     - --dry-run=server
@@ -266,7 +214,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/9-template.stdout
+    stdout: deploy/7-template.stdout
   - argv:
     - helm
     - install
@@ -279,7 +227,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/10-install.stdout
+    stdout: deploy/8-install.stdout
   - argv:
     - helm
     - template
@@ -294,20 +242,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/11-template.stdout
-  - argv:
-    - helm
-    - install
-    - sluiceway-live
-    - <tmp>/live
-    - --namespace=shop
-    - --dry-run=server
-    - --disable-openapi-validation
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/12-install.stdout
+    stdout: deploy/9-template.stdout
   - argv:
     - helm
     - history
@@ -318,7 +253,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/13-history.stdout
+    stdout: deploy/10-history.stdout
   - argv:
     - helm
     - install
@@ -331,7 +266,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/14-install.stdout
+    stdout: deploy/11-install.stdout
   - argv:
     - helm
     - version
@@ -340,7 +275,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/15-version.stdout
+    stdout: deploy/12-version.stdout
   - argv:
     - helm
     - upgrade
@@ -357,7 +292,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/16-upgrade.stdout
+    stdout: deploy/13-upgrade.stdout
   - argv:
     - helm
     - history
@@ -368,7 +303,7 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/17-history.stdout
+    stdout: deploy/14-history.stdout
   - argv:
     - helm
     - install
@@ -381,4 +316,4 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/18-install.stdout
+    stdout: deploy/15-install.stdout

@@ -91,18 +91,6 @@ steps:
     stdout: preview/6-template.stdout
   - argv:
     - helm
-    - template
-    - uids
-    - <tmp>/uids
-    - --namespace=shop
-    - --dry-run=server
-    cwd: <root>/charts/web
-    env:
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: preview/7-template.stdout
-  - argv:
-    - helm
     - install
     - sluiceway-live
     - <tmp>/live
@@ -113,4 +101,4 @@ steps:
     env:
       TMPDIR: <tmp>
     exit: 0
-    stdout: preview/8-install.stdout
+    stdout: preview/7-install.stdout

@@ -1,0 +1,329 @@
+format: 1
+scenario: lost-port
+description: A Service gets a second port of one number. Helm 3 takes the two for one, and loses the new one.
+repository: octo-org/shop
+cluster: local
+versions:
+  helm: v3.18.0
+  helm-diff: v3.15.11
+  server: v1.34.4
+steps:
+- name: deploy
+  does: deploy
+  commands:
+  - argv:
+    - helm
+    - version
+    - --template={{.Version}}
+    cwd: <root>
+    exit: 0
+    stdout: deploy/1-version.stdout
+  - argv:
+    - helm
+    - diff
+    - version
+    cwd: <root>
+    exit: 0
+    stdout: deploy/2-diff.stdout
+  - argv:
+    - helm
+    - diff
+    - upgrade
+    - web
+    - ./
+    - --namespace=shop
+    - --install
+    - --reset-values
+    - --dry-run=server
+    - --output=structured
+    - --no-color
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/3-diff.stdout
+  - argv:
+    - helm
+    - version
+    - --short
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/4-version.stdout
+  - argv:
+    - helm
+    - get
+    - all
+    - web
+    - --namespace=shop
+    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
+
+      ---
+
+      {{.Manifest}}{{range .Hooks}}
+
+      ---
+
+      {{.Manifest}}{{end}}{{end}}
+
+      '
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/5-get.stdout
+  - argv:
+    - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/6-template.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/7-install.stdout
+  - argv:
+    - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/8-template.stdout
+  - argv:
+    - helm
+    - history
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/9-history.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/10-install.stdout
+  - argv:
+    - helm
+    - version
+    - --template={{.Version}}
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/11-version.stdout
+  - argv:
+    - helm
+    - upgrade
+    - web
+    - ./
+    - --namespace=shop
+    - --install
+    - --reset-values
+    - --atomic
+    - --hide-notes
+    - --values=values-shop.yaml
+    - --skip-crds
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/12-upgrade.stdout
+  - argv:
+    - helm
+    - history
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/13-history.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/14-install.stdout
+- name: drift
+  does: drift
+  commands:
+  - argv:
+    - helm
+    - version
+    - --template={{.Version}}
+    cwd: <root>
+    exit: 0
+    stdout: drift/1-version.stdout
+  - argv:
+    - helm
+    - diff
+    - version
+    cwd: <root>
+    exit: 0
+    stdout: drift/2-diff.stdout
+  - argv:
+    - helm
+    - diff
+    - upgrade
+    - web
+    - ./
+    - --namespace=shop
+    - --install
+    - --reset-values
+    - --dry-run=server
+    - --output=structured
+    - --no-color
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/3-diff.stdout
+  - argv:
+    - helm
+    - version
+    - --short
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/4-version.stdout
+  - argv:
+    - helm
+    - get
+    - all
+    - web
+    - --namespace=shop
+    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
+
+      ---
+
+      {{.Manifest}}{{range .Hooks}}
+
+      ---
+
+      {{.Manifest}}{{end}}{{end}}
+
+      '
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/5-get.stdout
+  - argv:
+    - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --validate
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/6-template.stdout
+  - argv:
+    - helm
+    - diff
+    - upgrade
+    - web
+    - ./
+    - --namespace=shop
+    - --install
+    - --reset-values
+    - --dry-run=server
+    - --three-way-merge
+    - --no-hooks
+    - --output=structured
+    - --no-color
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/7-diff.stdout
+  - argv:
+    - helm
+    - diff
+    - upgrade
+    - web
+    - ./
+    - --namespace=shop
+    - --install
+    - --reset-values
+    - --dry-run=server
+    - --three-way-merge
+    - --no-hooks
+    - --output=diff
+    - --no-color
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/9-install.stdout

@@ -1,0 +1,51 @@
+"""The marks by which helm knows the objects of a release, and the commands with which a person sets them."""
+
+import shlex
+from collections.abc import Iterable
+
+from sluiceway.adapters.kubernetes.objects import LiveObject, text
+from sluiceway.model.paths import Path
+from sluiceway.model.trees import at_path
+
+MANAGER = "helm"
+"""Helm's name in managed fields."""
+
+LABEL: Path = ("metadata", "labels", "app.kubernetes.io/managed-by")
+RELEASE: Path = ("metadata", "annotations", "meta.helm.sh/release-name")
+NAMESPACE: Path = ("metadata", "annotations", "meta.helm.sh/release-namespace")
+MARKS = (LABEL, RELEASE, NAMESPACE)
+
+
+def release_of(found: LiveObject) -> tuple[str, str]:
+    """Return the name and the namespace of the release that an object is marked for; empty for none."""
+    return text(at_path(found.tree, RELEASE)), text(at_path(found.tree, NAMESPACE))
+
+
+def annotations(release: str, namespace: str) -> str:
+    """Return the arguments of ``kubectl annotate`` that mark an object for a release."""
+    return f"{RELEASE[-1]}={release} {NAMESPACE[-1]}={namespace}"
+
+
+def hand_over(found: LiveObject, release: str, namespace: str) -> str:
+    """Return the next step for an object that the chart has too, and that is of no release."""
+    label = by_hand("label", [found], "--overwrite", f"{LABEL[-1]}=Helm")
+    annotate = by_hand("annotate", [found], "--overwrite", annotations(release, namespace))
+    return f"Give the chart's object another name, or hand this one over to the release: {label} and {annotate}."
+
+
+OF_ANOTHER = "Give the chart's object another name, or take it out of one of the two charts."
+"""The next step for one that is of another release."""
+
+
+def by_hand(verb: str, objects: Iterable[LiveObject], *more: str) -> str:
+    """Return the commands of kubectl that do something to objects, one for each namespace."""
+    places: dict[str | None, list[str]] = {}
+    for found in objects:
+        places.setdefault(found.namespace, []).append(
+            shlex.quote(f"{found.address.partition('/')[0].lower()}/{found.name}")
+        )
+    lines = (
+        ("kubectl", verb, *names, *([f"--namespace={place}"] if place else []), *more)
+        for place, names in places.items()
+    )
+    return " and ".join(f"`{' '.join(line)}`" for line in lines)

@@ -1,0 +1,237 @@
+"""What a deploy does to live objects. ``tests/live/test_helm_fields.py`` holds the same against real servers."""
+
+import json
+from pathlib import Path
+from tempfile import mkdtemp
+from typing import Any
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from sluiceway.adapters.helm import lookup, manifests
+from sluiceway.adapters.helm.comparison import compare
+from sluiceway.adapters.helm.ending import Standing
+from sluiceway.adapters.helm.fields import beside
+from sluiceway.adapters.helm.forecast import forecast, told
+from sluiceway.adapters.helm.history import History
+from sluiceway.adapters.helm.last_look import last_look
+from sluiceway.adapters.helm.lookup import Live, Named
+from sluiceway.adapters.helm.method import Method
+from sluiceway.adapters.helm.plan import HelmPlan
+from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.model.changes import Change
+from sluiceway.model.reasons import Reason
+from tests.adapters.helm.answering import LOOKUP, printed, world
+from tests.adapters.helm.made import OURS, Tree, config, kept, made, manifest
+
+HELM, HAND = "helm", "kubectl-edit"
+BOTH = pytest.mark.parametrize("server_side", [False, True])
+
+
+@pytest.fixture(scope="module")
+def session(tmp_path_factory: pytest.TempPathFactory) -> Session:
+    return Session.at(world(tmp_path_factory.mktemp("forecast"), {}).place)
+
+
+def held(*paths: str) -> Tree:
+    fields: Tree = {}
+    for path in paths:
+        node = fields
+        for step in path.split("."):
+            node = node.setdefault(step if step.startswith("k:") else f"f:{step}", {})
+    return fields
+
+
+def there(tree: Tree, helm: str = "", hand: str = "", marks: Any = OURS, uid: str = "1") -> Live:
+    """Return a cluster with that object, of which helm and a person hold some paths."""
+    (item,) = manifests.read(manifest(tree), "shop")
+    entries = [(HELM, "Apply", helm), (HAND, "Update", hand)]
+    item.tree["metadata"] |= {
+        "uid": uid,
+        "labels": {"app.kubernetes.io/managed-by": "Helm"},
+        "annotations": {**tree["metadata"].get("annotations", {}), **marks},
+        "managedFields": [
+            {"manager": who, "operation": how, "fieldsV1": held(*it.split())} for who, how, it in entries
+        ],
+    }
+    return Live({Named.of(item.object): item.object})
+
+
+def compared(before: Tree | None, after: Tree | None) -> Any:
+    return compare(*(manifests.read(manifest(side), "shop") if side else [] for side in (before, after)))
+
+
+def seen(session: Session, before: Tree | None, after: Tree | None, live: Live, server_side: bool = True) -> Any:
+    return forecast(session, compared(before, after), live, Method(server_side))
+
+
+def lines(changes: Any) -> list[str]:
+    return [" ".join([it.tracking or it.op, *it.changed_keys]) for it in changes]
+
+
+def workload(**spec: Any) -> Tree:
+    return made("Deployment", api_version="apps/v1", spec={"paused": True, **spec})
+
+
+@BOTH
+def test_what_is_there_is_taken_over_with_the_fields_that_change(session: Session, server_side: bool) -> None:
+    live = there(config(a="hand", b="same", old="x", mine="x"), helm="data.b data.old", hand="data.a data.mine")
+    found = seen(session, None, config(a="code", b="same"), live, server_side)
+    assert lines(found.changes) == ["import data.a data.old" if server_side else "import data.a"]
+    assert (lines(found.taken), found.hindrance) == (["update data.a"] * server_side, None)
+
+
+def test_what_is_not_the_releases_is_neither_taken_nor_deleted(session: Session) -> None:
+    other = there(config(), marks={**OURS, "meta.helm.sh/release-namespace": "mall"})
+    assert "kubectl label configmap/a" in seen(session, None, config(), there(config(), marks={})).next_step
+    for before, after in ((None, config()), (config(), config(a="b")), (config(), None)):
+        assert "belongs to the release mall/web" in seen(session, before, after, other).what
+
+
+def test_keep_is_read_from_the_live_object(session: Session) -> None:
+    assert lines(seen(session, kept(config()), None, there(config())).changes) == ["delete"]
+    assert lines(seen(session, config(), None, there(kept(config()))).changes) == ["forget"]
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "by", "falls"),
+    [
+        ({"replicas": 3}, {}, "hand", True),
+        ({"replicas": 3}, {}, "hand, server-side", False),
+        ({"replicas": 10}, {}, "helm, server-side", True),
+        ({"replicas": None}, {"replicas": None}, "hand", True),
+        ({}, {"replicas": None}, "hand, server-side", True),
+        ({}, {}, "hand", False),
+    ],
+)
+def test_replicas_fall_to_one(session: Session, before: Tree, after: Tree, by: str, falls: bool) -> None:
+    live = there(workload(replicas=10), **{by[:4]: "spec.replicas"})
+    found = seen(session, workload(**before), workload(**after), live, "server-side" in by)
+    assert (lines(found.changes), "becomes 1" in str(found.on_fields)) == (["update spec.replicas"] * falls, falls)
+
+
+@BOTH
+@pytest.mark.parametrize("code", ["old", "hand", "new"])
+def test_a_field_that_somebody_holds_is_a_conflict_or_written_over(
+    session: Session, code: str, server_side: bool
+) -> None:
+    found = seen(session, config(a="old"), config(a=code), there(config(a="hand"), hand="data.a"), server_side)
+    assert ("has made this change there already" in str(found.on_fields)) == (code == "hand")
+    said = "" if code == "hand" else f"data.a of ConfigMap/shop/a ({HAND})"
+    assert (told(found.conflicts), told(found.outside)) == ((said, "") if server_side else ("", said))
+
+
+@BOTH
+def test_a_dropped_field_that_somebody_holds_stays_under_an_apply(session: Session, server_side: bool) -> None:
+    found = seen(
+        session, config(a="1", b="1"), config(b="1"), there(config(a="2", b="1"), "data.b", "data.a"), server_side
+    )
+    assert ("stays in the cluster" in str(found.on_fields)) == server_side
+
+
+@BOTH
+@pytest.mark.parametrize("kind", ["ConfigMap", "Secret"])
+@pytest.mark.parametrize("without", [{}, {"data": None}])
+def test_a_patch_that_drops_a_map_takes_the_keys_of_others_along(
+    session: Session, kind: str, without: Tree, server_side: bool
+) -> None:
+    filled, bare = made(kind, data={"a": "YQ=="}), made(kind, **without)
+    live = there(made(kind, data={"a": "YQ==", "theirs": "YQ=="}), "data.a", "data.theirs")
+    assert ("GOES" in str(seen(session, filled, bare, live, server_side).on_fields)) != server_side
+    assert bool(seen(session, bare, filled, live, server_side).lost_by_rollback) != server_side
+    assert seen(session, filled, made(kind, data={}), live, server_side).changes == ()
+    assert bool(seen(session, bare, bare, live, server_side).spared) == (server_side and bool(without))
+
+
+@BOTH
+def test_an_empty_map_that_is_written_as_a_whole_meets_who_filled_it(session: Session, server_side: bool) -> None:
+    code, live = workload(selector={}), there(workload(selector={"a": "b"}), hand="spec.selector")
+    found = seen(session, code, code, live, server_side)
+    assert (lines(found.conflicts), found.outside) == (["update spec.selector.a"] * server_side, ())
+
+
+def test_what_a_failed_revision_left_in_a_custom_resource_is_drift(session: Session) -> None:
+    code, live = (made("Widget", api_version="a.io/v1", spec={"size": it}) for it in (1, 2))
+    assert lines(seen(session, code, code, there(live, helm="spec.size"), False).unseen) == ["update spec.size"]
+
+
+@pytest.mark.parametrize("policy", ["Delete", "Retain"])
+def test_a_claim_that_goes_with_its_set_is_named_and_never_left_to_a_rollback(session: Session, policy: str) -> None:
+    spec = {
+        "volumeClaimTemplates": [{"metadata": {"name": "d"}}],
+        "persistentVolumeClaimRetentionPolicy": {"whenDeleted": policy},
+    }
+    code, live = made("StatefulSet", "db", "apps/v1", spec=spec), there(made("PersistentVolumeClaim", "d-db-0"))
+    first = HelmPlan((), items=manifests.read(manifest(code), "shop"), live=live)
+    said = (seen(session, code, None, live).on_objects, first.objection(session.target.left))
+    assert ["d-db-0" in str(it) for it in said] == [policy == "Delete"] * 2
+
+
+def test_no_key_of_a_secret_is_named(session: Session) -> None:
+    code, live = (made("Secret", data={"hidden": value}) for value in ("YQ==", "Yg=="))
+    found = seen(session, code, code, there(live, hand="data.hidden"))
+    assert (lines(found.conflicts), "hidden" in f"{found}{found.hindrance}") == (["update data"], False)
+
+
+def test_items_are_found_by_their_keys_and_a_lost_one_is_told(session: Session) -> None:
+    udp, tcp, web = {"port": 53, "protocol": "UDP"}, {"port": 53}, {"port": 80}
+    code = made("Service", spec={"ports": [udp, tcp, web]})
+    live = made("Service", spec={"ports": [{**web, "protocol": "TCP"}, udp]})
+    found = seen(session, code, code, there(live, helm='spec.ports.k:{"port":53,"protocol":"UDP"}.port'), False)
+    assert (lines(found.unseen), found.outside) == (["update spec.ports[1]"], ())
+
+
+@pytest.mark.parametrize(("by", "drift"), [("helm", []), ("hand", ["update spec.rules[0].more"])])
+def test_what_the_server_adds_to_a_custom_resource_is_no_drift(session: Session, by: str, drift: list[str]) -> None:
+    code, live = (made("Widget", api_version="a.io/v1", spec={"rules": [{"a": 1, **it}]}) for it in ({}, {"more": 1}))
+    assert lines(seen(session, code, code, there(live, **{by: "spec.rules"})).unseen) == drift
+
+
+@pytest.mark.parametrize(
+    ("after", "now"),
+    [
+        (None, there(config(a="1"), uid="2")),
+        (None, there(kept(config(a="1")))),
+        (config(a="2"), there(config(a="3"), hand="data.a")),
+    ],
+)
+def test_what_happens_while_a_person_thinks_moves_the_deploy(session: Session, after: Tree | None, now: Live) -> None:
+    then = there(config(a="1"), helm="data.a")
+    change = Change("ConfigMap/shop/a", "ConfigMap", "shop/a", "update" if after else "delete")
+    plan = HelmPlan((change,), compared=compared(config(a="1"), after), live=then, method=Method(True))
+    assert last_look(session, plan, Standing(History(), then)) == plan
+    assert last_look(session, plan, Standing(History(), now)).moved
+
+
+TREES = st.recursive(
+    st.none() | st.booleans() | st.integers(-2, 2) | st.sampled_from(["", "a", "1m"]),
+    lambda it: st.lists(it, max_size=3) | st.dictionaries(st.sampled_from(["a", "data", "limits"]), it),
+    max_leaves=8,
+)
+
+
+@given(TREES, TREES, st.sampled_from(["", "spec", "spec.a", 'spec.k:{"a":1}.a']))
+def test_any_tree_is_like_itself_and_can_be_held_against_any_other(
+    session: Session, one: Any, other: Any, hand: str
+) -> None:
+    code = made("Service", spec=one)
+    assert not isinstance(seen(session, code, code, there(made("Service", spec=other), hand=hand)), Reason)
+    assert all(it.equal for it in beside(code, LiveObject(code)))
+
+
+@given(st.integers(1, 10**6), st.sampled_from([("", 1000, "m"), ("Gi", 1024, "Mi"), ("e3", 1, "k")]), st.integers(0, 1))
+def test_a_quantity_is_alike_in_any_unit(number: int, units: tuple[str, int, str], off: int) -> None:
+    large, factor, small = units
+    code, live = ({"limits": {"cpu": it}} for it in (f"{number}{large}", f"{number * factor + off}{small}"))
+    assert [it.alike for it in beside(code, LiveObject(live))] == [not off]
+
+
+@given(st.text(), st.none() | TREES)
+def test_the_lookup_gives_any_text_back_and_refuses_other_lines(session: Session, text: str, other: Any) -> None:
+    named = Named("v1", "ConfigMap", "shop", "a")
+    line = json.dumps({"name": named, "object": config(a=text)} if other is None else other, ensure_ascii=False)
+    here = world(Path(mkdtemp(dir=session.place.root)), {LOOKUP: printed(f"    {line}\n")})
+    found = lookup.read(Session.at(here.place), [named])
+    assert found.get(named).tree["data"] == {"a": text} if other is None else isinstance(found, Reason)
