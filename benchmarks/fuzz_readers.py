@@ -17,12 +17,15 @@ from typing import Any
 import yaml
 
 from sluiceway import environment
-from sluiceway.adapters.helm import charts, manifests, release, structured
-from sluiceway.adapters.helm import diff_output as helm_diff
-from sluiceway.adapters.helm import failures as helm_failures
-from sluiceway.adapters.helm import said as helm_said
-from sluiceway.adapters.helm.paths import resolve
-from sluiceway.adapters.helm.sources import Unread
+from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm.chart import charts
+from sluiceway.adapters.helm.chart.sources import Unread
+from sluiceway.adapters.helm.errors import failures as helm_failures
+from sluiceway.adapters.helm.errors import said as helm_said
+from sluiceway.adapters.helm.plugin import diff_output as helm_diff
+from sluiceway.adapters.helm.plugin import structured
+from sluiceway.adapters.helm.plugin.paths import resolve
+from sluiceway.adapters.helm.stored import release
 from sluiceway.adapters.kubectl import answers, diff_output, documents, inventory, rendered
 from sluiceway.adapters.kubectl import failures as kubectl_failures
 from sluiceway.adapters.kubernetes import fold, goyaml, managed_fields

@@ -20,8 +20,8 @@ from recorder import tools
 from recorder.clusters.base import open_cluster
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm import drift, preview
+from sluiceway.adapters.helm.plugin.structured import read_structured
 from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.helm.structured import read_structured
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, ProcessRunner
 

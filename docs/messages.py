@@ -20,7 +20,7 @@ from unittest.mock import patch
 
 import yaml
 
-from sluiceway.adapters.helm.failures import failed as helm_failed
+from sluiceway.adapters.helm.errors.failures import failed as helm_failed
 from sluiceway.adapters.kubectl.failures import failed as kubectl_failed
 from sluiceway.cli import run
 from sluiceway.model.reasons import Reason
@@ -34,9 +34,9 @@ SAID = ROOT / "tests" / "adapters"
 """What tools wrote on real servers."""
 
 PROBLEMS = (
-    "adapters/helm/files.py",
+    "adapters/helm/chart/files.py",
     "adapters/helm/rules.py",
-    "adapters/helm/sources.py",
+    "adapters/helm/chart/sources.py",
     "adapters/kubectl/files.py",
     "adapters/options.py",
     "config/checking.py",

@@ -27,7 +27,7 @@ class HelmAdapter:
 
     def check_files(self, stack: Stack, root: Path) -> list[FileProblem]:
         """Return what is wrong with the stack's chart and its values files."""
-        from sluiceway.adapters.helm import files
+        from sluiceway.adapters.helm.chart import files
 
         return files.check(stack, root)
 
@@ -43,7 +43,7 @@ class HelmAdapter:
 
     def build(self, stacks: Sequence[Stack], root: Path, runner: Runner, private: Path) -> dict[str, Path | Failure]:
         """Build the local charts that lack dependencies, each once, lowest level first."""
-        from sluiceway.adapters.helm import preparation
+        from sluiceway.adapters.helm.chart import preparation
 
         return preparation.build(stacks, root, runner, private)
 
@@ -79,8 +79,8 @@ class HelmAdapter:
 
     def chance(self, place: Workplace, plan: Plan) -> Failure | None:
         """Return what the chart renders otherwise than a moment ago, or None."""
+        from sluiceway.adapters.helm.deploying.render_check import chance
         from sluiceway.adapters.helm.plan import HelmPlan
-        from sluiceway.adapters.helm.render_check import chance
 
         if not isinstance(plan, HelmPlan):
             raise TypeError("a plan of another adapter")
@@ -88,12 +88,12 @@ class HelmAdapter:
 
     def propose(self, root: Path) -> list[Proposal]:
         """Return a release for each chart that no other one depends on."""
-        from sluiceway.adapters.helm.proposals import propose
+        from sluiceway.adapters.helm.chart.proposals import propose
 
         return propose(root)
 
     def reads(self, stack: Stack, root: Path) -> tuple[str, ...]:
         """Return the charts and values files that the release reads outside of its directory."""
-        from sluiceway.adapters.helm.proposals import reads
+        from sluiceway.adapters.helm.chart.proposals import reads
 
         return reads(stack, root)

@@ -3,13 +3,15 @@
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm import ending, first_install, namespaces, rollback, versions
-from sluiceway.adapters.helm.ending import NOTHING, Standing
-from sluiceway.adapters.helm.last_look import last_look
-from sluiceway.adapters.helm.lookup import Named
+from sluiceway.adapters.helm import versions
+from sluiceway.adapters.helm.deploying import ending, first_install, rollback
+from sluiceway.adapters.helm.deploying.ending import NOTHING, Standing
+from sluiceway.adapters.helm.deploying.last_look import last_look
+from sluiceway.adapters.helm.deploying.render_check import other_render
+from sluiceway.adapters.helm.left.post_rendering import PostRendering, set_up
+from sluiceway.adapters.helm.live import namespaces
+from sluiceway.adapters.helm.live.lookup import Named
 from sluiceway.adapters.helm.plan import HelmPlan
-from sluiceway.adapters.helm.post_rendering import PostRendering, set_up
-from sluiceway.adapters.helm.render_check import other_render
 from sluiceway.adapters.helm.session import Session
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import Deployed, Failure

@@ -4,9 +4,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm import outlook, three_way
-from sluiceway.adapters.helm.forecast import Forecast, forecast, joined, told
+from sluiceway.adapters.helm import outlook
+from sluiceway.adapters.helm.live.forecast import Forecast, forecast, joined, told
 from sluiceway.adapters.helm.marks import MANAGER
+from sluiceway.adapters.helm.plugin import three_way
 from sluiceway.adapters.helm.preview import HelmPreview
 from sluiceway.adapters.helm.readings import Readings, with_live
 from sluiceway.adapters.helm.sealing import seals

@@ -4,28 +4,24 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
-from sluiceway.adapters.helm import (
-    custom_kinds,
-    manifests,
-    recovery,
-    references,
-    release,
-    rendering,
-    structured,
-    versions,
-)
+from sluiceway.adapters.helm import manifests, versions
+from sluiceway.adapters.helm.chart import references
 from sluiceway.adapters.helm.commands import Way
 from sluiceway.adapters.helm.comparison import compare, stands_twice
-from sluiceway.adapters.helm.history import History, history_of
-from sluiceway.adapters.helm.hooks import skipped
-from sluiceway.adapters.helm.lookup import Live
+from sluiceway.adapters.helm.hooks.hooks import skipped
+from sluiceway.adapters.helm.kinds import custom_kinds
+from sluiceway.adapters.helm.live.lookup import Live
 from sluiceway.adapters.helm.manifests import Item
-from sluiceway.adapters.helm.method import Method
+from sluiceway.adapters.helm.plugin import structured
+from sluiceway.adapters.helm.plugin.structured import Entry
 from sluiceway.adapters.helm.readings import Readings, read_live
-from sluiceway.adapters.helm.release import DEPLOYED, UNINSTALLED, Release
-from sluiceway.adapters.helm.second_render import SecondRender
+from sluiceway.adapters.helm.render import rendering
+from sluiceway.adapters.helm.render.second_render import SecondRender
 from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.helm.structured import Entry
+from sluiceway.adapters.helm.stored import recovery, release
+from sluiceway.adapters.helm.stored.history import History, history_of
+from sluiceway.adapters.helm.stored.method import Method
+from sluiceway.adapters.helm.stored.release import DEPLOYED, UNINSTALLED, Release
 from sluiceway.adapters.kubernetes.ends import answered
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import Failure

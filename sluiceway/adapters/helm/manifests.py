@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import Any, Literal
 
-from sluiceway.adapters.helm.said import FILE
+from sluiceway.adapters.helm.errors.said import FILE
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping, text
 from sluiceway.adapters.kubernetes.scopes import is_of_the_cluster

@@ -2,14 +2,15 @@
 
 from collections.abc import Iterator
 
-from sluiceway.adapters.helm import namespaces, rollback
 from sluiceway.adapters.helm.comparison import comparable
-from sluiceway.adapters.helm.forecast import Forecast
-from sluiceway.adapters.helm.lookup import Named
+from sluiceway.adapters.helm.deploying import rollback
+from sluiceway.adapters.helm.live import namespaces
+from sluiceway.adapters.helm.live.forecast import Forecast
+from sluiceway.adapters.helm.live.lookup import Named
 from sluiceway.adapters.helm.plan import plan_of
 from sluiceway.adapters.helm.readings import Readings
-from sluiceway.adapters.helm.release import DEPLOYED, SUPERSEDED, Release
 from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.helm.stored.release import DEPLOYED, SUPERSEDED, Release
 from sluiceway.adapters.kubernetes.managed_fields import entries_of
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.model.paths import write_path

@@ -5,17 +5,18 @@ from dataclasses import dataclass, field
 from types import TracebackType
 from typing import Self
 
-from sluiceway.adapters.helm import leaving, rollback
 from sluiceway.adapters.helm.commands import PLAIN, Way
 from sluiceway.adapters.helm.comparison import Compared
-from sluiceway.adapters.helm.drawn import Drawn
-from sluiceway.adapters.helm.forecast import Forecast
-from sluiceway.adapters.helm.history import History
-from sluiceway.adapters.helm.hooks import Hooks
-from sluiceway.adapters.helm.lookup import Live
+from sluiceway.adapters.helm.deploying import rollback
+from sluiceway.adapters.helm.hooks.hooks import Hooks
+from sluiceway.adapters.helm.left import leaving
+from sluiceway.adapters.helm.live.forecast import Forecast
+from sluiceway.adapters.helm.live.lookup import Live
 from sluiceway.adapters.helm.manifests import Item
-from sluiceway.adapters.helm.method import Method
 from sluiceway.adapters.helm.readings import Readings
+from sluiceway.adapters.helm.render.drawn import Drawn
+from sluiceway.adapters.helm.stored.history import History
+from sluiceway.adapters.helm.stored.method import Method
 from sluiceway.adapters.kubernetes.left_fields import LeftFields
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.model.changes import Change

@@ -5,17 +5,19 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.base import Preview, Workplace
-from sluiceway.adapters.helm import outlook, size, stored_versions
-from sluiceway.adapters.helm.custom_kinds import CustomKinds
-from sluiceway.adapters.helm.forecast import Forecast, forecast, joined
+from sluiceway.adapters.helm import outlook
+from sluiceway.adapters.helm.chart import size
 from sluiceway.adapters.helm.gathering import as_upgrade, take
+from sluiceway.adapters.helm.kinds.custom_kinds import CustomKinds
+from sluiceway.adapters.helm.live.forecast import Forecast, forecast, joined
 from sluiceway.adapters.helm.manifests import Item
-from sluiceway.adapters.helm.merge import Merged, merge
 from sluiceway.adapters.helm.plan import plan_of
+from sluiceway.adapters.helm.plugin.merge import Merged, merge
 from sluiceway.adapters.helm.readings import Readings, with_live
-from sluiceway.adapters.helm.release import RELEASE, Release
 from sluiceway.adapters.helm.sealing import seals
 from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.helm.stored import stored_versions
+from sluiceway.adapters.helm.stored.release import RELEASE, Release
 from sluiceway.adapters.kubernetes import fold
 from sluiceway.model.changes import Change, Diff
 from sluiceway.model.reasons import Reason

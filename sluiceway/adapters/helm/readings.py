@@ -3,25 +3,21 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-from sluiceway.adapters.helm import (
-    claims,
-    custom_kinds,
-    lookup,
-    namespaces,
-    recovery,
-)
 from sluiceway.adapters.helm.commands import PLAIN, Way
 from sluiceway.adapters.helm.comparison import Compared
-from sluiceway.adapters.helm.crds import Crds
-from sluiceway.adapters.helm.drawn import Drawn
-from sluiceway.adapters.helm.history import History
-from sluiceway.adapters.helm.hooks import Hooks
-from sluiceway.adapters.helm.lookup import Live, Named
+from sluiceway.adapters.helm.hooks.hooks import Hooks
+from sluiceway.adapters.helm.kinds import custom_kinds
+from sluiceway.adapters.helm.kinds.crds import Crds
+from sluiceway.adapters.helm.live import claims, lookup, namespaces
+from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Event, Item
-from sluiceway.adapters.helm.method import Method
-from sluiceway.adapters.helm.release import DEPLOYED, Release
+from sluiceway.adapters.helm.plugin.structured import Entry
+from sluiceway.adapters.helm.render.drawn import Drawn
 from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.helm.structured import Entry
+from sluiceway.adapters.helm.stored import recovery
+from sluiceway.adapters.helm.stored.history import History
+from sluiceway.adapters.helm.stored.method import Method
+from sluiceway.adapters.helm.stored.release import DEPLOYED, Release
 from sluiceway.model.reasons import Reason
 
 

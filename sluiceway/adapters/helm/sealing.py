@@ -2,13 +2,14 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 
-from sluiceway.adapters.helm import manifests, namespaces
+from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.comparison import Compared
-from sluiceway.adapters.helm.lookup import Live, Named
+from sluiceway.adapters.helm.live import namespaces
+from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.readings import Readings
-from sluiceway.adapters.helm.release import RELEASE
 from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.helm.stored.release import RELEASE
 from sluiceway.adapters.kubernetes.sealing import NO_KEY, Stated, seal
 from sluiceway.model.changes import Change
 from sluiceway.model.sealing import Seals

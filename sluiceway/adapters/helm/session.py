@@ -5,10 +5,10 @@ from dataclasses import dataclass, replace
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm.chart.values import values_of, with_cause
 from sluiceway.adapters.helm.commands import Commands
-from sluiceway.adapters.helm.failures import failed
+from sluiceway.adapters.helm.errors.failures import failed
 from sluiceway.adapters.helm.target import Target
-from sluiceway.adapters.helm.values import values_of, with_cause
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
 

@@ -1,9 +1,12 @@
 """Helm's own diff, for a person (record 0048): the plugin's diff as text, with the person's own settings of it."""
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm import crds, manifests, release, rendering
+from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.commands import Way
+from sluiceway.adapters.helm.kinds import crds
+from sluiceway.adapters.helm.render import rendering
 from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.helm.stored import release
 from sluiceway.adapters.kubernetes.ends import answered
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure, ToolDiff

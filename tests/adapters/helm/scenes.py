@@ -11,11 +11,11 @@ from sluiceway.adapters.helm import drift as drifts
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm import preview as previews
 from sluiceway.adapters.helm.comparison import compare
-from sluiceway.adapters.helm.lookup import Named
-from sluiceway.adapters.helm.method import Method
+from sluiceway.adapters.helm.live.lookup import Named
+from sluiceway.adapters.helm.plugin.structured import read_structured
 from sluiceway.adapters.helm.readings import Readings
-from sluiceway.adapters.helm.release import Release
-from sluiceway.adapters.helm.structured import read_structured
+from sluiceway.adapters.helm.stored.method import Method
+from sluiceway.adapters.helm.stored.release import Release
 from sluiceway.model.changes import Change, Diff
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure

@@ -3,8 +3,8 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.helm.charts import Chart, read, tree
-from sluiceway.adapters.helm.sources import LARGEST_MIB, Unread
+from sluiceway.adapters.helm.chart.charts import Chart, read, tree
+from sluiceway.adapters.helm.chart.sources import LARGEST_MIB, Unread
 
 
 @pytest.fixture

@@ -9,11 +9,11 @@ import pytest
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.commands import Capabilities, Way
 from sluiceway.adapters.helm.comparison import compare
-from sluiceway.adapters.helm.crds import Crds
-from sluiceway.adapters.helm.custom_kinds import CustomKinds
-from sluiceway.adapters.helm.lookup import Live, Named
-from sluiceway.adapters.helm.method import Method
+from sluiceway.adapters.helm.kinds.crds import Crds
+from sluiceway.adapters.helm.kinds.custom_kinds import CustomKinds
+from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.helm.stored.method import Method
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from tests.adapters.helm.answering import world
 from tests.adapters.helm.kinds import custom, definition

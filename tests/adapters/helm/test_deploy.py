@@ -8,8 +8,8 @@ import pytest
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.commands import Way
 from sluiceway.adapters.helm.deploy import deploy
+from sluiceway.adapters.helm.deploying.render_check import chance
 from sluiceway.adapters.helm.plan import HelmPlan
-from sluiceway.adapters.helm.render_check import chance
 from sluiceway.model.changes import Change
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.processes import End, Outcome

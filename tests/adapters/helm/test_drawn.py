@@ -10,13 +10,13 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sluiceway.adapters.helm import inputs
+from sluiceway.adapters.helm.chart import inputs
 from sluiceway.adapters.helm.commands import Way
-from sluiceway.adapters.helm.drawn import MARK, Drawn, between
-from sluiceway.adapters.helm.lookup import Live, Named
+from sluiceway.adapters.helm.deploying.render_check import other_render
+from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.plan import HelmPlan
-from sluiceway.adapters.helm.render_check import other_render
-from sluiceway.adapters.helm.second_render import SecondRender
+from sluiceway.adapters.helm.render.drawn import MARK, Drawn, between
+from sluiceway.adapters.helm.render.second_render import SecondRender
 from sluiceway.adapters.helm.session import Session
 from sluiceway.model.reasons import Reason
 from tests.adapters.helm.answering import printed, world

@@ -6,11 +6,12 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.helm import manifests, remains, rollback
+from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.deploy import deploy
-from sluiceway.adapters.helm.history import History
-from sluiceway.adapters.helm.lookup import Live, Named
+from sluiceway.adapters.helm.deploying import remains, rollback
+from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.plan import HelmPlan
+from sluiceway.adapters.helm.stored.history import History
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import Deployed, Failure

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.helm import files
+from sluiceway.adapters.helm.chart import files
 from sluiceway.model.stacks import Stack
 
 

@@ -9,17 +9,18 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sluiceway.adapters.helm import lookup, manifests
+from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.comparison import compare
-from sluiceway.adapters.helm.ending import Standing
-from sluiceway.adapters.helm.fields import beside
-from sluiceway.adapters.helm.forecast import forecast, told
-from sluiceway.adapters.helm.history import History
-from sluiceway.adapters.helm.last_look import last_look
-from sluiceway.adapters.helm.lookup import Live, Named
-from sluiceway.adapters.helm.method import Method
+from sluiceway.adapters.helm.deploying.ending import Standing
+from sluiceway.adapters.helm.deploying.last_look import last_look
+from sluiceway.adapters.helm.live import lookup
+from sluiceway.adapters.helm.live.fields import beside
+from sluiceway.adapters.helm.live.forecast import forecast, told
+from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.plan import HelmPlan
 from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.helm.stored.history import History
+from sluiceway.adapters.helm.stored.method import Method
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason

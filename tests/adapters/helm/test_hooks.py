@@ -7,16 +7,16 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.helm import manifests
-from sluiceway.adapters.helm.ending import Standing
-from sluiceway.adapters.helm.history import History
-from sluiceway.adapters.helm.hooks import Foreseen, Hooks
-from sluiceway.adapters.helm.last_look import last_look
-from sluiceway.adapters.helm.lookup import Live, Named
+from sluiceway.adapters.helm.deploying.ending import Standing
+from sluiceway.adapters.helm.deploying.last_look import last_look
+from sluiceway.adapters.helm.hooks.hooks import Foreseen, Hooks
+from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import BEFORE, FAILED, HOOK, HOOK_DELETE, SUCCEEDED, Item
 from sluiceway.adapters.helm.plan import HelmPlan
-from sluiceway.adapters.helm.recovery import record
-from sluiceway.adapters.helm.release import Release
 from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.helm.stored.history import History
+from sluiceway.adapters.helm.stored.recovery import record
+from sluiceway.adapters.helm.stored.release import Release
 from sluiceway.adapters.kubernetes import fold
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason

@@ -1,12 +1,13 @@
 import subprocess
 from pathlib import Path
 
-from sluiceway.adapters.helm import manifests, post_rendering
+from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.comparison import compare
-from sluiceway.adapters.helm.leaving import Leaving, by_address, objection
-from sluiceway.adapters.helm.lookup import Live, Named
+from sluiceway.adapters.helm.left import post_rendering
+from sluiceway.adapters.helm.left.leaving import Leaving, by_address, objection
+from sluiceway.adapters.helm.left.post_renderer import Task
+from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Item
-from sluiceway.adapters.helm.post_renderer import Task
 from sluiceway.adapters.kubernetes.left_fields import LeftFields
 
 LEFT = LeftFields([{"kind": "ConfigMap", "name": "a", "paths": ["data.theirs"]}])

@@ -9,11 +9,13 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.helm import diff_output, manifests, release, structured
+from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.comparison import compare, stands_twice
-from sluiceway.adapters.helm.merge import Merged, merge
-from sluiceway.adapters.helm.release import UNINSTALLED, Release
-from sluiceway.adapters.helm.three_way import Checked, judge
+from sluiceway.adapters.helm.plugin import diff_output, structured
+from sluiceway.adapters.helm.plugin.merge import Merged, merge
+from sluiceway.adapters.helm.plugin.three_way import Checked, judge
+from sluiceway.adapters.helm.stored import release
+from sluiceway.adapters.helm.stored.release import UNINSTALLED, Release
 from sluiceway.model.changes import Change
 from sluiceway.model.results import DriftFound
 from sluiceway.processes import Outcome

@@ -4,8 +4,8 @@ from pathlib import Path
 import pytest
 
 from recorder.world import files
-from sluiceway.adapters.helm import charts
-from sluiceway.adapters.helm.preparation import build
+from sluiceway.adapters.helm.chart import charts
+from sluiceway.adapters.helm.chart.preparation import build
 from sluiceway.adapters.helm.session import Session
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack

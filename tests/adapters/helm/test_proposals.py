@@ -1,6 +1,6 @@
 from pathlib import Path
 
-from sluiceway.adapters.helm.proposals import propose, reads
+from sluiceway.adapters.helm.chart.proposals import propose, reads
 from sluiceway.model.stacks import Stack
 
 

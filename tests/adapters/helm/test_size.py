@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.helm import size
+from sluiceway.adapters.helm.chart import size
 from sluiceway.adapters.helm.session import Session
 from sluiceway.processes import Outcome
 from tests.adapters.helm.answering import exited, printed, world

@@ -2,7 +2,7 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.helm import files
+from sluiceway.adapters.helm.chart import files
 from sluiceway.adapters.helm.session import Session
 from tests.adapters.helm.answering import exited, world
 

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm.values import values_of
+from sluiceway.adapters.helm.chart.values import values_of
 from sluiceway.model.stacks import Stack
 from tests.fakes import FakeRunner
 

@@ -1,6 +1,6 @@
 import pytest
 
-from sluiceway.adapters.helm import failures as helm
+from sluiceway.adapters.helm.errors import failures as helm
 from sluiceway.adapters.kubectl import failures as kubectl
 from tests.adapters.helm.answering import exited
 

@@ -1,0 +1,131 @@
+"""What a local chart lacks of the dependencies that it lists, and which of its subcharts are stale.
+
+Helm renders whatever lies in ``charts``, and asks only that each listed name is among it.
+"""
+
+import os
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+from sluiceway.adapters.helm.chart import charts, ranges, subcharts
+from sluiceway.adapters.helm.chart.charts import Dependency
+from sluiceway.adapters.helm.chart.subcharts import Subchart
+from sluiceway.model.reasons import Reason
+
+
+@dataclass(frozen=True, slots=True)
+class Needs:
+    """``missing`` has to be fetched or packaged; ``stale`` are the files in ``charts`` that must not be rendered."""
+
+    missing: tuple[Dependency, ...]
+    stale: frozenset[str]
+
+
+def needs(path: str, root: Path) -> Needs | Reason:
+    """Hold the subcharts of the chart at ``path`` against its list and its lock. One that neither names stays."""
+    directory = root / path
+    listed, lock = charts.listed(directory, root), charts.locked(directory, root)
+    held = subcharts.held_by(directory) if listed or lock else []
+    for subchart in held:
+        if _is_left_over(subchart, listed, lock):
+            return left_over(path, subchart.file)
+    unpacked = [it for it in held if not it.packed]  # somebody put these there, whatever the lock says
+    missing, used = [], set()
+    for dependency in listed:
+        pin = _pin(dependency, listed, lock)
+        found = _serving(pin or dependency, held, directory) or _serving(dependency, unpacked, directory)
+        if found is not None:
+            used.add(found)
+        elif not dependency.repository:
+            return not_held(path, dependency.name)
+        elif lock and dependency.is_remote and pin is None:
+            return not_locked(path, dependency.name)
+        else:
+            missing.append(pin or dependency)
+    names = {dependency.name for dependency in listed}
+    return Needs(tuple(missing), frozenset(it.file for it in held if it.name in names and it not in used))
+
+
+def _pin(dependency: Dependency, listed: Sequence[Dependency], lock: Sequence[Dependency]) -> Dependency | None:
+    """Return a remote dependency at its locked version. A lock has the order of the list: aliases may differ."""
+    place = listed.index(dependency)
+    entry = next((entry for entry in (*lock[place : place + 1], *lock) if _locks(entry, dependency)), None)
+    return replace(dependency, version=entry.version) if entry and dependency.is_remote else None
+
+
+def _locks(entry: Dependency, dependency: Dependency) -> bool:
+    return _same_source(entry, dependency) and _allows(dependency, entry.version)
+
+
+def _same_source(entry: Dependency, dependency: Dependency) -> bool:
+    """Tell whether an entry of the lock is of the same chart. It holds the address of a repository that has a name."""
+    any_address = not dependency.is_remote or dependency.repository.startswith(("@", "alias:"))
+    same_address = entry.repository.rstrip("/") == dependency.repository.rstrip("/")
+    return entry.name == dependency.name and (any_address or same_address)
+
+
+def _allows(dependency: Dependency, version: str) -> bool:
+    return dependency.version in ("", version) or ranges.allows(dependency.version, version)
+
+
+def _is_left_over(subchart: Subchart, listed: Sequence[Dependency], lock: Sequence[Dependency]) -> bool:
+    """Tell whether a build wrote a package for a dependency that is listed no more: only the lock knows."""
+    built = [it for it in lock if it.repository and (it.name, it.version) == (subchart.name, subchart.version)]
+    return subchart.packed and bool(built) and not any(_same_source(entry, it) for entry in built for it in listed)
+
+
+def _serving(dependency: Dependency, held: Sequence[Subchart], directory: Path) -> Subchart | None:
+    """Return the highest subchart that is what a dependency asks for.
+
+    A local chart changes without a new version, so no package of it serves. A directory does where the chart itself is
+    not there: so it is in a chart that was pulled.
+    """
+    source = dependency.place(directory)
+    if source is not None:
+        held = [] if os.path.lexists(source) else [it for it in held if not it.packed]
+    fitting = (it for it in held if it.name == dependency.name and _allows(dependency, it.version))
+    return max(fitting, key=lambda it: (ranges.order(it.version) or (), not it.packed), default=None)
+
+
+def left_over(chart: str, file: str) -> Reason:
+    """Return the reason for a package of which nobody can tell whether it is still meant."""
+    return _reason(
+        chart,
+        f"holds charts/{_shown(file)}, which its lock file has from a dependency that is listed so no more",
+        "Helm would go on rendering it. Delete the package; or, if it is to stay, take its entry out of the lock file.",
+    )
+
+
+def not_held(chart: str, name: str) -> Reason:
+    """Return the reason for a dependency that can come from nowhere."""
+    return _reason(
+        chart,
+        f"lists {_shown(name)} without a repository, and its charts directory holds none of the listed version",
+        "Put it there, correct the version, or name its repository.",
+    )
+
+
+def not_locked(chart: str, name: str) -> Reason:
+    """Return the reason for a lock that is older than the list."""
+    return _reason(
+        chart,
+        f"has a lock file that does not hold {_shown(name)} as it is listed now",
+        "Run `helm dependency update` in it, and commit the lock file. That deletes the packages in its charts "
+        "directory that are not listed: save those first.",
+    )
+
+
+def unreadable(chart: str, error: OSError) -> Reason:
+    """Return the reason for a chart whose directories can't be read, or whose copy can't be written."""
+    return _reason(chart, f"can't be copied ({error.strerror})", "See who may read it, and that TMPDIR has room.")
+
+
+def _reason(chart: str, what: str, next_step: str) -> Reason:
+    return Reason(
+        "preparation-failed", f"the chart in {_shown(chart)} {what}", next_step, names={"chart": _shown(chart)}
+    )
+
+
+def _shown(name: str) -> str:
+    return name if name and name.isprintable() else "?"

@@ -1,0 +1,69 @@
+"""A local chart that is surely too large: helm stores its files with each release, and a Secret holds 1 MiB."""
+
+import base64
+import os
+import zlib
+from collections.abc import Iterator, Sequence
+from fnmatch import fnmatchcase
+from pathlib import Path
+
+from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.model.reasons import Reason
+
+_ROOM = 1024 * 1024 * 3 // 4
+"""What fits when it is packed: helm stores that as base64."""
+_SURELY = _ROOM * 11 // 10
+"""Helm's packer is another one than ours."""
+_NOT_AS_FILES = ("/charts", "/Chart.*", "/values.yaml", "/requirements.*", "templates/.?*")
+
+
+def refusal(session: Session) -> Reason | None:
+    """Return the reason where the chart's own files alone are too much. In doubt it is left to the deploy."""
+    if not session.target.is_local:
+        return None
+    chart = session.place.directory / session.target.chart
+    try:
+        files = dict(_stored(chart, "", _rules(chart)))
+        if sum(files.values()) < _ROOM or not _too_much([chart / name for name in files]):
+            return None
+    except (OSError, UnicodeError):
+        return None
+    outcome = session.place.runner.run(session.commands.unless_sql())
+    if not answered(outcome) or not outcome.stdout:
+        return None
+    from sluiceway.adapters.helm.errors.causes import MAKE_SMALLER, TOO_LARGE  # noqa: PLC0415 - only what fails needs them
+
+    largest = max(files, key=files.__getitem__)
+    what = f"{TOO_LARGE}; the largest is {largest}" if largest.isprintable() else TOO_LARGE
+    return Reason("preparation-failed", what, MAKE_SMALLER)
+
+
+def _rules(chart: Path) -> list[str]:
+    """Return patterns that match at least what helm leaves out: everything, where a rule is not a plain one."""
+    file = chart / ".helmignore"
+    lines = map(str.strip, file.read_text(encoding="utf-8-sig").split("\n") if file.is_file() else ())
+    rules = [line.removesuffix("/") for line in lines if line and not line.startswith("#")]
+    return ["*"] if any(sign in rule for rule in rules for sign in "!^\\") else [*rules, *_NOT_AS_FILES]
+
+
+def _stored(chart: Path, below: str, rules: Sequence[str]) -> Iterator[tuple[str, int]]:
+    """Yield name and size of the files, in helm's order. No link is followed."""
+    for entry in sorted(os.scandir(chart / below), key=lambda entry: entry.name):
+        name = below + entry.name
+        if any(fnmatchcase(name if "/" in rule else entry.name, rule.removeprefix("/")) for rule in rules):
+            continue
+        if entry.is_dir(follow_symlinks=False):
+            yield from _stored(chart, f"{name}/", rules)
+        elif entry.is_file(follow_symlinks=False):
+            yield name, entry.stat().st_size
+
+
+def _too_much(files: Sequence[Path]) -> bool:
+    """Pack them as helm does; first in the quick way, which is enough to see that most fit."""
+    return all(_packed(files, level) > _SURELY for level in (zlib.Z_BEST_SPEED, zlib.Z_BEST_COMPRESSION))
+
+
+def _packed(files: Sequence[Path], level: int) -> int:
+    packer = zlib.compressobj(level)
+    return sum(len(packer.compress(base64.b64encode(file.read_bytes()))) for file in files) + len(packer.flush())

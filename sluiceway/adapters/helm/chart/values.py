@@ -1,0 +1,94 @@
+"""The values that a stack's own files hold, none of which may be relayed (``spec/core.md``, The tool's words)."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.helm.chart import charts
+from sluiceway.adapters.helm.chart.sources import Unread, mapping_in, text_of
+from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.kubernetes import goyaml
+from sluiceway.adapters.kubernetes.secrets import as_go_prints
+from sluiceway.gaps import Setting
+from sluiceway.model.reasons import Reason
+from sluiceway.model.trees import Float
+
+FILE = "values.yaml"
+SHORTEST = 4
+FEWEST_DIGITS = 6
+"""A number with fewer digits, such as a port, stands in too many places."""
+
+_SEPARATOR = re.compile(r"^---(?=\s|\Z)", re.MULTILINE)
+
+
+def values_of(place: Workplace) -> list[str]:
+    """Return each text and each long number that the stack's files hold, once, in the spellings that helm prints.
+
+    These are its values files, and the ``values.yaml`` of its local chart and of the local charts of its tree. A file
+    that can't be read holds nothing. The stack's own names (release, namespace, chart) are left out.
+    """
+    target = Target.of(place.stack)
+    tree = charts.tree(place.directory / target.chart, place.root) if target.is_local else {}
+    files = [
+        *(place.directory / file for file in target.values_files),
+        *(place.root / path / FILE for path in tree),
+    ]
+    own = {target.release, target.namespace, target.chart, target.chart.rpartition("/")[2]}
+    own |= {chart.name for chart in list(tree.values())[-1:]}
+    found = dict.fromkeys(value for file in files for value in _values_in(file, place.root))
+    return [Setting(value) for value in found if value not in own]
+
+
+def with_cause(reason: Reason, place: Workplace) -> Reason:
+    """Add line and cause where helm can't read values that no check reads: the chart's own, or a later document."""
+    target, file = Target.of(place.stack), reason.names.get("file", "")
+    places = [file] if file in target.values_files else []
+    places += [f"{target.chart}/{FILE}"] if file == FILE and target.is_local else []
+    unread = next((unread for path in places for unread in _unread(place.directory / path, place.root)), None)
+    return replace(reason, next_step=f"Line {unread.line} {unread.problem}.") if unread else reason
+
+
+def _unread(file: Path, root: Path) -> Iterator[Unread]:
+    text, above = text_of(file, root), 0
+    for document in () if isinstance(text, Unread) else _SEPARATOR.split(text):
+        if isinstance(says := mapping_in(document), Unread):
+            yield replace(says, line=above + says.line)
+        above += document.count("\n")
+
+
+def documents(text: str) -> Iterator[Any]:
+    """Yield the documents of a file, or why each can't be read: Helm 4 merges them, Helm 3 reads the first."""
+    for document in _SEPARATOR.split(text):
+        try:
+            yield goyaml.load(document)
+        except goyaml.UnreadableYAML as error:
+            yield Unread("is no YAML", error.line)
+
+
+def _values_in(file: Path, root: Path) -> Iterator[str]:
+    text = text_of(file, root)
+    return _scalars(None if isinstance(text, Unread) else list(documents(text)))
+
+
+def _scalars(node: Any) -> Iterator[str]:
+    if isinstance(node, dict):
+        for child in node.values():
+            yield from _scalars(child)
+    elif isinstance(node, list):
+        for child in node:
+            yield from _scalars(child)
+    elif isinstance(node, (int, Float)) and not isinstance(node, bool):
+        yield from _number(node)
+    elif isinstance(node, str) and len(node) >= SHORTEST:
+        yield node
+
+
+def _number(node: int | Float) -> Iterator[str]:
+    """Yield a long number as it is, and as Go prints it once it is a float: ``1.234567e+06``."""
+    written = str(node)
+    if sum(map(str.isdigit, written)) >= FEWEST_DIGITS:
+        yield written
+        yield from as_go_prints(node)

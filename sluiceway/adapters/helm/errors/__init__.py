@@ -1,0 +1,1 @@
+"""From helm's words to a reason of ours."""

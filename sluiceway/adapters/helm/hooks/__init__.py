@@ -1,0 +1,1 @@
+"""What the hooks of a deploy do, and whose their objects are."""

@@ -1,0 +1,1 @@
+"""Custom kinds: a chart's ``crds``, and objects held against their definitions."""

@@ -1,0 +1,1 @@
+"""Fields that a stack leaves to others (``ignoreDifferences``)."""

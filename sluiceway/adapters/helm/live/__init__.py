@@ -1,0 +1,1 @@
+"""The objects in the cluster, and what a deploy does to them."""

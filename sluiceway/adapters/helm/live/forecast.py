@@ -1,0 +1,235 @@
+"""What a deploy does to the live objects, where that is not what the chart and the stored release suggest."""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from sluiceway.adapters.helm.comparison import Compared
+from sluiceway.adapters.helm.errors.failures import TAKE_BACK
+from sluiceway.adapters.helm.live import claims, ownership
+from sluiceway.adapters.helm.live.applying import REPLICAS, Applying, others
+from sluiceway.adapters.helm.live.fields import Field
+from sluiceway.adapters.helm.live.lookup import Live, Named
+from sluiceway.adapters.helm.manifests import POLICY
+from sluiceway.adapters.helm.plugin.merge import changed
+from sluiceway.adapters.helm.render.drawn import MARK
+from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.helm.stored.method import Method
+from sluiceway.adapters.kubernetes import fold
+from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
+from sluiceway.adapters.kubernetes.objects import mapping
+from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.model.changes import Change, Holder
+from sluiceway.model.order import by_code_unit, sorted_unique
+from sluiceway.model.paths import Path, write_path
+from sluiceway.model.reasons import Reason, unreadable
+from sluiceway.model.trees import MISSING
+
+
+@dataclass(frozen=True, slots=True)
+class Forecast:
+    """``changes`` stand on the row in place of, or beside, those of the code. The others are told as drift is."""
+
+    changes: tuple[Change, ...] = ()
+    on_objects: tuple[str, ...] = ()
+    on_fields: tuple[str, ...] = ()
+    """The notes."""
+    gone: tuple[Change, ...] = ()
+    """The objects of the release that the cluster lacks, as creates."""
+    taken: tuple[Change, ...] = ()
+    """What other managers hold of the objects that are taken over: the row names it, so the deploy takes it."""
+    conflicts: tuple[Change, ...] = ()
+    """What they hold of the release's own objects: only a repair takes it."""
+    outside: tuple[Change, ...] = ()
+    """What else was changed outside the code, and a deploy puts back."""
+    unseen: tuple[Change, ...] = ()
+    """What is not as the release has it where the diff plugin is blind: custom resources, items with one key."""
+    spared: tuple[Change, ...] = ()
+    """What the plugin takes for drift, and the chart says nothing of."""
+    lost_by_rollback: tuple[str, ...] = ()
+    """The objects of which a rollback would take away what others put there."""
+
+    def notes(self) -> Iterator[str]:
+        """Yield the notes of a row with changes of the code."""
+        yield from (*self.on_objects, *self.on_fields)
+        if self.gone:
+            yield f"not in the cluster, and made by this deploy: {listed([it.address for it in self.gone])}"
+        if self.outside:
+            yield f"this deploy also writes over what was changed outside the code: {told(self.outside)}"
+
+    @property
+    def hindrance(self) -> Reason | None:
+        """Why a deploy that repairs nothing would fail, and its rollback too."""
+        if not self.conflicts:
+            return None
+        managers = sorted_unique(holder.manager for it in self.conflicts for holder in it.holders)
+        return Reason(
+            "tool-error",
+            f"helm would fail: another field manager holds what the chart sets: {told(self.conflicts)}",
+            TAKE_BACK,
+            detail="conflict",
+            names={
+                "manager": ", ".join(managers),
+                "field": listed([key for it in self.conflicts for key in it.changed_keys]),
+                "object": listed([f"{it.type} {it.name.rpartition('/')[2]}" for it in self.conflicts]),
+            },
+        )
+
+
+def forecast(session: Session, compared: Sequence[Compared], live: Live, method: Method) -> Forecast | Reason:
+    """Hold what the code changes against the cluster. Returns a reason where helm must not start."""
+    plain = [it for it in compared if not it.either.hook]
+    settled = ownership.settled(plain, live, session.target)
+    if isinstance(settled, Reason):
+        return settled
+    shows, objects = session.place.shows, list(_objects(session, plain, live, method))
+    own = [it for it in objects if it.before]
+    turned = [changed(new, (), shows) for old, new in zip(plain, settled, strict=True) if new.op != old.op]
+    try:
+        found = Forecast(
+            (*turned, *filter(None, (_change(it, shows) for it in objects))),
+            tuple(_of_objects(settled, live)),
+            tuple(note for it in objects for note in _of_fields(it)),
+            gone=tuple(
+                fold.create(it.after.object)
+                for it in plain
+                if it.before and it.after and live.lacks(Named.of(it.after.object))
+            ),
+            taken=_each((it for it in objects if not it.before), lambda it: it.conflicts),
+            conflicts=_each(own, lambda it: it.conflicts),
+            outside=_each(own, lambda it: it.put_back),
+            unseen=_each(own, lambda it: [one for one in it.outside if it.is_unseen(one)]),
+            spared=_each(own, lambda it: it.spared),
+            lost_by_rollback=tuple(it.after.address for it in own if (back := it.undone) and back.wiped),
+        )
+    except UnreadableFields:
+        return unreadable("a live object", "managed fields")
+    return method.answer if isinstance(method.answer, Reason) else found
+
+
+def not_arrived(session: Session, compared: Sequence[Compared], live: Live, method: Method) -> tuple[Change, ...]:
+    """Return what the cluster lacks of the objects that a deploy has just put out."""
+    objects = _objects(session, [it for it in compared if not it.either.hook], live, method)
+    try:
+        return _each(objects, lambda it: [one for one in it.differing if _is_lost(it, one)])
+    except UnreadableFields:
+        return ()
+
+
+def _is_lost(one: Applying, field: Field) -> bool:
+    return field.stated != MARK and (field.live is MISSING or one.is_of_twins(field) or one.is_left_by_helm(field))
+
+
+def joined(*sides: Iterable[Change]) -> list[Change]:
+    """Return one change for each object: two updates become one, else the later one counts."""
+    found: dict[str, Change] = {}
+    for change in (change for side in sides for change in side):
+        first = found.get(change.address, change)
+        found[change.address] = _both(first, change) if first.op == change.op == "update" else change
+    return list(found.values())
+
+
+def told(changes: Iterable[Change]) -> str:
+    """Name some fields of some objects, and who holds them."""
+    return listed([f"{listed(it.changed_keys)} of {it.address}{_by(it)}" for it in changes])
+
+
+def _by(change: Change) -> str:
+    return f" ({listed(sorted_unique(it.manager for it in change.holders))})" if change.holders else ""
+
+
+def _both(first: Change, second: Change) -> Change:
+    values = {value.path: value for value in (*first.values, *second.values)}
+    return replace(
+        second,
+        changed_keys=sorted_unique((*first.changed_keys, *second.changed_keys)),
+        values=tuple(values[path] for path in by_code_unit(values)),
+        holders=tuple(dict.fromkeys((*first.holders, *second.holders))),
+    )
+
+
+def _objects(session: Session, compared: Sequence[Compared], live: Live, method: Method) -> Iterator[Applying]:
+    def server_side() -> bool:
+        return method.ask(session) is True
+
+    for one in compared:
+        if one.after and (there := live.get(Named.of(one.after.object))):
+            yield Applying(one.before, one.after, there, server_side, session.target.left.of(there).cover)
+
+
+def _change(one: Applying, shows: Callable[[str], bool]) -> Change | None:
+    """Return what the deploy changes of an object beyond what the code changed."""
+    after, paths = one.after.tree, one.written
+    if one.falls_to_one:
+        after, paths = {**after, "spec": {**mapping(after.get("spec")), "replicas": 1}}, [*paths, REPLICAS]
+    named = one.after.object
+    change = replace(fold.update(one.live, after, paths, shows), address=named.address, name=named.place)
+    if one.before is None:
+        return replace(change, op="update" if paths else "none", tracking="import")
+    return change if paths else None
+
+
+def _each(objects: Iterable[Applying], fields: Callable[[Applying], Sequence[Field]]) -> tuple[Change, ...]:
+    return tuple(_held(one, found) for one in objects if (found := fields(one)))
+
+
+def _held(one: Applying, fields: Sequence[Field]) -> Change:
+    """Return some fields of an object as an update, with who holds them."""
+    named = one.after.object
+    paths: dict[Holder, list[Path]] = {}
+    for field in fields:
+        for entry in others(field.holders):
+            paths.setdefault(Holder(entry.manager, entry.operation, entry.subresource, entry.time, ()), []).append(
+                field.path
+            )
+    holders = (replace(holder, keys=_keys(one, held)) for holder, held in paths.items())
+    keys = _keys(one, (field.path for field in fields))
+    return Change(named.address, named.kind, named.place, "update", keys, holders=tuple(holders))
+
+
+def _keys(one: Applying, paths: Iterable[Path]) -> tuple[str, ...]:
+    return sorted_unique(map(write_path, fold.cut(one.live, paths)))
+
+
+def _of_objects(settled: Sequence[Compared], live: Live) -> Iterator[str]:
+    for one in (it for it in settled if it.op == "forget"):
+        yield f"{one.address} is no longer in the chart and stays in the cluster: its annotation {POLICY} says so"
+    stored = [it.before for it in settled if it.before and it.op != "forget"]
+    going = claims.deleted(stored, [it.after for it in settled if it.after])
+    if lost := [named.address for named in going if not live.lacks(named)]:
+        yield f"DATA IS LOST: the persistentVolumeClaimRetentionPolicy of a StatefulSet deletes {', '.join(lost)}"
+    if unread := [it.address for it in settled if Named.of(it.either.object) in live.denied]:
+        yield f"compared with what helm stored alone, since this account may not get it: {listed(unread)}"
+
+
+def _of_fields(one: Applying) -> Iterator[str]:
+    address = one.after.address
+    if one.falls_to_one:
+        yield (
+            f"spec.replicas of {address} becomes 1: the chart states no number, and the cluster fills in its default. "
+            "To leave it to an autoscaler, name it in options.ignoreDifferences"
+        )
+    if one.staying:
+        stays = _held(one, one.staying)
+        why = "another manager holds it" if stays.holders else "a key of stringData is never taken out"
+        yield f"no longer in the chart, and stays in the cluster, since {why}: {told([stays])}"
+    if one.is_done_by_hand:
+        yield f"{address} is in the cluster as the chart has it now: somebody has made this change there already"
+    if one.wiped:
+        yield (
+            f"{listed(_keys(one, one.wiped))} of {address} was put there by others, and GOES: the chart drops the map "
+            "or list around it, or has a null there. An empty one in the chart keeps it"
+        )
+    if one.before is None and one.shared:
+        yield (
+            f"whoever wrote {address}{_by(_held(one, one.shared))} goes on holding the fields that stay as they are: "
+            "the first change of one takes --repair-drift"
+        )
+    if one.mixed_up:
+        yield (
+            f"two items of {listed(_keys(one, one.mixed_up))} of {address} have, or had, one name or port: helm "
+            "patches this release client-side, takes them for one, and may lose either"
+        )
+    if one.before is None and one.differing and one.is_patched_blindly:
+        yield f"helm takes a custom resource over as it is, and does not set {told([_held(one, one.differing)])}"
+    elif one.before is None and one.live.is_secret and "data" in _keys(one, one.written):
+        yield f"{address} is there already and holds other values than the chart: the deploy writes over them"

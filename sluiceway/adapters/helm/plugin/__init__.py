@@ -1,0 +1,1 @@
+"""What helm's diff plugin prints, and what is made of it."""

@@ -1,0 +1,188 @@
+"""What the three-way diff finds beyond the plain one (record 0069, The drift check)."""
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from sluiceway.adapters.helm.comparison import comparable, stated
+from sluiceway.adapters.helm.left.post_rendering import set_up
+from sluiceway.adapters.helm.manifests import HOOK, Item
+from sluiceway.adapters.helm.plugin import diff_output, structured
+from sluiceway.adapters.helm.plugin.diff_output import ObjectSides
+from sluiceway.adapters.helm.plugin.naming import placed
+from sluiceway.adapters.helm.plugin.paths import covers, resolve
+from sluiceway.adapters.helm.plugin.structured import Entry
+from sluiceway.adapters.helm.readings import Readings
+from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.kubernetes import fold
+from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, LeftFields
+from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
+from sluiceway.model.changes import Change, sort_changes
+from sluiceway.model.order import by_code_unit
+from sluiceway.model.paths import Path, is_within, write_path
+from sluiceway.model.reasons import Reason, unreadable
+from sluiceway.model.results import DriftFound, Failure
+from sluiceway.model.trees import changed_paths
+from sluiceway.processes import Outcome, Running
+
+_OF_A_HOOK = {"metadata.annotations", f'metadata.annotations["{HOOK}"]'}
+
+
+@dataclass(frozen=True, slots=True)
+class Checked:
+    """What one drift check read: both diffs, and the objects of the three-way one as they are and would be."""
+
+    plain: Mapping[str, Entry]
+    live: Mapping[str, Entry]
+    sides: Mapping[str, ObjectSides]
+    stored: Sequence[Item] = field(repr=False)
+    left: LeftFields = NONE_LEFT
+
+
+def start(session: Session, readings: Readings) -> Sequence[Running] | Reason:
+    """Start the diff in both of its forms. Its dry runs leave what a deploy leaves: the cluster may refuse else."""
+    stored = readings.release.items if readings.release else ()
+    leaving = set_up(session, stored, readings.items, helm_3=readings.way.validate)
+    if isinstance(leaving, Reason):
+        return leaving
+    return [session.place.runner.start(leaving.on(session.commands.three_way(it))) for it in ("structured", "diff")]
+
+
+def finish(
+    session: Session, readings: Readings, diffs: Sequence[Running], changes: Sequence[Change]
+) -> DriftFound | Failure:
+    """Return what a deploy would put back, as far as the plugin sees it."""
+    live = _entries(session, diffs[0].wait(), "helm diff upgrade --three-way-merge")
+    if isinstance(live, Reason):
+        return Failure(live)
+    sides = _sides(session, diffs[1].wait())
+    if isinstance(sides, Reason):
+        return Failure(sides)
+    plain, stored = {it.address: it for it in readings.entries}, readings.release.items if readings.release else ()
+    return judge(Checked(plain, live, sides, stored, session.target.left), changes)
+
+
+def judge(checked: Checked, changes: Sequence[Change]) -> DriftFound | Failure:
+    """Return what of the three-way diff is drift: what neither the plain diff nor the row's ``changes`` explain."""
+    of_the_code = {change.address: change for change in changes}
+    checked = _placed(checked, {*of_the_code, *(item.address for item in checked.stored)})
+    removed = [address for address, entry in checked.live.items() if entry.change == "REMOVE"]
+    odd = next((address for address in removed if not _goes(checked, address, of_the_code.get(address))), None)
+    if odd is not None:
+        return Failure(unreadable(f"the three-way diff: {odd}", "a removal that the plain diff shows too"))
+    moving = [address for address, change in of_the_code.items() if "apiVersion" in change.changed_keys]
+    told = [address for address in _addresses(checked) if address not in moving]
+    found = (_drifted(checked, address, of_the_code.get(address)) for address in told)
+    return DriftFound(sort_changes([change for change in found if change]), tuple(_notes(moving)))
+
+
+def _entries(session: Session, outcome: Outcome, doing: str) -> Mapping[str, Entry] | Reason:
+    if not answered(outcome):
+        return session.failed(outcome, doing)
+    entries = structured.read_structured(outcome.stdout, session.target.namespace)
+    return entries if isinstance(entries, Reason) else {entry.address: entry for entry in entries}
+
+
+def _sides(session: Session, outcome: Outcome) -> Mapping[str, ObjectSides] | Reason:
+    if not answered(outcome):
+        return session.failed(outcome, "helm diff upgrade --three-way-merge --output=diff")
+    found = diff_output.read_diff_output(outcome.stdout, session.target.namespace)
+    return found if isinstance(found, Reason) else {sides.address: sides for sides in found}
+
+
+def _placed(checked: Checked, known: Collection[str]) -> Checked:
+    """Return what was read, under the addresses that the row and the release have."""
+    plain, live = (
+        {entry.address: entry for entry in (replace(it, object=placed(it.object, known)) for it in side.values())}
+        for side in (checked.plain, checked.live)
+    )
+    sides = (replace(it, object=placed(it.object, known)) for it in checked.sides.values())
+    return replace(checked, plain=plain, live=live, sides={it.address: it for it in sides})
+
+
+def _goes(checked: Checked, address: str, of_the_code: Change | None) -> bool:
+    """Tell whether the code takes an object out of what helm merges: removes it, or makes it a hook."""
+    plain = checked.plain.get(address)
+    if plain is None or plain.change == "ADD":
+        return False
+    keys = {write_path(resolve(it.path, it.field, {}, {})) for it in plain.fields}
+    keys.update(of_the_code.changed_keys if of_the_code is not None else ())
+    return plain.change == "REMOVE" or not _OF_A_HOOK.isdisjoint(keys)
+
+
+def _addresses(checked: Checked) -> Sequence[str]:
+    return by_code_unit({**checked.live, **checked.sides})
+
+
+def _drifted(checked: Checked, address: str, of_the_code: Change | None) -> Change | None:
+    """Return the drift of one object (the table of record 0069), or None."""
+    plain, live, sides = checked.plain.get(address), checked.live.get(address), checked.sides.get(address)
+    if (plain is not None and plain.change == "ADD") or (of_the_code is not None and of_the_code.op != "update"):
+        return None  # what the code makes or takes away has no drift
+    stored = [item for item in checked.stored if item.address == address]
+    if stored and all(item.hook for item in stored):
+        return None  # a hook is made anew by every deploy, and may be gone in between
+    if live is not None and live.change == "ADD":
+        return fold.delete(live.object) if stored else None  # else its name is one that this render drew
+    if live is not None and live.change == "REMOVE":
+        return None
+    seen = sides.object if sides is not None else live.object if live is not None else None
+    if seen is None:
+        return None
+    tree = comparable(stored[-1]) if stored else {}
+    left = checked.left.of(seen)
+    if left and of_the_code is None:
+        plain = None  # it shows only what is left to others, and explains nothing
+    paths = [
+        path
+        for path in _paths(live, sides, tree)
+        if not left.cover(path) and not _explained(path, seen, plain, sides, of_the_code)
+    ]
+    return fold.update(seen, {}, paths, lambda _path: False) if paths else None
+
+
+def _paths(live: Entry | None, sides: ObjectSides | None, stored: Mapping[str, Any]) -> list[Path]:
+    """Return the paths that the three-way diff changes, from both of its forms; ``stored`` is the release's object."""
+    if sides is None or sides.before is None or sides.after is None:
+        return [resolve(it.path, it.field, {}, {}) for it in live.fields] if live is not None else []
+    before, after = (stated(_unset(side, stored)) for side in (sides.before, sides.after))
+    differing = list(changed_paths(before, after))
+    printed = [resolve(it.path, it.field, before, after) for it in live.fields] if live is not None else []
+    told = [path for path in printed if any(path == found[: len(path)] for found in differing)]
+    return [*told, *(path for path in differing if not covers(told, path))]
+
+
+def _unset(live: Any, stored: Any) -> Any:
+    """Return a side without the empty texts that an API server made of nulls.
+
+    The plugin takes a null for a field to remove. Helm 4 applies it, which leaves the empty text.
+    """
+    if not isinstance(live, dict) or not isinstance(stored, Mapping):
+        return live
+    left = {key: _unset(node, stored.get(key)) for key, node in live.items() if not _is_null(node, stored, key)}
+    return {key: node for key, node in left.items() if node != {} or None not in mapping(stored.get(key)).values()}
+
+
+def _is_null(live: Any, stored: Mapping[str, Any], key: str) -> bool:
+    return live == "" and key in stored and stored[key] is None
+
+
+def _explained(
+    path: Path, live: LiveObject, plain: Entry | None, sides: ObjectSides | None, of_the_code: Change | None
+) -> bool:
+    """Tell whether the code changes the path too: the deploy sets it to the code's value either way."""
+    before, after = (sides.before or {}, sides.after or {}) if sides is not None else ({}, {})
+    if plain is not None and covers([resolve(it.path, it.field, before, after) for it in plain.fields], path):
+        return True
+    if of_the_code is None or (live.is_secret and plain is not None):
+        return False
+    return is_within(write_path(path), of_the_code.changed_keys)
+
+
+def _notes(moving: Sequence[str]) -> Iterator[str]:
+    if moving:
+        yield (
+            "what changed outside the code can't be told where the code changes the apiVersion: helm's diff plugin "
+            f"does not look at the object as it is in the cluster ({', '.join(by_code_unit(moving))})"
+        )
