@@ -1,7 +1,7 @@
 """The preview of a Helm stack: what a deploy would change (record 0069; ``spec/helm.md``)."""
 
 import hashlib
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.base import Preview, Workplace
@@ -14,7 +14,7 @@ from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.plan import plan_of
 from sluiceway.adapters.helm.plugin.merge import Merged, merge
 from sluiceway.adapters.helm.readings import Readings, with_live
-from sluiceway.adapters.helm.sealing import seals
+from sluiceway.adapters.helm.sealing import going, seals
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored import stored_versions
 from sluiceway.adapters.helm.stored.release import RELEASE, Release
@@ -62,9 +62,8 @@ def _row(session: Session, readings: Readings, merged: Merged, *, keep: bool) ->
             return ahead
         ahead = Forecast()  # the drift check of a repair tells it
     if changes:
-        never_made = () if readings.same_start else ahead.gone  # what a deployed release lacks is drift
         hooked = _hopeless(session, readings, kinds) or readings.hooks.foresee(
-            session, readings.live, joined(changes, ahead.changes, never_made)
+            session, readings.live, _in_the_cluster(changes, readings, ahead)
         )
         if isinstance(hooked, Reason):
             return hooked
@@ -83,6 +82,14 @@ def _row(session: Session, readings: Readings, merged: Merged, *, keep: bool) ->
         hindrance=ahead.hindrance if changes else None,
         readings=readings,
     )
+
+
+def _in_the_cluster(changes: Sequence[Change], readings: Readings, ahead: Forecast) -> list[Change]:
+    """Return the changes as the live objects make them. A failed revision may have made only some of its objects."""
+    if readings.same_start:  # what a deployed one lacks is drift
+        return joined(changes, ahead.changes)
+    never_made = {address for address, named in going(readings.compared, changes).items() if readings.live.lacks(named)}
+    return [it for it in joined(changes, ahead.changes, ahead.gone) if it.address not in never_made]
 
 
 def _hopeless(session: Session, readings: Readings, kinds: CustomKinds) -> Reason | None:

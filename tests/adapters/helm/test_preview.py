@@ -22,7 +22,7 @@ from tests.adapters.helm.made import (
     stored,
     structured,
 )
-from tests.adapters.helm.scenes import CANARY, NEW, OLD, PreviewScene
+from tests.adapters.helm.scenes import CANARY, NEW, OLD, PreviewScene, cluster
 
 STATUS = Change("Release/shop/web", "Release", "shop/web", "update", changed_keys=("status",))
 
@@ -220,3 +220,9 @@ def test_a_chart_that_renders_nothing_is_not_installed(scene: PreviewScene) -> N
         (),
         ("the chart renders no object with these values: no release is installed",),
     )
+
+
+def test_what_a_failed_install_never_made_is_created_and_not_deleted(scene: PreviewScene) -> None:
+    scene.release, scene.history = printed(stored(OLD, config("b"), state="failed")), printed(history((1, "failed")))
+    scene.live = cluster(gone=[OLD, config("b")])
+    assert scene.changes() == ["create ConfigMap/shop/a", "update Release/shop/web status"]

@@ -5,8 +5,8 @@ from dataclasses import replace
 
 from sluiceway.adapters.helm.deploying.ending import Standing
 from sluiceway.adapters.helm.live.forecast import Forecast, forecast
+from sluiceway.adapters.helm.live.lookup import Named
 from sluiceway.adapters.helm.plan import HelmPlan
-from sluiceway.adapters.helm.sealing import going
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.model.changes import Change
@@ -26,10 +26,10 @@ def last_look(session: Session, plan: HelmPlan, now: Standing) -> HelmPlan | Fai
     fresh = forecast(session, plan.compared, now.live, plan.method)
     if isinstance(fresh, Reason):
         return Failure(fresh)
-    deleted = going(plan.compared, plan.changes)
+    dropped = [Named.of(it.either.object) for it in plan.compared if it.after is None and not it.either.hook]
     unseen = {
         "what the deploy would delete was made anew since the preview": [
-            address for address, named in deleted.items() if now.live.uid(named) not in (plan.live.uid(named), "")
+            named.address for named in dropped if now.live.uid(named) not in (plan.live.uid(named), "")
         ],
         # The hooks of a repair are the drift check's.
         "a hook would delete what was not there at the preview": (
