@@ -40,7 +40,7 @@ RELEASE_TEMPLATE = (
 """Makes helm print what it stored for a release: a line with status and revision, then manifest and hooks."""
 
 
-_LESS_COLLECTING = {"GOGC": "200"}
+_LESS_COLLECTING = {"GOGC": "400"}
 """Helm and its plugin live for a moment, and spend a good part of it collecting garbage."""
 
 
