@@ -18,7 +18,7 @@ import yaml
 
 from sluiceway import environment
 from sluiceway.adapters.helm import manifests
-from sluiceway.adapters.helm.chart import charts
+from sluiceway.adapters.helm.chart import charts, ranges
 from sluiceway.adapters.helm.chart.sources import Unread
 from sluiceway.adapters.helm.errors import failures as helm_failures
 from sluiceway.adapters.helm.errors import said as helm_said
@@ -30,6 +30,7 @@ from sluiceway.adapters.kubectl import answers, diff_output, documents, inventor
 from sluiceway.adapters.kubectl import failures as kubectl_failures
 from sluiceway.adapters.kubernetes import fold, goyaml, managed_fields
 from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.path_globs import PathGlob
 from sluiceway.config import reading
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
@@ -241,6 +242,18 @@ def _charts(data: bytes) -> Iterator[str]:
     charts.tree(room(), room())
 
 
+def _version_range(data: bytes) -> Iterator[str]:
+    wanted, _, version = data.decode("utf-8", "replace").partition("\n")
+    yield str(ranges.allows(wanted, version))
+
+
+def _path_glob(data: bytes) -> Iterator[str]:
+    try:
+        PathGlob.read(data.decode("utf-8", "replace")).covers(("spec", 0, "a.b"))
+    except ValueError as error:
+        yield str(error)
+
+
 def _env_file(data: bytes) -> Iterator[str]:
     yield repr(environment.parse_env(data))
 
@@ -308,6 +321,8 @@ READERS = (
     Reader(
         "config", _config, _files("examples/*/sluiceway.yaml", "recordings/*/*/*/files/*/sluiceway.yaml"), quotes=True
     ),
+    Reader("version-range", _version_range, lambda: iter([b">=1.2 <2 || ~3.x\n1.2.3-rc.1+b", b"1 - 2, ^1\n1.0.0"])),
+    Reader("path-glob", _path_glob, lambda: iter([b'spec[*]["a.*"].b[0]'])),
     Reader("charts", _charts, _chart_seeds),
     Reader(
         "env-file", _env_file, lambda: [b"A=1\nexport B='x y' # c\nC=\"a\\n$b\"\n", b"# c\n\nD=\xc3\xa9 # e\r\nE=\n"]
