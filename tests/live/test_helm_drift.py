@@ -70,12 +70,16 @@ def test_every_hand_is_told_and_taken_back(shop: HelmRepo) -> None:
         f"Secret/{space}/s": ["data"],
     }
     plain = shop.preview()
-    assert plain.row["hash"] != seen.row["hash"]
+    assert plain.row.get("hash") != seen.row["hash"]
     assert "drift" not in plain.row or not plain.row["drift"]
 
     moved = shop.deploy(seen.row["hash"])
-    assert (moved.code, moved.row["outcome"], moved.argv("upgrade")) == (1, "moved", [])
-    assert "--repair-drift" in moved.notes
+    assert (moved.code, moved.row["outcome"], moved.argv("upgrade")) == (
+        1,
+        "moved" if shop.major == 3 else "failed",
+        [],
+    )
+    assert "--repair-drift" in moved.out
     done = shop.deploy(seen.row["hash"], "--repair-drift")
     assert (done.code, done.row["outcome"]) == (0, "deployed"), done.row
     assert ("--force-conflicts" in done.argv("upgrade")[0]) == (shop.major == 4)
@@ -231,7 +235,7 @@ def test_a_repair_says_what_it_leaves_of_custom_objects(shop: HelmRepo) -> None:
     assert (f"no deploy puts back spec.a of {address}/changed" in seen.notes) == (shop.major == 3)
     done = shop.deploy(seen.row["hash"], "--repair-drift")
     assert (done.code, done.row["outcome"]) == (0, "deployed"), done.row
-    assert (f"applied {address}/changed" in done.row["done"]) == (shop.major == 4)
+    assert (f"{address}/changed" in done.row["done"]["applied"]) == (shop.major == 4)
     assert shop.live("Part", "gone", f"{group}/v1")["spec"] == {"a": f"{CANARY}-1"}
 
 
