@@ -60,10 +60,12 @@ def test_a_secret_is_on_no_surface(shop: HelmRepo) -> None:
     words = [f"{SECRET}-{word}" for word in ("constant-1", "constant-2", "one", "two", "pass-1", "pass-2", "other-1",
                                              "other-2", "hand")]  # fmt: skip
 
-    def look() -> str:
+    def look(*, conflict: bool = False) -> str:
         """Ask in every way; return the hash with drift."""
         for command, form in (("preview", "text"), ("preview", "markdown"), ("drift", "text")):
-            assert hidden(shop.run(command, "--verbose", f"--format={form}"), *words).code == 0
+            assert hidden(shop.run(command, "--verbose", f"--format={form}"), *words).code == int(
+                conflict and command == "preview"
+            )
         shown = hidden(shop.run("diff", "app", "--verbose"), *words)
         assert shown.code == 0
         return str(hidden(shop.drift("--verbose"), *words).row["hash"])
@@ -78,7 +80,7 @@ def test_a_secret_is_on_no_surface(shop: HelmRepo) -> None:
     seen = shop.drift()
     assert seen.changes[f"Secret/{shop.namespace}/constant"] == ["data"]
     assert seen.drift == {f"Secret/{shop.namespace}/s": ["data"]}
-    deployed = hidden(shop.deploy(look(), "--verbose", "--repair-drift"), *words)
+    deployed = hidden(shop.deploy(look(conflict=shop.major == 4), "--verbose", "--repair-drift"), *words)
     assert (deployed.code, deployed.row["outcome"]) == (0, "deployed"), deployed.row
     assert shop.drift().row["state"] == "in-sync"
 
