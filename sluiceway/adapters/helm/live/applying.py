@@ -72,14 +72,14 @@ class Applying:
     @cached_property
     def outside(self) -> list[Field]:
         """The fields that somebody else changed or took away: what helm holds is only how the server has put it."""
+        if self.built_in and all(it.holders and not others(it.holders) for it in self.differing):
+            return []
         stored = {it.there for it in self._stored if it.alike}
         lacking = {_shape(it) for it in self._stored if it.live is MISSING}
-        return [
-            it
-            for it in self.differing
-            if (_shape(it) in lacking if it.live is MISSING else it.there not in stored)
-            and (others(it.holders) or not it.holders or self.is_left_by_helm(it))
-        ]
+        found = (
+            it for it in self.differing if (_shape(it) in lacking if it.live is MISSING else it.there not in stored)
+        )
+        return [it for it in found if others(it.holders) or not it.holders or self.is_left_by_helm(it)]
 
     @property
     def put_back(self) -> list[Field]:
@@ -113,6 +113,8 @@ class Applying:
     @cached_property
     def staying(self) -> list[Field]:
         """The fields that the chart drops and the object keeps."""
+        if not self._others and not self.live.is_secret:
+            return []
         dropped = [it for it in self._stored if it.there not in self._stated and MISSING not in (it.live, it.stated)]
         return [
             it for it in dropped if self._as_string_data(self.before, it) or (others(it.holders) and self.server_side())
@@ -130,6 +132,8 @@ class Applying:
     @cached_property
     def wiped(self) -> list[Path]:
         """What others put into a map or list that the chart drops or nulls: a patch takes all of that away."""
+        if not self._others:
+            return []
         before = {
             it.there[:length] for it in self._stored if it.stated is not None for length in range(len(it.there) + 1)
         }
@@ -138,7 +142,7 @@ class Applying:
         if self.live.is_secret:  # the patch knows nothing of stringData
             had = self.before is not None and "data" in self.before.tree
             going = going | {_DATA} if self.after.tree.get("data", None if had else {}) is None else going - {_DATA}
-        held = (path for entry in others(entries_of(self.live)) if going for path in Held.of(entry, self.live).leaves)
+        held = (path for entry in self._others if going for path in Held.of(entry, self.live).leaves)
         theirs = (path for path in held if path not in before and path not in self._stated and not self.leaves(path))
         found = [path for path in theirs if covers(going, path)]
         return [] if found and self.server_side() else found
@@ -153,6 +157,8 @@ class Applying:
     @property
     def is_done_by_hand(self) -> bool:
         """Whether the object is as the chart has it since somebody changed it so."""
+        if not self._others:
+            return False
         by_hand = any(not it.alike and it.stated not in (None, MISSING) and others(it.holders) for it in self._stored)
         return by_hand and not self.differing and all(it.there in self._stated for it in self._stored)
 
@@ -193,6 +199,11 @@ class Applying:
     def is_of_twins(self, one: Field) -> bool:
         """Tell whether a field lies in such a list."""
         return covers(self.twins, one.path)
+
+    @cached_property
+    def _others(self) -> list[Entry]:
+        """Who else has written to the object. Mostly nobody has, which spares all comparisons but one."""
+        return others(entries_of(self.live))
 
     @cached_property
     def _fields(self) -> list[Field]:
