@@ -3,6 +3,7 @@
 import shlex
 from collections.abc import Iterable
 
+from sluiceway.adapters.kubernetes.managed_fields import entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, text
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import at_path
@@ -19,6 +20,11 @@ MARKS = (LABEL, RELEASE, NAMESPACE)
 def release_of(found: LiveObject) -> tuple[str, str]:
     """Return the name and the namespace of the release that an object is marked for; empty for none."""
     return text(at_path(found.tree, RELEASE)), text(at_path(found.tree, NAMESPACE))
+
+
+def is_applied(found: LiveObject) -> bool:
+    """Tell whether helm has applied an object server-side."""
+    return any(entry.applied_by(MANAGER) for entry in entries_of(found))
 
 
 def annotations(release: str, namespace: str) -> str:

@@ -7,11 +7,11 @@ from sluiceway.adapters.helm.deploying import rollback
 from sluiceway.adapters.helm.live import namespaces
 from sluiceway.adapters.helm.live.forecast import Forecast
 from sluiceway.adapters.helm.live.lookup import Named
+from sluiceway.adapters.helm.marks import is_applied
 from sluiceway.adapters.helm.plan import plan_of
 from sluiceway.adapters.helm.readings import Readings
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored.release import DEPLOYED, SUPERSEDED, Release
-from sluiceway.adapters.kubernetes.managed_fields import entries_of
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.model.paths import write_path
 from sluiceway.model.trees import MISSING, at_path, leaves
@@ -64,7 +64,7 @@ def _added_fields(readings: Readings, last: Release) -> Iterator[str]:
     for it in readings.compared:
         item = failed.get(it.after.key) if it.after else None
         live = readings.live.get(Named.of(item.object)) if item else None
-        if not item or not live or any(entry.applied_by("helm") for entry in entries_of(live)):
+        if not item or not live or is_applied(live):
             continue
         known = [comparable(side) for side in (it.before, it.after) if side]
         there = (path for path in leaves(comparable(item)) if at_path(live.tree, path) is not MISSING)

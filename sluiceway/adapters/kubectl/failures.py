@@ -12,7 +12,7 @@ from sluiceway.adapters.kubernetes.ends import missing, not_exited, unexplained
 from sluiceway.adapters.kubernetes.invalid import with_fields
 from sluiceway.adapters.kubernetes.managed_fields import MADE_UP
 from sluiceway.adapters.kubernetes.patterns import KEYS, NAME, ODD, Match, Pattern, Words, first_match
-from sluiceway.adapters.kubernetes.refusals import KIND_FIRST, NO_SUCH_KIND, REFUSALS
+from sluiceway.adapters.kubernetes.refusals import KIND_FIRST, REFUSALS, UNMAPPED_KIND
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
 
@@ -67,13 +67,7 @@ _PATTERNS = (
         "another field manager ({managers}) holds {fields}that the manifests set",
         "Take the field out of the manifests, or let that manager give it up, or set forceConflicts: true to take it.",
     ),
-    Pattern(
-        "kind-unknown",
-        r'<unmapped>no matches for kind "(?P<kind><name>)" in version '
-        r'"(?P<version>[A-Za-z0-9.-]{1,200}/?[A-Za-z0-9.-]{0,60})"',
-        NO_SUCH_KIND,
-        KIND_FIRST,
-    ),
+    UNMAPPED_KIND,
     Pattern(
         # kubectl remembers for hours what the cluster served.
         "kind-unknown",

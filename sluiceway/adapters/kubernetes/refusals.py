@@ -192,3 +192,12 @@ REFUSALS = (
         "Take one of them out: a server-side apply refuses what a client-side one let pass.",
     ),
 )  # fmt: skip
+
+UNMAPPED_KIND = Pattern(
+    "kind-unknown",
+    r'<unmapped>no matches for kind "(?P<kind><name>)" in version '
+    r'"(?P<version>[A-Za-z0-9.-]{1,200}/?[A-Za-z0-9.-]{0,60})"',
+    NO_SUCH_KIND,
+    KIND_FIRST,
+)
+"""Each tool says in its own ``<unmapped>`` what stands before it."""

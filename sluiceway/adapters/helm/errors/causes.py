@@ -6,7 +6,7 @@ from sluiceway.adapters.helm.errors.said import FILE, STORED
 from sluiceway.adapters.helm.marks import OF_ANOTHER
 from sluiceway.adapters.kubernetes.access import ACCESS
 from sluiceway.adapters.kubernetes.patterns import NAME, ODD, Pattern
-from sluiceway.adapters.kubernetes.refusals import KIND_FIRST, NO_SUCH_KIND, REFUSALS
+from sluiceway.adapters.kubernetes.refusals import REFUSALS, UNMAPPED_KIND
 
 _WAY_OUT = "Preview again: if the release is still so, the reason names the way out."
 
@@ -136,13 +136,7 @@ _OF_THE_CLUSTER = (
         "the namespace {namespace}, which an object of the chart names, is not there",
         "Make it in a stack of its own that is deployed before (dependsOn): createNamespace makes only the release's.",
     ),
-    Pattern(
-        "kind-unknown",
-        r'<unmapped>no matches for kind "(?P<kind><name>)" in version '
-        r'"(?P<version>[A-Za-z0-9.-]{1,200}/?[A-Za-z0-9.-]{0,60})"',
-        NO_SUCH_KIND,
-        KIND_FIRST,
-    ),
+    UNMAPPED_KIND,
     Pattern(
         "denied",
         r"[Kk]ubernetes cluster unreachable: the server has asked for the client to provide credentials",

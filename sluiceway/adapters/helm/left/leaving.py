@@ -6,10 +6,9 @@ from typing import Any
 
 from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Item
-from sluiceway.adapters.helm.marks import MANAGER
+from sluiceway.adapters.helm.marks import MANAGER, is_applied
 from sluiceway.adapters.kubernetes.leaving import by_apply, by_patch, leaving
 from sluiceway.adapters.kubernetes.left_fields import LeftFields
-from sluiceway.adapters.kubernetes.managed_fields import entries_of
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.model.trees import leaves, same
 
@@ -57,7 +56,7 @@ def objection(
     That a value is the live one now does not help: others may write while the deploy waits.
     """
     there = (it for item in concerned(left, stored) if (it := live.get(Named.of(item.object))))
-    server_side = not helm_3 and all(any(entry.applied_by(MANAGER) for entry in entries_of(it)) for it in there)
+    server_side = not helm_3 and all(map(is_applied, there))
     forth = Leaving(left, by_address(stored), live, server_side)
     put_out = (replace(item, tree=forth.stated(item)) for item in concerned(left, items))
     back = replace(forth, before=by_address(put_out))
