@@ -8,12 +8,11 @@ from dataclasses import dataclass, field, replace
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.chart import charts
 from sluiceway.adapters.helm.commands import Capabilities, Way
-from sluiceway.adapters.helm.kinds import definitions
 from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.render import unchecked
 from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.kubernetes import goyaml
+from sluiceway.adapters.kubernetes import definitions, goyaml
 from sluiceway.adapters.kubernetes.ends import answered
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason, unreadable

@@ -5,13 +5,14 @@ from dataclasses import dataclass, replace
 
 from sluiceway.adapters.helm.commands import Way
 from sluiceway.adapters.helm.comparison import Compared
-from sluiceway.adapters.helm.kinds import crds, definitions
+from sluiceway.adapters.helm.kinds import crds
 from sluiceway.adapters.helm.kinds.crds import Crds
 from sluiceway.adapters.helm.kinds.crds_command import applying
 from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Event, Item
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored.method import Method
+from sluiceway.adapters.kubernetes import definitions
 from sluiceway.adapters.kubernetes.objects import LiveObject, group_of
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.adapters.kubernetes.scopes import is_built_in
