@@ -240,7 +240,7 @@ def ours(directory: Path, first: str = "") -> list[Tree] | str:
     """
     (directory / "0.yaml").write_text(first, encoding="utf-8")
     try:
-        return _trees(rendered.from_directory(directory, directory, recursive=False))
+        return _trees(rendered.from_files(directory, directory, recursive=False))
     except RefusedManifest as refusal:
         return refusal.problem.partition(", and kubectl")[0].partition(": kubectl")[0]
 
@@ -308,7 +308,7 @@ def compare(room: Path, kubectl: Kubectl, files: int) -> list[str]:
         if isinstance(later, str):
             differences.append(f"{name}: read alone, refused further on in a set: {later}")
         whole.rename(room / ("set" if isinstance(later, list) else "all") / f"{name}.yaml")
-    joined = rendered.from_directory(room / "set", room / "set", recursive=False)
+    joined = rendered.from_files(room / "set", room / "set", recursive=False)
     (room / "set.yaml").write_bytes(joined.content)
     if not alike(_trees(joined), kubectl.reads(room / "set.yaml")[0]):
         differences.append("the joined set")

@@ -119,7 +119,7 @@ def written(kubectl: Kubectl, room: Path, seed: str, files: int) -> rendered.Ren
         whole.rename(room / "set" / whole.name) if taken else whole.unlink()
     for refused in kubectl.alone.reads(room / "set")[1]:
         (room / "set" / f"{refused}.yaml").unlink()
-    found = rendered.from_directory(room / "set", room / "set", recursive=False)
+    found = rendered.from_files(room / "set", room / "set", recursive=False)
     (room / "set.yaml").write_bytes(found.content)
     return found
 

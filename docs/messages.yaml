@@ -135,7 +135,7 @@ problems:
       sluiceway.yaml: |
         stacks:
           - {path: gone, tool: kubectl}
-          - {path: file, tool: kubectl}
+          - {path: file, tool: kubectl, options: {recursive: true}}
           - {path: out, tool: kubectl}
           - {path: loop, tool: kubectl}
           - {path: empty, tool: kubectl}
@@ -144,6 +144,8 @@ problems:
           - {path: ., tool: kubectl, options: {recursive: true}}
           - {path: odd, tool: kubectl}
           - {path: bare, tool: kubectl, options: {recursive: true}}
+          - {path: kustomized/kustomization.yaml, tool: kubectl}
+          - {path: bare/README.md, tool: helm, options: {release: a, namespace: a, chart: a/b, version: 1.0.0}}
       bare/README.md: ""
       file: ""
       out: {link: ..}
@@ -155,6 +157,11 @@ problems:
       odd/out.yaml: {link: /dev/null}
       odd/folder.yaml: {directory: true}
       odd/linked.yaml: {link: folder.yaml}
+  - says: "A stack that may be empty, and whose path is gone:"
+    files:
+      sluiceway.yaml: |
+        stacks:
+          - {path: gone, tool: kubectl, options: {prune: true, allowEmpty: true}}
   - says: "A file that is no YAML:"
     files:
       sluiceway.yaml: |
@@ -386,6 +393,7 @@ reasons:
     - "kubectl diff printed more than 128 MiB. Split the stack into smaller ones."
   preparation-failed:
     - "PersistentVolumeClaim/shop/data: applied client-side and without managed fields, so a deploy would take out what can't be changed. Take the annotation off, and nothing is lost: `kubectl annotate KIND NAME kubectl.kubernetes.io/last-applied-configuration-`."
+    - "vendor/app has no manifests here, but Git may hold some: its submodule is not checked out. Run `git submodule update --init`; until then nothing is deleted."
     - "The machine refused a file or a process: No space left on device. Run it again with --verbose to see where."
     - "envFile secrets.env: line 3: expected NAME=value. Each line is NAME=value, a comment, or blank."
     - "The recording has no answer for a command of this stack. The log says what was asked, and what is nearest to it."

@@ -36,6 +36,7 @@ def change(step: Edit | Write | Remove, root: Path) -> None:
             path.write_text(step.text, "utf-8")
         case Remove():
             _remove(step, path)
+            _drop_empty(path.parent, root)
 
 
 def _edit(step: Edit, path: Path) -> None:
@@ -55,6 +56,13 @@ def _remove(step: Remove, path: Path) -> None:
         path.unlink()
     else:
         raise ScenarioError(f"remove {step.file}: there is no such file")
+
+
+def _drop_empty(directory: Path, root: Path) -> None:
+    """Drop a directory with its last file, as Git does: a recording holds no empty one, so a replay finds none."""
+    while directory != root and not any(directory.iterdir()):
+        directory.rmdir()
+        directory = directory.parent
 
 
 def files(root: Path) -> dict[str, bytes]:

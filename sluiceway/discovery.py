@@ -4,6 +4,7 @@ import re
 from dataclasses import dataclass
 from pathlib import Path
 
+from sluiceway.adapters.base import Adapter, ChecksPath, FileProblem
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.config.findings import Finding, problems_of
 from sluiceway.config.reading import Find, Part, Reading, read
@@ -37,7 +38,7 @@ def discover(root: Path, find: Find = find_adapter) -> Discovered | tuple[Proble
         return reading.problems
     entries = [entry for entry in config.entries if not config.ignores(entry.stack.id)]
     stacks = by_code_unit((entry.stack for entry in entries), key=lambda stack: stack.id)
-    return Discovered(config, tuple(stacks), _idle_globs(reading))
+    return Discovered(config, tuple(stacks), (*_idle_globs(reading), *_gone(reading, entries, root)))
 
 
 def _check_files(reading: Reading, entry: Entry | Part, root: Path, find: Find) -> None:
@@ -46,26 +47,37 @@ def _check_files(reading: Reading, entry: Entry | Part, root: Path, find: Find) 
     stack = entry.stack
     if stack.env_file and (wrong := _outside(root, stack.env_file)):
         reading.add((*at, "envFile"), wrong)
-    if wrong := _directory_problem(root, stack.path):
-        reading.add((*at, "path"), wrong)
-        return
-    adapter = find(stack.tool)
-    for problem in adapter.check_files(stack, root) if adapter else []:
+    for problem in _file_problems(stack, root, find(stack.tool)):
         key = _key_path(problem.key)
         reading.add((*at, *moved.get(key, key)), problem.problem, problem.file, problem.line)
 
 
-def _directory_problem(root: Path, path: str) -> str | None:
-    directory = root / path
+def _file_problems(stack: Stack, root: Path, adapter: Adapter | None) -> list[FileProblem]:
+    path = root / stack.path
+    if wrong := _path_problem(root, stack.path):
+        return [FileProblem("path", wrong)]
+    if path.is_dir():
+        return adapter.check_files(stack, root) if adapter else []
+    if isinstance(adapter, ChecksPath):
+        return adapter.check_path(stack, root)
+    if not path.exists():
+        return [FileProblem("path", "there is no such directory: mend the path, or make it")]
+    wrong = f"is a file, and a {stack.tool} stack is a directory: name the one that holds it"
+    return [FileProblem("path", wrong)] if adapter else []
+
+
+def _path_problem(root: Path, path: str) -> str | None:
+    """Return what is wrong with a path whatever the tool."""
+    steps = [root / step for step in (Path(path), *Path(path).parents)]
     try:
-        if not directory.exists():
-            way = "a path is no glob, write an entry for each stack" if "*" in path else "mend the path, or make it"
-            return f"there is no such directory: {way}"
+        if any(step.is_symlink() and not step.exists() for step in steps):
+            return "is a link that leads to nothing, or lies below one: mend the link"
         if wrong := _outside(root, path):
             return wrong
-        if not directory.is_dir():
-            return "is a file, expected a directory"
-        next(directory.iterdir(), None)
+        if "*" in path and not steps[0].exists():
+            return "there is no such directory: a path is no glob, write an entry for each stack"
+        if steps[0].is_dir():
+            next(steps[0].iterdir(), None)
     except OSError as error:
         return f"can't be read ({error.strerror}): see who may read it"
     return None
@@ -83,6 +95,13 @@ def _outside(root: Path, path: str) -> str | None:
 def _key_path(key: str) -> KeyPath:
     """Read the key of a file problem (``options.valuesFiles[0]``), which is made of plain names and indexes."""
     return tuple(int(index) if index else name for name, index in re.findall(r"([^.\[\]]+)|\[(\d+)\]", key))
+
+
+def _gone(reading: Reading, entries: list[Entry], root: Path) -> tuple[Problem, ...]:
+    """Return a warning for each path that is not there, and that its adapter accepts: it may be mistyped."""
+    keys = [("stacks", entry.index, "path") for entry in entries if not (root / entry.stack.path).exists()]
+    said = "is not there, so the stack is empty: mend the path, or take the entry out once its deletes are deployed"
+    return problems_of([Finding(reading.position(key), key, said) for key in keys], reading.file)
 
 
 def _idle_globs(reading: Reading) -> tuple[Problem, ...]:

@@ -127,12 +127,12 @@ def test_a_glob_that_matches_nothing_is_a_warning(repo: Repo) -> None:
     )
 
 
-def test_a_directory_is_there(repo: Repo) -> None:
+def test_an_adapter_that_checks_no_path_is_given_directories_only(repo: Repo) -> None:
     repo.write("stacks:\n  - path: web\n    tool: kubectl\n  - tool: kubectl\n    path: file\n", "other")
     (repo.root / "file").touch()
     assert repo.told() == [
         "sluiceway.yaml:2 stacks[0].path: there is no such directory: mend the path, or make it",
-        "sluiceway.yaml:5 stacks[1].path: is a file, expected a directory",
+        "sluiceway.yaml:5 stacks[1].path: is a file, and a kubectl stack is a directory: name the one that holds it",
     ]
     assert repo.adapter.checked == []
 
@@ -150,8 +150,8 @@ def test_a_glob_in_the_place_of_a_path(repo: Repo) -> None:
         ("../outside", "is a link that leads out of the repo: put what it leads to there"),
         ("/", "is a link that leads out of the repo: put what it leads to there"),
         ("../repo-2", "is a link that leads out of the repo: put what it leads to there"),
-        ("nowhere", "there is no such directory: mend the path, or make it"),
-        ("web", "there is no such directory: mend the path, or make it"),
+        ("nowhere", "is a link that leads to nothing, or lies below one: mend the link"),
+        ("web", "is a link that leads to nothing, or lies below one: mend the link"),
     ],
 )
 def test_a_link_that_leads_elsewhere(repo: Repo, target: str, expected: str) -> None:

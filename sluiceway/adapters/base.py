@@ -16,6 +16,7 @@ from sluiceway.processes import Runner
 __all__ = [
     "Adapter",
     "Builds",
+    "ChecksPath",
     "FileProblem",
     "LooksAgain",
     "Plan",
@@ -24,6 +25,7 @@ __all__ = [
     "Proposes",
     "ReadsElsewhere",
     "Workplace",
+    "working_directory",
 ]
 
 
@@ -59,8 +61,14 @@ class Workplace:
 
     @property
     def directory(self) -> Path:
-        """The stack's directory."""
+        """The stack's directory; for an adapter that :class:`ChecksPath`, whatever its ``path`` names."""
         return self.root / self.stack.path
+
+
+def working_directory(stack: Stack, root: Path) -> Path:
+    """Return where a stack's tools run: in its directory, or where its path is none, in the nearest one above."""
+    path = Path(stack.path)
+    return next((root / place for place in (path, *path.parents) if (root / place).is_dir()), root)
 
 
 class Plan(Protocol):
@@ -136,6 +144,18 @@ class ReadsElsewhere(Protocol):
 
     def reads(self, stack: Stack, root: Path) -> tuple[str, ...]:
         """Return the globs of those files, relative to ``root``. Starts no tool, and misses none that it can find."""
+        ...
+
+
+@runtime_checkable
+class ChecksPath(Protocol):
+    """An adapter whose stacks need not be directories."""
+
+    def check_path(self, stack: Stack, root: Path) -> list[FileProblem]:
+        """Return what is wrong with a stack whose path is a file, or is not there; asked in place of ``check_files``.
+
+        No link on the path leads out of the repo, or to nothing.
+        """
         ...
 
 

@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
 
+from sluiceway.checkout import default_branch, top_of
 from sluiceway.commands.annotations import annotate
-from sluiceway.commands.checkout import default_branch, top_of
 from sluiceway.commands.copies import copies, write_copies
 from sluiceway.commands.forms import problems_as
 from sluiceway.commands.output import Output

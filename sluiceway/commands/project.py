@@ -91,7 +91,7 @@ def _as_path(typed: str) -> str:
 
 def _above(root: Path) -> Path | None:
     """Return the next directory above ``root`` that has a ``sluiceway.yaml``, in the same checkout."""
-    from sluiceway.commands.checkout import top_of  # noqa: PLC0415 - only where there is none
+    from sluiceway.checkout import top_of  # noqa: PLC0415 - only where there is none
 
     top = top_of(root)
     places = [place for place in root.resolve().parents if top and place.is_relative_to(top)]

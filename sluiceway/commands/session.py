@@ -11,6 +11,7 @@ from threading import Lock
 from typing import TYPE_CHECKING, cast
 
 from sluiceway import __version__
+from sluiceway.adapters.base import working_directory
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.commands.annotations import annotate
 from sluiceway.commands.bugs import explained, told
@@ -99,7 +100,7 @@ class Session:
     def _environment(self, stack: Stack) -> dict[str, str]:
         root = self.project.place.root
         added = self._added.get(stack.id, {})
-        return tool_environment(self.settings.environ, added, root=root, directory=root / stack.path)
+        return tool_environment(self.settings.environ, added, root=root, directory=working_directory(stack, root))
 
     def _shared(self, stack: Stack) -> dict[object, str]:
         """Return what the stacks share that surely reach one cluster as one account. A recording answers for each."""

@@ -54,15 +54,16 @@ class StackDrift(Options):
 
 
 class StackKeys(Options):
-    """One stack: a directory that is previewed and deployed alone."""
+    """One stack: a directory or a file that is previewed and deployed alone."""
 
     path: StackPath = Field(
-        description="The stack's directory, relative to the root of the repo, with forward slashes; `.` is the root.",
+        description="The stack's directory (for kubectl also a single file), relative to the root of the repo, "
+        "with forward slashes; `.` is the root.",
         examples=["apps/web", "."],
     )
     name: Maybe[Name] = Field(
         default=None,
-        description="A second part of the stack's id, for several stacks in one directory: the id is `path:name`.",
+        description="A second part of the stack's id, for several stacks of one path: the id is `path:name`.",
     )
     id: Maybe[Id] = Field(default=None, description="The stack's id, in place of `path` or `path:name`.")
     tool: str = Field(

@@ -160,7 +160,7 @@ def test_kubectl_reads_our_trees_from_the_set_and_from_its_parts(kubectl: Kubect
                 files.append(data)
     # A byte order mark in a text, at each place of the parser's buffer.
     files += [f"{HEAD.replace('asked', f'm{n:03}')}- {'x' * n}\ufeffy\nlast: 1\n".encode() for n in range(1, 520)]
-    joined = rendered.from_directory(laid(tmp_path / "files", files), tmp_path, recursive=False)
+    joined = rendered.from_files(laid(tmp_path / "files", files), tmp_path, recursive=False)
     ours = saved.spelled(manifest.tree for manifest in joined.manifests)
 
     assert kubectl.reads(laid(tmp_path / "set", [joined.content])) == ours

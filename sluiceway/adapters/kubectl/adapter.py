@@ -16,7 +16,7 @@ from sluiceway.processes import Runner
 
 
 class KubectlAdapter:
-    """``tool: kubectl``. It knows the world through the Runner and the stack's directory only."""
+    """``tool: kubectl``. It knows the world through the Runner and the stack's files only."""
 
     tool = "kubectl"
 
@@ -29,6 +29,10 @@ class KubectlAdapter:
     def check_files(self, stack: Stack, root: Path) -> list[FileProblem]:
         """Return what is wrong with the stack's files."""
         return files.check(stack, root)
+
+    def check_path(self, stack: Stack, root: Path) -> list[FileProblem]:
+        """Return what is wrong with a stack that is one file, or whose path is not there."""
+        return files.check_path(stack, root)
 
     def check_version(self, runner: Runner, root: Path) -> Reason | None:
         """Return why kubectl can't serve, or None."""

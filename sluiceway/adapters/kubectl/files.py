@@ -15,11 +15,19 @@ KUSTOMIZATIONS = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 
 _EXTENSIONS = (".yaml", ".yml", ".json")
 _OWN_FILES = frozenset({"sluiceway.yaml", "sluiceway.yml"})
+_IF_MEANT = "or set `allowEmpty: true` if the stack is meant to be empty"
 
 
 def kustomization_in(directory: Path) -> str | None:
     """Return the name of the kustomization that ``directory`` holds, or None."""
     return next((name for name in KUSTOMIZATIONS if (directory / name).is_file()), None)
+
+
+def manifest_files(path: Path, root: Path, *, recursive: bool) -> list[Path]:
+    """Return what ``kubectl apply -f`` reads of a path: a directory's manifests, or the one file, whatever its name."""
+    if path.is_dir():
+        return [path / name for name in manifest_names(path, root, recursive=recursive)]
+    return [path] if os.path.lexists(path) else []
 
 
 def manifest_names(directory: Path, root: Path, *, recursive: bool) -> list[str]:
@@ -81,6 +89,20 @@ def check(stack: Stack, root: Path) -> list[FileProblem]:
         return [FileProblem("path", f"can't be read ({error.strerror}): see who may read it")]
 
 
+def check_path(stack: Stack, root: Path) -> list[FileProblem]:
+    """Return what is wrong with a stack whose path is no directory."""
+    path, target = root / stack.path, Target.of(stack)
+    if path.name in KUSTOMIZATIONS:
+        return [FileProblem("path", f"names a kustomization: write its directory, `{Path(stack.path).parent}`")]
+    if not path.exists():
+        wrong = f"there is no such file or directory: mend the path, {_IF_MEANT}"
+        return [] if target.allow_empty else [FileProblem("path", wrong)]
+    if target.recursive:
+        return [FileProblem("options.recursive", f"{stack.path} is a single file: leave recursive out")]
+    problem = file_problem(path, root)
+    return [FileProblem("path", problem)] if problem else []
+
+
 def _check_kustomization(stack: Stack, target: Target) -> list[FileProblem]:
     if not target.recursive:
         return []
@@ -115,12 +137,9 @@ def _check_manifests(stack: Stack, directory: Path, root: Path, target: Target) 
     if target.recursive and stack.path == ".":
         return []
     names = manifest_names(directory, root, recursive=target.recursive)
-    if not names:
+    if not names and not target.allow_empty:
         where = "and below " if target.recursive else ""
-        return [
-            FileProblem(
-                "path", f"{stack.path} {where}holds no kustomization and no manifest (*.yaml, *.yml or *.json): add one"
-            )
-        ]
+        wrong = f"{stack.path} {where}holds no kustomization and no manifest (*.yaml, *.yml or *.json)"
+        return [FileProblem("path", f"{wrong}: add one, {_IF_MEANT}")]
     problems = ((name, file_problem(directory / name, root)) for name in names)
     return [FileProblem("path", f"{stack.path}/{name} {problem}") for name, problem in problems if problem]

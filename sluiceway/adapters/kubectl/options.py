@@ -43,7 +43,8 @@ class KubectlOptions(Options):
     )
     recursive: bool = Field(
         default=False,
-        description="Read the manifests of every subdirectory too, like `kubectl apply -R`. Not for a kustomization.",
+        description="Read the manifests of every subdirectory too, like `kubectl apply -R`. "
+        "Not for a kustomization or a single file.",
     )
     prune: bool = Field(
         default=False,
@@ -58,7 +59,8 @@ class KubectlOptions(Options):
     )
     allow_empty: bool = Field(
         default=False,
-        description="Accept a stack whose manifests hold no object. With `prune`, that deletes all it had.",
+        description="Accept a stack that holds no object, or whose path is gone. "
+        "With `prune`, that deletes all it had.",
     )
     field_manager: Maybe[FieldManager] = Field(
         default=None,

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from sluiceway.adapters.kubectl import documents
 from sluiceway.adapters.kubectl.documents import Document, Manifest, RefusedManifest
-from sluiceway.adapters.kubectl.files import file_problem, manifest_names
+from sluiceway.adapters.kubectl.files import file_problem, manifest_files
 from sluiceway.adapters.kubernetes import gojson
 from sluiceway.adapters.kubernetes.secrets import values_of_secret
 
@@ -31,17 +31,17 @@ class Rendered:
     empty_files: tuple[str, ...] = ()
 
 
-def from_directory(directory: Path, root: Path, *, recursive: bool) -> Rendered:
-    """Join the manifests of a plain directory, ``---`` on a line of its own between two.
+def from_files(path: Path, root: Path, *, recursive: bool) -> Rendered:
+    """Join the manifests of a plain directory or of one file, ``---`` on a line of its own between two.
 
     Each document stands so that kubectl reads the same from it wherever it stands (decision 0119).
     Raises :class:`RefusedManifest` for what kubectl would refuse or lose in silence.
     """
     collected = _Collected()
     room = SIZE_LIMIT
-    for name in manifest_names(directory, root, recursive=recursive):
-        shown = (directory / name).relative_to(root).as_posix()
-        data = _read(directory / name, shown, root, room)
+    for file in manifest_files(path, root, recursive=recursive):
+        shown = file.relative_to(root).as_posix()
+        data = _read(file, shown, root, room)
         room -= len(data)
         before = len(collected.manifests)
         collected.add(shown, data)

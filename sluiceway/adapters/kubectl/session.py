@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.base import Workplace, working_directory
 from sluiceway.adapters.kubectl import rendered
 from sluiceway.adapters.kubectl.bases import Bases
 from sluiceway.adapters.kubectl.commands import Commands
@@ -37,7 +37,7 @@ class Session:
     def at(cls, place: Workplace) -> "Session":
         """Open a session for the stack of ``place``."""
         target = Target.of(place.stack)
-        return cls(place, target, Commands(target, place.directory, place.private))
+        return cls(place, target, Commands(target, working_directory(place.stack, place.root), place.private))
 
     def render(self) -> Rendered | Failure:
         """Render the stack and conceal what its Secrets hold; what the directory holds now decides how."""
@@ -59,7 +59,7 @@ class Session:
     def _render(self) -> Rendered | Failure:
         kustomization = kustomization_in(self.place.directory)
         if kustomization is None:
-            return rendered.from_directory(self.place.directory, self.place.root, recursive=self.target.recursive)
+            return rendered.from_files(self.place.directory, self.place.root, recursive=self.target.recursive)
         bases = Bases()
         bases.follow(self.place.directory, self.place.root)
         self.place.conceal(bases.secrets)
@@ -73,8 +73,10 @@ class Session:
         return replace(result, notes=(*result.notes, *notes), empty_files=tuple(bases.empty_files))
 
     def _checked(self, result: Rendered) -> Rendered | Failure:
-        if not result.manifests and not self.target.allow_empty:
-            return Failure(empty_set(self.place.stack.path))
+        if not result.manifests:
+            from sluiceway.adapters.kubectl.empty import empty_set  # noqa: PLC0415 - rare
+
+            return empty_set(self.place, self.target, result)
         twice = _same_object_twice(result.manifests, self.target.namespace)
         if twice is not None:
             return refused(twice)
@@ -114,17 +116,6 @@ def unreadable_directory(path: str, error: OSError) -> Reason:
         "preparation-failed",
         f"{path} can't be read ({error.strerror})",
         "Check that it is there.",
-        names={"path": path},
-    )
-
-
-def empty_set(path: str) -> Reason:
-    """Return the reason for a set without objects: kubectl shows nothing for it, and refuses to apply it."""
-    return Reason(
-        "preparation-failed",
-        f"{path} holds no object at all",
-        "If that is meant, set allowEmpty: true; with prune, everything the stack deployed is then deleted.",
-        detail="empty-set",
         names={"path": path},
     )
 

@@ -1,4 +1,4 @@
-"""Which stacks files belong to: a stack's directory, its inputs, and what its adapter reads elsewhere (record 0109)."""
+"""Which stacks files belong to: a stack's path, its inputs, and what its adapter reads elsewhere (record 0109)."""
 
 import os
 from collections.abc import Iterable, Iterator
@@ -43,13 +43,18 @@ def _matches(glob: str, file: str) -> bool:
 
 
 def _claims(desk: Desk, stack: Stack) -> tuple[str, ...]:
-    """Return the globs of the files that belong to a stack: its directory, its inputs, and what its adapter reads."""
-    own = "**" if stack.path == "." else f"{stack.path}/**"
+    """Return the globs of the files that belong to a stack: its path, its inputs, and what its adapter reads."""
     more = (stack.env_file,) if stack.env_file else ()
     adapter = find_adapter(stack.tool)
     root = desk.session.project.place.root
     elsewhere = adapter.reads(stack, root) if isinstance(adapter, ReadsElsewhere) else ()
-    return (own, *stack.inputs, *more, *elsewhere, *_linked(root, stack.path))
+    real = os.path.relpath((root / stack.path).resolve(), root.resolve())
+    return (*_all_of(stack.path), *_all_of(real), *stack.inputs, *more, *elsewhere, *_linked(root, stack.path))
+
+
+def _all_of(path: str) -> tuple[str, ...]:
+    """Return the globs of a file or a directory: which of the two it was can't be told once a push took it away."""
+    return ("**",) if path == "." else (path, f"{path}/**")
 
 
 def _linked(root: Path, directory: str) -> Iterator[str]:

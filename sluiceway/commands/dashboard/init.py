@@ -15,7 +15,7 @@ import yaml
 
 from sluiceway.adapters.base import Proposal, Proposes
 from sluiceway.adapters.registry import find_adapter, known_tools
-from sluiceway.commands.checkout import default_branch, top_of
+from sluiceway.checkout import default_branch, top_of
 from sluiceway.commands.copies import write_whole
 from sluiceway.commands.output import Output
 from sluiceway.commands.settings import Exit, Settings, UsageProblem

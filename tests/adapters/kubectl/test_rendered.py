@@ -24,7 +24,7 @@ def render(root: Path, files: Mapping[str, str | bytes], *, recursive: bool = Fa
         path = root / "web" / name
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_bytes(content.encode() if isinstance(content, str) else content)
-    return rendered.from_directory(root / "web", root, recursive=recursive)
+    return rendered.from_files(root / "web", root, recursive=recursive)
 
 
 def refusal(root: Path, files: Mapping[str, str | bytes]) -> RefusedManifest:
@@ -355,5 +355,5 @@ def test_files_that_hold_no_object_are_named(tmp_path: Path) -> None:
     (tmp_path / "app").mkdir()
     for name, content in files.items():
         (tmp_path / "app" / name).write_text(content)
-    found = rendered.from_directory(tmp_path / "app", tmp_path, recursive=False)
+    found = rendered.from_files(tmp_path / "app", tmp_path, recursive=False)
     assert found.empty_files == ("app/a.yaml", "app/c.yaml", "app/d.yaml")

@@ -1,5 +1,7 @@
 """What a push touches beside the directories of the stacks."""
 
+import pytest
+
 from tests.commands.dashboard.world import World
 
 
@@ -36,3 +38,18 @@ def test_what_lies_outside_of_the_project_belongs_to_who_reads_it(world: World) 
     assert previewed(world, "services/api/main.py", f"{here}/db/all.yaml") == {"db"}
     assert previewed(world, f"{here}/other.yaml") == {"db", "net", "web"}
     assert previewed(world, "common/all.yaml", "common/other.yaml") == {"web"}
+
+
+def test_a_stack_that_is_a_file_has_that_file_also_when_it_is_gone_or_a_link(
+    world: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(world.cluster.adapter, "check_path", lambda *_: [], raising=False)
+    paths = {"db": "db/all.yaml", "net": "db/gone.yaml", "web": "web/link.yaml"}
+    (world.root / "db" / "all.yaml").touch()
+    (world.root / "web" / "link.yaml").symlink_to("../db/all.yaml")
+    entries = "".join(f"  - {{id: {name}, path: {path}, tool: fake}}\n" for name, path in paths.items())
+    (world.root / "sluiceway.yaml").write_text(f"stacks:\n{entries}")
+    world.job("schedule")
+    assert previewed(world, "db/all.yaml") == {"db", "web"}
+    assert previewed(world, "db/gone.yaml") == {"net"}
+    assert previewed(world, "web/link.yaml") == {"web"}

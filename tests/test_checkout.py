@@ -2,7 +2,7 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.commands.checkout import default_branch, top_of
+from sluiceway.checkout import default_branch, top_of
 
 
 def checkout(top: Path, **files: str) -> Path:

@@ -8,6 +8,8 @@ from pathlib import Path
 _BRANCH = re.compile(r"ref: refs/heads/(\S+)\s*\Z")
 _ORIGIN = re.compile(r"ref: refs/remotes/origin/(\S+)\s*\Z")
 _PACKED = re.compile(r"^[0-9a-f]+ refs/heads/(\S+)$", re.MULTILINE)
+_SPARSE = re.compile(r"^[ \t]*sparseCheckout\b[ \t=]*(\w*)", re.MULTILINE | re.IGNORECASE)
+_SUBMODULE = re.compile(r"^[ \t]*path[ \t]*=(.+)", re.MULTILINE)
 _INVALID = ".invalid"
 """What HEAD names where git keeps its refs in another way than in files."""
 
@@ -37,6 +39,27 @@ def default_branch(top: Path) -> str | None:
     return None
 
 
+def is_sparse(path: Path) -> bool:
+    """Tell whether ``path`` lies in a checkout that holds only some of its commit's files."""
+    top = top_of(path)
+    if top is None:
+        return False
+    private = _private(top / ".git")
+    values = _SPARSE.findall(f"{_text(_shared(private) / 'config')}\n{_text(private / 'config.worktree')}")
+    return bool(values) and values[-1].lower() not in {"false", "no", "off", "0"}
+
+
+def lacks_submodule(path: Path) -> bool:
+    """Tell whether a submodule that is not checked out stands at ``path``, above it or below it."""
+    here = path.resolve()
+    modules = (
+        place / name.strip().strip('"')
+        for place in here.parents
+        for name in _SUBMODULE.findall(_text(place / ".gitmodules"))
+    )
+    return any((here.is_relative_to(one) or one.is_relative_to(here)) and not any(one.glob("*")) for one in modules)
+
+
 def _private(git: Path) -> Path:
     """Return the directory of this work tree: what ``.git`` is, or what it names where it is a file."""
     if git.is_dir():
@@ -57,4 +80,4 @@ def _branches(shared: Path) -> Iterator[str]:
 
 
 def _text(path: Path) -> str:
-    return path.read_text(encoding="utf-8") if path.is_file() else ""
+    return path.read_text(encoding="utf-8", errors="replace") if path.is_file() else ""

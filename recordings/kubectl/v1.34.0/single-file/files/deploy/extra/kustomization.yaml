@@ -1,0 +1,2 @@
+namePrefix: never-
+resources: [install.yaml]
