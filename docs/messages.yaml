@@ -414,7 +414,6 @@ reasons:
     - "what the deploy would delete was made anew since the preview: ConfigMap/shop/old. See what it is now, and preview again."
     - "app: the 9000 objects of the manifests make an inventory of more than 1 MiB, which no ConfigMap holds. Split the stack, or take prune out of it."
     - "app: the rendered set is not the one that was previewed any more; nothing was deployed. Preview again."
-    - "app: what the manifests render to, or the inventory, changed between the preview and the drift check. Check again."
     - "app can't be read (No such file or directory). Check that it is there."
     - "the chart in charts/web holds charts/redis-1.0.0.tgz, which its lock file has from a dependency that is listed so no more. Helm would go on rendering it. Delete the package; or, if it is to stay, take its entry out of the lock file."
     - "the chart in charts/web lists redis without a repository, and its charts directory holds none of the listed version. Put it there, correct the version, or name its repository."

@@ -1,4 +1,4 @@
-description: A stack with neither prune nor forceConflicts can't be checked for drift, and its row says why.
+description: Without prune an object that someone deleted can't be told from a new one, and the row says so.
 example: kubernetes-basic
 repository: octo-org/shop
 stacks:

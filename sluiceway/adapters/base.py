@@ -101,6 +101,8 @@ class Preview:
     seals: Seals | None = None
     hindrance: Reason | None = None
     """Why a deploy is sure to fail unless it repairs drift too: without a drift check the row has no hash."""
+    drift: DriftFound = field(default_factory=DriftFound)
+    """What the preview's own readings tell of changes outside the code, for the adapter's drift check."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -49,12 +49,9 @@ class KubectlAdapter:
 
         return preview(Session.at(place), keep=keep)
 
-    def drift(self, place: Workplace, preview: Preview) -> DriftFound | CannotCheck | Failure:
-        """Return which changes came from outside the code."""
-        from sluiceway.adapters.kubectl.drift import drift
-        from sluiceway.adapters.kubectl.session import Session
-
-        return drift(Session.at(place), preview)
+    def drift(self, place: Workplace, preview: Preview) -> DriftFound | CannotCheck | Failure:  # noqa: ARG002
+        """Return which changes came from outside the code: the preview has read all that tells."""
+        return preview.drift
 
     def tool_diff(self, place: Workplace) -> ToolDiff | Failure:
         """Show kubectl's own diff of the set, with the job's own diff program."""

@@ -21,8 +21,12 @@ _BREAKS = "\r\x85\u2028\u2029"
 
 _Block = list[str]
 _Keep = dict[str, Any]
-_KEPT: _Keep = {"apiVersion": {}, "kind": {}, "metadata": {"name": {}, "namespace": {}, "managedFields": {}}}
-"""What is there even where it is equal: who the object is, and who holds its fields."""
+_KEPT: _Keep = {
+    "apiVersion": {},
+    "kind": {},
+    "metadata": {"name": {}, "namespace": {}, "managedFields": {}, "resourceVersion": {}},
+}
+"""What is there even where it is equal: who the object is, when it was read, and who holds its fields."""
 
 _BELOW = frozenset({"  ", " ", ""})
 """What stands around a map's indentation on a line that belongs to the key above it: deeper, or an empty line."""

@@ -14,7 +14,7 @@ from sluiceway.adapters.kubectl.rendered import write_private
 from sluiceway.adapters.kubectl.session import Session
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.fold import LAST_APPLIED, LAST_APPLIED_PATH, differing, was_applied
-from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, UnreadableFields, entries_of
+from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, UnreadableFields, entries_of, with_entries
 from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.model.paths import Path
@@ -76,7 +76,7 @@ def _with_managed_fields(session: Session, pairing: Pairing) -> list[Pair] | Fai
 
     def tracked(live: LiveObject) -> LiveObject:
         made_up = [entry for entry in items(entries.get(live.address)) if mapping(entry).get("manager") == MADE_UP]
-        return LiveObject({**live.tree, "metadata": {**live.metadata, "managedFields": made_up}})
+        return with_entries(live, made_up)
 
     return [replace(p, live=tracked(p.live)) if p.live and p.live.address in bare else p for p in pairing.pairs]
 

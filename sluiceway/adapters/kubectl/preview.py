@@ -9,6 +9,7 @@ from sluiceway.adapters.base import Preview
 from sluiceway.adapters.kubectl import agreement, inventory
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff, UnreadableDiff
 from sluiceway.adapters.kubectl.documents import stands_twice
+from sluiceway.adapters.kubectl.drift import drift_of
 from sluiceway.adapters.kubectl.holding import Holding, holding, told
 from sluiceway.adapters.kubectl.inventory import is_inventory
 from sluiceway.adapters.kubectl.leaving import Written, write_set
@@ -62,7 +63,7 @@ class SavedSet:
 
 
 def save_set(session: Session) -> SavedSet | Failure:
-    """Render the stack, take stock where it prunes, and write the set; the same for a preview and a drift check."""
+    """Render the stack, take stock where it prunes, and write the set."""
     rendered = session.render()
     if isinstance(rendered, Failure):
         return rendered
@@ -142,6 +143,7 @@ def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Fa
         upkeep=bool(held.unheld) or (stale if keep else behind),
         shape=_shape(saved),
         seals=_seals(session, saved, pairing, changes),
+        drift=drift_of(changes, pairing, saved.stock.inventory.listed if saved.stock else None, session.target.manager),
     )
 
 

@@ -1,6 +1,7 @@
 """One reading of the cluster for a preview: the diff, and side by side with it the live objects of the set."""
 
-from dataclasses import dataclass, field
+from collections.abc import Iterator
+from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff, UnreadableDiff, read_diff
 from sluiceway.adapters.kubectl.documents import Manifest
@@ -10,6 +11,7 @@ from sluiceway.adapters.kubectl.parts import in_parts
 from sluiceway.adapters.kubectl.refused import of_diff
 from sluiceway.adapters.kubectl.session import Session, with_set
 from sluiceway.adapters.kubernetes.fold import differing
+from sluiceway.adapters.kubernetes.managed_fields import with_entries
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import Failure
@@ -29,18 +31,25 @@ class Readings:
 
     @property
     def raced(self) -> tuple[str, ...]:
-        """The objects that differ and were written between kubectl's two reads: the diff shows that write as ours.
+        """The objects that differ and were written between two of the reads: that write would read as ours.
 
         A write that leaves no difference (a status, a heartbeat) changes nothing of the row.
         """
+        read = {live.address: live for live in self.live}
         return tuple(
             diff.live.address
             for diff in self.diffs
             if diff.live is not None
             and diff.merged is not None
-            and diff.raced
+            and (diff.raced or _written_between(diff, read.get(diff.live.address)))
             and differing(diff.live, diff.merged.tree)
         )
+
+    def with_managed_fields(self) -> Iterator[ObjectDiff]:
+        """Yield the objects that differ, with who holds what on the live side."""
+        entries = {live.address: live.metadata.get("managedFields") for live in self.live}
+        for diff in self.diffs:
+            yield replace(diff, live=with_entries(diff.live, entries.get(diff.live.address))) if diff.live else diff
 
     def shown_twice(self) -> str | None:
         """Return the address of an object that the diff shows twice: two changes at one address can't be read."""
@@ -51,6 +60,16 @@ class Readings:
                 return address
             seen.add(address)
         return None
+
+
+def _written_between(diff: ObjectDiff, read: LiveObject | None) -> bool:
+    """Tell whether the diff and the read beside it found an object with different content."""
+    if read is None or read.resource_version == diff.either.resource_version:
+        return False
+    try:
+        return bool(differing(read, diff.whole()[0]))
+    except UnreadableDiff:
+        return True
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,4 +1,4 @@
-"""One stack at work: its target, its commands, and the steps that a preview and a drift check share."""
+"""One stack at work: its target, its commands, and the rendering of its manifests."""
 
 import re
 from collections.abc import Iterable, Sequence

@@ -72,6 +72,11 @@ def entries_of(live: LiveObject) -> list[Entry]:
     return [_entry(node) for node in items(live.metadata.get("managedFields")) if isinstance(node, dict)]
 
 
+def with_entries(live: LiveObject, managed_fields: Any) -> LiveObject:
+    """Return the object with other managed fields."""
+    return LiveObject({**live.tree, "metadata": {**live.metadata, "managedFields": managed_fields}})
+
+
 def _entry(node: dict[str, Any]) -> Entry:
     fields = node.get("fieldsV1")
     return Entry(

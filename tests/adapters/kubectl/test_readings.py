@@ -191,7 +191,7 @@ def test_an_exported_manifest_is_no_race() -> None:
 
 
 def test_the_diff_and_the_live_objects_are_read_side_by_side() -> None:
-    answers = Answers([changed()], objects(live()))
+    answers = Answers([changed()], objects(live(data={"k": "v"})))
     result = taken(answers)
     assert answers.asked == ["diff", "get"]
     assert [found.either.address for found in result.readings.diffs] == ["ConfigMap/t/a"]
@@ -240,7 +240,7 @@ def test_it_is_concealed_before_the_words_of_a_failed_diff_are_relayed(monkeypat
 
 
 def test_a_raced_preview_is_taken_again_until_it_is_not() -> None:
-    answers = Answers([changed("1", "2"), changed("2", "3"), changed("3", "3")], objects(live()))
+    answers = Answers([changed("1", "2"), changed("2", "3"), changed("3", "3")], objects(live(data={"k": "v"})))
     result = taken(answers)
     assert answers.asked.count("diff") == 3
     assert result.notes == ()
@@ -262,6 +262,13 @@ def test_a_write_that_leaves_no_difference_is_no_race() -> None:
     answers = Answers([changed("1", "2", "v")], objects(live()))
     assert taken(answers).notes == ()
     assert answers.asked.count("diff") == 1
+
+
+@pytest.mark.parametrize(("version", "value", "reads"), [("1", "v", 1), ("2", "v", 1), ("2", "by hand", 1 + RETAKES)])
+def test_a_change_between_the_diff_and_the_get_has_both_read_again(version: str, value: str, reads: int) -> None:
+    answers = Answers([changed()], objects(live(data={"k": value}, metadata={"resourceVersion": version})))
+    taken(answers)
+    assert answers.asked == ["diff", "get"] * reads
 
 
 def test_nothing_that_differs_is_no_race() -> None:

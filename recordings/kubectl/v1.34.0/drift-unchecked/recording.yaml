@@ -1,6 +1,6 @@
 format: 1
 scenario: drift-unchecked
-description: A stack with neither prune nor forceConflicts can't be checked for drift, and its row says why.
+description: Without prune an object that someone deleted can't be told from a new one, and the row says so.
 repository: octo-org/shop
 cluster: local
 versions:

@@ -51,18 +51,3 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: drift/3-get.stdout
-  - argv:
-    - kubectl
-    - diff
-    - --server-side
-    - --namespace=shop
-    - --force-conflicts
-    - --show-managed-fields
-    - -f
-    - <set>
-    cwd: <root>/app
-    env:
-      KUBECTL_EXTERNAL_DIFF: diff -N -U1000000
-      KUBERC: 'off'
-      TMPDIR: <tmp>
-    exit: 0

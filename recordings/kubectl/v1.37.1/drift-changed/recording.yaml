@@ -68,37 +68,6 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: drift/4-get.stdout
-  - argv:
-    - kubectl
-    - get
-    - configmap
-    - sluiceway-ce35b6d30de45ca1
-    - --namespace=shop
-    - --ignore-not-found
-    - --output=json
-    cwd: <root>/app
-    env:
-      KUBERC: 'off'
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: drift/5-get.stdout
-  - argv:
-    - kubectl
-    - diff
-    - --server-side
-    - --namespace=shop
-    - --force-conflicts
-    - --field-manager=shop-ci
-    - --show-managed-fields
-    - -f
-    - <set>
-    cwd: <root>/app
-    env:
-      KUBECTL_EXTERNAL_DIFF: diff -N -U1000000
-      KUBERC: 'off'
-      TMPDIR: <tmp>
-    exit: 1
-    stdout: drift/6-diff.stdout
 - name: deploy
   does: deploy
   commands:
@@ -161,37 +130,6 @@ steps:
     stdout: deploy/4-get.stdout
   - argv:
     - kubectl
-    - get
-    - configmap
-    - sluiceway-ce35b6d30de45ca1
-    - --namespace=shop
-    - --ignore-not-found
-    - --output=json
-    cwd: <root>/app
-    env:
-      KUBERC: 'off'
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: deploy/5-get.stdout
-  - argv:
-    - kubectl
-    - diff
-    - --server-side
-    - --namespace=shop
-    - --force-conflicts
-    - --field-manager=shop-ci
-    - --show-managed-fields
-    - -f
-    - <set>
-    cwd: <root>/app
-    env:
-      KUBECTL_EXTERNAL_DIFF: diff -N -U1000000
-      KUBERC: 'off'
-      TMPDIR: <tmp>
-    exit: 1
-    stdout: deploy/6-diff.stdout
-  - argv:
-    - kubectl
     - apply
     - --server-side
     - --namespace=shop
@@ -204,7 +142,7 @@ steps:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/7-apply.stdout
+    stdout: deploy/5-apply.stdout
 - name: repaired
   does: drift
   commands:
@@ -264,33 +202,3 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: repaired/4-get.stdout
-  - argv:
-    - kubectl
-    - get
-    - configmap
-    - sluiceway-ce35b6d30de45ca1
-    - --namespace=shop
-    - --ignore-not-found
-    - --output=json
-    cwd: <root>/app
-    env:
-      KUBERC: 'off'
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: repaired/5-get.stdout
-  - argv:
-    - kubectl
-    - diff
-    - --server-side
-    - --namespace=shop
-    - --force-conflicts
-    - --field-manager=shop-ci
-    - --show-managed-fields
-    - -f
-    - <set>
-    cwd: <root>/app
-    env:
-      KUBECTL_EXTERNAL_DIFF: diff -N -U1000000
-      KUBERC: 'off'
-      TMPDIR: <tmp>
-    exit: 0

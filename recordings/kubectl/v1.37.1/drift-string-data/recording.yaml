@@ -53,22 +53,6 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: drift/3-get.stdout
-  - argv:
-    - kubectl
-    - diff
-    - --server-side
-    - --namespace=shop
-    - --force-conflicts
-    - --show-managed-fields
-    - -f
-    - <set>
-    cwd: <root>/app
-    env:
-      KUBECTL_EXTERNAL_DIFF: diff -N -U1000000
-      KUBERC: 'off'
-      TMPDIR: <tmp>
-    exit: 1
-    stdout: drift/4-diff.stdout
 - name: deploy
   does: deploy
   commands:
@@ -116,22 +100,6 @@ steps:
     stdout: deploy/3-get.stdout
   - argv:
     - kubectl
-    - diff
-    - --server-side
-    - --namespace=shop
-    - --force-conflicts
-    - --show-managed-fields
-    - -f
-    - <set>
-    cwd: <root>/app
-    env:
-      KUBECTL_EXTERNAL_DIFF: diff -N -U1000000
-      KUBERC: 'off'
-      TMPDIR: <tmp>
-    exit: 1
-    stdout: deploy/4-diff.stdout
-  - argv:
-    - kubectl
     - apply
     - --server-side
     - --namespace=shop
@@ -143,7 +111,7 @@ steps:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/5-apply.stdout
+    stdout: deploy/4-apply.stdout
 - name: changed
   does: drift
   commands:
@@ -189,19 +157,3 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: changed/3-get.stdout
-  - argv:
-    - kubectl
-    - diff
-    - --server-side
-    - --namespace=shop
-    - --force-conflicts
-    - --show-managed-fields
-    - -f
-    - <set>
-    cwd: <root>/app
-    env:
-      KUBECTL_EXTERNAL_DIFF: diff -N -U1000000
-      KUBERC: 'off'
-      TMPDIR: <tmp>
-    exit: 1
-    stdout: changed/4-diff.stdout

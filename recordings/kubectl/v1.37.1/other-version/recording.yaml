@@ -66,36 +66,6 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: drift/4-get.stdout
-  - argv:
-    - kubectl
-    - get
-    - configmap
-    - sluiceway-ce35b6d30de45ca1
-    - --namespace=shop
-    - --ignore-not-found
-    - --output=json
-    cwd: <root>/app
-    env:
-      KUBERC: 'off'
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: drift/5-get.stdout
-  - argv:
-    - kubectl
-    - diff
-    - --server-side
-    - --namespace=shop
-    - --force-conflicts
-    - --show-managed-fields
-    - -f
-    - <set>
-    cwd: <root>/app
-    env:
-      KUBECTL_EXTERNAL_DIFF: diff -N -U1000000
-      KUBERC: 'off'
-      TMPDIR: <tmp>
-    exit: 1
-    stdout: drift/6-diff.stdout
 - name: deploy
   does: deploy
   commands:
@@ -227,32 +197,3 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: after/4-get.stdout
-  - argv:
-    - kubectl
-    - get
-    - configmap
-    - sluiceway-ce35b6d30de45ca1
-    - --namespace=shop
-    - --ignore-not-found
-    - --output=json
-    cwd: <root>/app
-    env:
-      KUBERC: 'off'
-      TMPDIR: <tmp>
-    exit: 0
-    stdout: after/5-get.stdout
-  - argv:
-    - kubectl
-    - diff
-    - --server-side
-    - --namespace=shop
-    - --force-conflicts
-    - --show-managed-fields
-    - -f
-    - <set>
-    cwd: <root>/app
-    env:
-      KUBECTL_EXTERNAL_DIFF: diff -N -U1000000
-      KUBERC: 'off'
-      TMPDIR: <tmp>
-    exit: 0
