@@ -10,6 +10,7 @@ from sluiceway.model.changes import Diff
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
 from sluiceway.model.sealing import Seals
+from sluiceway.model.sharing import Footprint
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Runner
 
@@ -41,7 +42,8 @@ class Workplace:
     ``shared`` keeps what was read for the other stacks of the job whose tools run in the same environment.
     ``built`` is what an adapter that :class:`Builds` made for this stack. ``spare`` takes the kinds and names of
     objects, in which no :class:`~sluiceway.gaps.Setting` is concealed. ``warn`` writes a line to the job log,
-    the same one once a job. ``next_second`` waits until the clock shows another second.
+    the same one once a job. ``next_second`` waits until the clock shows another second. ``environment`` is that of
+    the stack's tools.
     """
 
     stack: Stack
@@ -58,6 +60,7 @@ class Workplace:
     spare: Callable[[Iterable[str]], None] = lambda _names: None
     warn: Callable[[str], None] = lambda _text: None
     next_second: Callable[[], None] = lambda: None
+    environment: Mapping[str, str] = field(default_factory=dict, repr=False, compare=False)
 
     @property
     def directory(self) -> Path:
@@ -103,6 +106,8 @@ class Preview:
     """Why a deploy is sure to fail unless it repairs drift too: without a drift check the row has no hash."""
     drift: DriftFound = field(default_factory=DriftFound)
     """What the preview's own readings tell of changes outside the code, for the adapter's drift check."""
+    footprint: Footprint = field(default=Footprint(), repr=False)
+    """All that the stack deploys, by which a run tells the stacks that share objects."""
 
 
 @dataclass(frozen=True, slots=True)

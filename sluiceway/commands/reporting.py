@@ -1,6 +1,7 @@
 """Rows on stdout in the form that was asked for, and beside it in files and where GitHub shows them in a job."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
 
 from sluiceway.commands.annotations import annotate_rows
 from sluiceway.commands.copies import copies, write_copies
@@ -9,8 +10,9 @@ from sluiceway.commands.session import Session
 from sluiceway.commands.settings import Format
 from sluiceway.commands.summary import add_summary
 from sluiceway.model.rows import Row
+from sluiceway.model.sharing import sharing_notes, with_sharing
 from sluiceway.reports.lines import Line
-from sluiceway.reports.text import block_lines, closing_lines
+from sluiceway.reports.text import block_lines, closing_lines, late_notes
 from sluiceway.reports.words import visible
 
 
@@ -31,10 +33,15 @@ def report(  # noqa: PLR0913 - what is reported, and how
     """
     settings = session.settings
     about = About(act, settings.repeated, strict)
-    if settings.format is Format.TEXT:
-        found = _as_text(session, rows, shown)
+    as_text = settings.format is Format.TEXT
+    found = _as_text(session, rows, shown) if as_text else list(rows)
+    shared = sharing_notes({row.stack: row.footprint for row in (*before, *found)})
+    found = [
+        replace(row, notes=with_sharing(row.notes, shared[row.stack])) if row.stack in shared else row for row in found
+    ]
+    if as_text:
+        _write(session, [*late_notes(shared), *closing_lines(found, settings.repeated)])
     else:
-        found = list(rows)
         session.output.text(rows_as(settings.format, found, about))
     new = {row.stack for row in found}
     every = [*(row for row in before if row.stack not in new), *found]
@@ -64,7 +71,6 @@ def _as_text(session: Session, rows: Iterable[Row], shown: Callable[[Row], bool]
 
     for block in block_lines(kept()):
         _write(session, block)
-    _write(session, closing_lines(found, session.settings.repeated))
     return found
 
 

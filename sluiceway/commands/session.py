@@ -80,6 +80,7 @@ class Session:
             spare=self.concealed.spare,
             warn=self._warn,
             shared=self._shared,
+            environment=self._environment,
             # A recording answers for an environment that is not here.
             seal_key=_seal_key(self.settings.environ) if place.replay is None else "",
         )

@@ -88,7 +88,7 @@ def _read(form: Any, value: Any) -> Any:
 def _fields(form: Any, value: Mapping[str, Any]) -> Any:
     forms = get_type_hints(form)
     if form is Row:  # a shard of an earlier version does not say
-        value = {"upkeep": False, **value}
+        value = {"upkeep": False, "footprint": {"where": "", "addresses": []}, **value}
     if value.keys() != forms.keys():
         raise ValueError(form)
     return form(**{name: _read(forms[name], item) for name, item in value.items()})

@@ -1,10 +1,11 @@
 """Rows: one stack as a person sees it, and what a deploy made of it."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Literal
 
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason
+from sluiceway.model.sharing import Footprint
 
 State = Literal["pending", "drift", "in-sync", "preview-failed"]
 Outcome = Literal["deployed", "in-sync", "moved", "refused", "failed"]
@@ -33,6 +34,7 @@ class Row:
     outcome: Outcome | None = None
     done: tuple[str, ...] = ()
     upkeep: bool = False
+    footprint: Footprint = field(default=Footprint(), repr=False, compare=False)
 
 
 def counts(changes: tuple[Change, ...]) -> dict[str, int]:

@@ -1,7 +1,7 @@
 """The text report: rows, problems and stacks as a person reads them in a terminal or a log."""
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
 from sluiceway.model import relabelled
@@ -82,6 +82,14 @@ def row_lines(row: Row, *, seen: bool = False) -> Iterator[Line]:
         yield line(Span("Note: ", "head"), visible(note), depth=1, hang=_WORDS)
     if deployable(row) and not seen:
         yield line(Span("Hash: ", "head"), row.hash or "", depth=1, whole=True)
+
+
+def late_notes(notes: Mapping[str, str]) -> Iterator[Line]:
+    """Yield the notes, by stack, that were known only when all rows had been written."""
+    if notes:
+        yield line("")
+    for stack, note in notes.items():
+        yield line(Span("Note: ", "head"), visible(f"{stack} {note}"), hang=len("Note: "))
 
 
 def closing_lines(rows: Sequence[Row], options: Sequence[str] | None = ()) -> Iterator[Line]:

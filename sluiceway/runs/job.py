@@ -1,7 +1,7 @@
 """A job: everything a run is handed of the world, so that a run itself reaches none of it."""
 
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -61,6 +61,8 @@ class Job:
     shared: Callable[[Stack], dict[object, str]] = lambda _stack: {}
     spare: Callable[[Iterable[str]], None] = lambda _names: None
     warn: Callable[[str], None] = lambda _text: None
+    environment: Callable[[Stack], Mapping[str, str]] = lambda _stack: {}
+    """That of a stack's tools."""
     readiness: Readiness = field(default_factory=Readiness, repr=False, compare=False)
 
     def adapter(self, stack: Stack) -> Adapter:
@@ -90,6 +92,7 @@ class Job:
             shared=self.shared(stack),
             spare=self.spare,
             warn=self.warn,
+            environment=self.environment(stack),
             next_second=lambda: time.sleep(1 - time.time() % 1),
             built=self.readiness.built.get(stack.id),
         )

@@ -159,6 +159,7 @@ def _fresh_row(stack: Stack, preview: Preview) -> Row:
         changes=changes,
         notes=preview.notes,
         upkeep=preview.upkeep,
+        footprint=preview.footprint,
     )
 
 

@@ -2,10 +2,11 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.model.changes import Diff
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.results import CannotCheck, DriftFound
+from sluiceway.model.sharing import Footprint
 from sluiceway.processes import Command
 from tests.commands.conftest import Program
 from tests.fakes import CANARY, CONFLICT, DELETE, DRIFT, UPDATE
@@ -287,3 +288,15 @@ def test_in_a_github_job_a_tool_can_issue_no_command(program: Program, monkeypat
     first, *lines, last = program("preview", "web", "--quiet").err.splitlines()
     assert first == f"::stop-commands::{last.strip(':')}"
     assert lines == ["web |  and ***", "web | at a://***@d red"]
+
+
+def test_stacks_that_share_an_object_say_so_and_keep_their_hash(program: Program) -> None:
+    same = Footprint("cluster", (UPDATE.address,))
+    program.adapter.previews = {
+        "web": Preview(Diff("web", (UPDATE,)), footprint=same),
+        "db": Preview(Diff("db"), footprint=same),
+    }
+    note = "shares objects with {}, so one deploy can undo another: ConfigMap/shop/settings".format
+    db, web = program("preview", "--format", "json").json["stacks"]
+    assert (db["notes"], web["notes"], web["hash"]) == ([note("web")], [note("db")], HASH)
+    assert f"\n\nNote: db {note('web')}\nNote: web {note('db')}\n\n2 stacks" in program("preview").out

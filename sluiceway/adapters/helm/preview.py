@@ -14,15 +14,18 @@ from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.plan import plan_of
 from sluiceway.adapters.helm.plugin.merge import Merged, merge
 from sluiceway.adapters.helm.readings import Readings, with_live
+from sluiceway.adapters.helm.render.drawn import ANY
 from sluiceway.adapters.helm.sealing import going, seals
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored import stored_versions
 from sluiceway.adapters.helm.stored.release import RELEASE, Release
 from sluiceway.adapters.kubernetes import fold
+from sluiceway.adapters.kubernetes.clusters import cluster_of
 from sluiceway.model.changes import Change, Diff
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.sealing import Seals
+from sluiceway.model.sharing import Footprint
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,6 +83,7 @@ def _row(session: Session, readings: Readings, merged: Merged, *, keep: bool) ->
         shape=tuple(_shape(item) for item in readings.items),
         seals=seals(session, readings, changes) if changes else Seals({}),
         hindrance=ahead.hindrance if changes else None,
+        footprint=_footprint(session.place, readings.items),
         readings=readings,
     )
 
@@ -141,6 +145,11 @@ def _hooks(readings: Readings) -> Iterator[str]:
     idle = [item.address for item in changed if item is not None and not item.made_by(readings.event)]
     if idle:
         yield f"a hook that no {readings.event} runs: this deploy only stores it with the release ({', '.join(idle)})"
+
+
+def _footprint(place: Workplace, items: Sequence[Item]) -> Footprint:
+    cluster = cluster_of(place, place.environment.get("HELM_KUBECONTEXT"), place.environment.get("HELM_KUBEAPISERVER"))
+    return Footprint(cluster, tuple(it.address for it in items if not it.only_a_test and ANY not in it.object.name))
 
 
 def _shape(item: Item) -> str:

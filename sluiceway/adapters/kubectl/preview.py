@@ -19,6 +19,7 @@ from sluiceway.adapters.kubectl.readings import RETAKES, Readings, Taken, take
 from sluiceway.adapters.kubectl.rendered import Rendered, digest, write_private
 from sluiceway.adapters.kubectl.session import Session, refused
 from sluiceway.adapters.kubernetes import fold
+from sluiceway.adapters.kubernetes.clusters import cluster_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
 from sluiceway.adapters.kubernetes.sealing import Stated, seal
 from sluiceway.model.changes import Change, Diff, repeated_address, sort_changes
@@ -27,6 +28,7 @@ from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import Failure
 from sluiceway.model.sealing import Seals
+from sluiceway.model.sharing import Footprint
 
 if TYPE_CHECKING:
     from sluiceway.adapters.kubectl.candidates import Stocktaking
@@ -142,6 +144,10 @@ def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Fa
         plan=_plan(session, saved, pairing) if keep else None,
         upkeep=bool(held.unheld) or (stale if keep else behind),
         shape=_shape(saved),
+        footprint=Footprint(
+            cluster_of(session.place, session.target.context),
+            tuple(map(pairing.address, range(len(pairing.pairs)))),
+        ),
         seals=_seals(session, saved, pairing, changes),
         drift=drift_of(changes, pairing, saved.stock.inventory.listed if saved.stock else None, session.target.manager),
     )

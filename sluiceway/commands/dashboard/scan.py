@@ -169,7 +169,7 @@ def merge(desk: Desk, files: Sequence[str]) -> Scanned:
     if before.root and before.root.full_scan_at and before.root.full_scan_at > done:
         desk.notice("A later scan of all stacks was written already. Nothing is written.")
         return Scanned(Exit.DONE)
-    report(desk.session, rows, "scan")
+    rows = report(desk.session, rows, "scan")
     shards = Shards(began, desk.facts.sha)
     written = issues.publish(desk, Publishing(desk, rows, before, done, full=True, meanwhile=shards))
     return Scanned(_code(rows), written)
