@@ -6,12 +6,12 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from sluiceway.dashboard.names import named, said
-from sluiceway.model import relabelled
+from sluiceway.model import field_lines, relabelled
 from sluiceway.model.changes import Change
-from sluiceway.model.order import by_code_unit, sorted_unique
+from sluiceway.model.order import by_code_unit
 from sluiceway.model.reasons import Kind, Reason
 from sluiceway.model.sealing import NOT_COVERED
-from sluiceway.model.words import LOUD, as_read, does, holder, number, value
+from sluiceway.model.words import LOUD, as_read, does, number
 
 _GONE = {"delete": "deleted", "replace": "replaced"}
 _WHY: dict[Kind, str] = {
@@ -36,7 +36,7 @@ class OpenReason(Reason):
 def warnings(changes: Sequence[Change], *, paths: bool) -> Iterator[str]:
     """Yield a line for each delete and replace, with the paths of a replace where ``paths`` are wanted."""
     for change in _loud(changes):
-        yield f"- **Will be {_GONE[change.op]}:** {named(change.address)}{_was(change)}{_fields(change, paths=paths)}"
+        yield f"- **Will be {_GONE[change.op]}:** {named(change.address)}{_remarks(change)}{_fields(change, paths=paths)}"
         yield from _paths(change) if paths else ()
 
 
@@ -61,7 +61,7 @@ def other_lines(changes: Sequence[Change], *, paths: bool) -> Iterator[str]:
     """Yield a line for each of the other changes, and below it its paths, with the values that may be shown."""
     listed, folded = relabelled.apart(changes)
     for change in listed:
-        yield f"- {does(change)} {named(change.address)}{_was(change)}{_fields(change, paths=paths)}"
+        yield f"- {does(change)} {named(change.address)}{_remarks(change)}{_fields(change, paths=paths)}"
         yield from _paths(change) if paths else ()
     yield from _relabelled(folded, values=paths)
 
@@ -72,18 +72,15 @@ def redacted_lines(changes: Sequence[Change]) -> Iterator[str]:
     for (verb, type_), count in _by_type((does(change), change.type) for change in listed):
         yield f"- {verb} {count} of type {named(type_)}"
     yield from _relabelled(folded, values=False)
+    if unchecked := sum(change.unchecked for change in changes):
+        yield f"- {unchecked} of them not checked yet"
 
 
 def drift_lines(drift: Sequence[Change]) -> Iterator[str]:
     """Yield a line for each object that changed outside the code, and below it who holds which paths."""
     for change in as_read(drift):
         yield f"- {_drifted(change)} {named(change.address)}"
-        for held in change.holders:
-            keys = ", ".join(named(path) for path in sorted_unique(held.keys))
-            yield f"  - by {named(holder(held))}: {keys or 'no field'}"
-        known = {path for held in change.holders for path in held.keys}
-        for path in sorted_unique(path for path in change.changed_keys if path not in known):
-            yield f"  - {named(path)}"
+        yield from field_lines.as_markdown(field_lines.drift_lines(change), named)
 
 
 def redacted_drift(drift: Sequence[Change]) -> Iterator[str]:
@@ -133,20 +130,17 @@ def _relabelled(folded: Sequence[Change], *, values: bool) -> Iterator[str]:
         yield from (f"  - {named(shown)}" for shown in relabelled.values(folded) if values)
 
 
-def _was(change: Change) -> str:
-    return f" (was {named(change.previous_address)})" if change.previous_address else ""
+def _remarks(change: Change) -> str:
+    return field_lines.bracketed(field_lines.object_remarks(change), named)
 
 
 def _fields(change: Change, *, paths: bool) -> str:
-    found = set(change.changed_keys) | {item.path for item in change.values}
-    return f", {number(len(found), 'field')}" if found and not paths else ""
+    found = 0 if paths else field_lines.count(field_lines.change_lines(change))
+    return f", {number(found, 'field')}" if found else ""
 
 
 def _paths(change: Change) -> Iterator[str]:
-    shown = {item.path: value(item) for item in change.values}
-    for path in sorted_unique((*change.changed_keys, *shown)):
-        forces = " (forces the replace)" if path in change.replace_keys else ""
-        yield f"  - {named(path)}" + (f": {named(shown[path])}" if path in shown else "") + forces
+    return field_lines.as_markdown(field_lines.change_lines(change), named)
 
 
 def _drifted(change: Change) -> str:

@@ -21,6 +21,7 @@ from sluiceway.dashboard.rows import (
 )
 from sluiceway.dashboard.settings import Settings, stamp
 from sluiceway.model.changes import Change
+from sluiceway.model.field_lines import changes_of
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.sealing import NOT_COVERED
@@ -173,7 +174,7 @@ class _Drawn:
             return details.unlisted_warnings(self.row.changes)
         if self.settings.redact:
             return details.redacted_warnings(self.row.changes)
-        return details.warnings(self.row.changes, paths=level < _NO_PATHS)
+        return details.warnings(changes_of(self.row), paths=level < _NO_PATHS)
 
     def _reasons(self, level: int) -> Iterator[str]:
         if self.row.reason:
@@ -199,7 +200,7 @@ class _Drawn:
         return said(sentence if level < _NO_NOTES else cut(sentence))
 
     def _folds(self, level: int) -> Iterator[str]:
-        others, drift = details.quiet(self.row.changes), self.row.drift or ()
+        others, drift = details.quiet(changes_of(self.row)), self.row.drift or ()
         if others:
             noun = "change" if len(others) == len(self.row.changes) else "other change"
             yield from self._fold(number(len(others), noun), self._others(others, level))

@@ -5,10 +5,22 @@ from typing import Literal
 
 from sluiceway.model.order import by_code_unit
 
-__all__ = ["Change", "Diff", "Holder", "Op", "ShownValue", "Tracking", "repeated_address", "sort_changes"]
+__all__ = [
+    "Change",
+    "Diff",
+    "Edit",
+    "EditOp",
+    "Holder",
+    "Op",
+    "ShownValue",
+    "Tracking",
+    "repeated_address",
+    "sort_changes",
+]
 
 Op = Literal["create", "update", "replace", "delete", "none"]
 Tracking = Literal["import", "forget", "move"]
+EditOp = Literal["add", "change", "remove", "reorder"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,14 +36,30 @@ class ShownValue:
 
 
 @dataclass(frozen=True, slots=True)
+class Edit:
+    """One line of a row: a field that is added, changed or removed, or a list in another order. Never hashed.
+
+    ``path`` calls list items by their names. ``keys`` are the changed keys that it stands for, ``values`` what may be
+    shown at or below ``path``, ``parts`` the keys of a map that comes or goes as a whole.
+    """
+
+    op: EditOp
+    path: str
+    keys: tuple[str, ...] = ()
+    values: tuple[ShownValue, ...] = ()
+    parts: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
 class Holder:
-    """A managed-fields entry that holds drifted paths: who changed it. Never hashed."""
+    """Another field manager, with the ``keys`` that it holds and their ``edits``. Never hashed."""
 
     manager: str
     operation: str
     subresource: str | None
     time: str | None
     keys: tuple[str, ...]
+    edits: tuple[Edit, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,7 +67,9 @@ class Change:
     """What a deploy would do to one object (``spec/core.md``, Changes).
 
     ``address`` is opaque and unique within a diff. ``changed_keys`` are property paths in the
-    common notation (record 0046). ``holders`` is only filled in drift.
+    common notation (record 0046). ``edits`` say the same for people; in drift, what was done outside the code.
+    ``holders`` hold fields that change; with tracking ``import`` the object is taken over from them.
+    ``unchecked``: the cluster could not dry-run the object yet.
     """
 
     address: str
@@ -52,6 +82,8 @@ class Change:
     previous_address: str | None = None
     values: tuple[ShownValue, ...] = ()
     holders: tuple[Holder, ...] = ()
+    unchecked: bool = False
+    edits: tuple[Edit, ...] = ()
 
     def __post_init__(self) -> None:
         """Refuse a change that cannot be one: misuse by an adapter, not a tool's output."""

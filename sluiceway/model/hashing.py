@@ -11,7 +11,7 @@ from sluiceway.model.order import by_code_unit, code_units, sorted_unique
 def diff_hash(diff: Diff) -> str:
     """Return the first 16 lower-case hex characters of the SHA-256 of the diff's canonical JSON.
 
-    The order of the input never changes the hash; holders and notes are not part of it.
+    The order of the input never changes the hash; edits, holders and notes are not part of it.
     """
     return hashlib.sha256(canonical_json(diff)).hexdigest()[:16]
 
@@ -44,6 +44,8 @@ def _change(change: Change) -> dict[str, Any]:
         document["previousAddress"] = change.previous_address
     if change.tracking is not None:
         document["tracking"] = change.tracking
+    if change.unchecked:
+        document["unchecked"] = True
     if change.values:
         document["values"] = [
             {

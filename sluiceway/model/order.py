@@ -1,5 +1,6 @@
-"""The one order in which anything is sorted: by UTF-16 code unit."""
+"""The one order in which anything is sorted: by UTF-16 code unit. For people, numbers count as numbers."""
 
+import re
 from collections.abc import Callable, Iterable
 from typing import TypeVar
 
@@ -23,3 +24,8 @@ def by_code_unit(items: Iterable[T], key: Callable[[T], str] = str) -> list[T]:
 def sorted_unique(texts: Iterable[str]) -> tuple[str, ...]:
     """Return ``texts`` without duplicates, sorted by code unit."""
     return tuple(sorted(set(texts), key=code_units))
+
+
+def naturally(text: str) -> bytes:
+    """Return a sort key that puts ``rules[7]`` before ``rules[10]``."""
+    return code_units(re.sub("[0-9]+", lambda number: number[0].zfill(12), text))

@@ -1,7 +1,7 @@
 """Property paths in the one notation that every adapter writes (record 0046, ``spec/core.md``)."""
 
 import re
-from collections.abc import Container, Sequence
+from collections.abc import Container, Iterator, Sequence
 
 __all__ = ["Path", "Segment", "is_within", "write_path"]
 
@@ -12,6 +12,15 @@ Path = tuple[Segment, ...]
 """Where a property stands, from the outermost key on."""
 
 _PLAIN = re.compile(r"[A-Za-z_][A-Za-z0-9_]*\Z")
+
+POD_SPEC = r"spec\.(?:jobTemplate\.spec\.)?template\.spec\.(?=(?:containers|initContainers|volumes)\b)"
+"""The way to the containers and volumes of a workload, which a row leaves out."""
+
+
+class ItemName(str):
+    """The name of a list item, in the place of its index."""
+
+    __slots__ = ()
 
 
 def write_path(path: Sequence[Segment]) -> str:
@@ -24,11 +33,17 @@ def write_path(path: Sequence[Segment]) -> str:
 
 def is_within(written: str, paths: Container[str]) -> bool:
     """Tell whether a written path is one of ``paths``, or lies below one."""
-    return written in paths or any(written[:end] in paths for end, sign in enumerate(written) if sign in ".[")
+    return any(place in paths for place in ancestors(written))
+
+
+def ancestors(written: str) -> Iterator[str]:
+    """Yield a written path, and then each that it lies below, the nearest first."""
+    yield written
+    yield from (written[:end] for end in reversed(range(len(written))) if written[end] in ".[")
 
 
 def _written(segment: Segment, *, first: bool) -> str:
-    if isinstance(segment, int):
+    if isinstance(segment, int | ItemName):
         return f"[{segment}]"
     if _PLAIN.match(segment):
         return segment if first else f".{segment}"

@@ -35,4 +35,5 @@ def values(folded: Sequence[Change]) -> tuple[str, ...]:
 
 def _only_labels(change: Change) -> bool:
     paths = {*change.changed_keys, *(shown.path for shown in change.values)}
-    return change.op == "update" and change.tracking is None and bool(paths) and paths <= _LABELS
+    is_plain = change.tracking is None and not change.holders and not change.unchecked
+    return change.op == "update" and is_plain and bool(paths) and paths <= _LABELS

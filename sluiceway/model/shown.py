@@ -5,14 +5,33 @@ from collections.abc import Iterable
 from typing import Any
 
 from sluiceway.model.changes import ShownValue
+from sluiceway.model.paths import POD_SPEC
 from sluiceway.model.trees import MISSING, Float
 
 LONGEST = 40
 """Code points that are shown whole; past that the first 19, an ellipsis, the last 20."""
 
+USUAL = (
+    "spec..containers[*].image",
+    "spec..initContainers[*].image",
+    "spec.replicas",
+    "spec..resources.limits.*",
+    "spec..resources.requests.*",
+    'metadata.labels["helm.sh/chart"]',
+)
+"""What everybody wants to see and nobody keeps secret: images, replicas, resources, chart versions."""
+
+_ANY_DEPTH = re.compile(r"(\w+)\.\.([A-Za-z].*)")
+_BY_NAME = re.compile(r'\[[0-9*]*+[^"\]]')
+_BY_INDEX = re.compile(r"(\[\**[0-9][0-9*]*\])")
+_IMAGE = re.compile(r"((?:[\w.-]+:[0-9]+/)?[\w./-]{1,255})(:[\w.-]{1,128})?(@sha[0-9]+:[0-9a-f]{1,128})?")
+
 
 class ShowValues:
-    """The globs of ``dashboard.showValues``: ``*`` stands for a run of characters inside one name."""
+    """The globs of ``dashboard.showValues``: ``*`` stands for a run of characters inside one name.
+
+    ``..`` behind the first name stands for any depth. A glob that names an item may begin where the row does.
+    """
 
     def __init__(self, globs: Iterable[str] = ()) -> None:
         self._patterns = tuple(re.compile(_expression(glob)) for glob in globs)
@@ -23,7 +42,15 @@ class ShowValues:
 
 
 def _expression(glob: str) -> str:
-    return r"[^.\[\]]*".join(re.escape(part) for part in glob.split("*"))
+    if deep := _ANY_DEPTH.fullmatch(glob):
+        return rf"{deep[1]}(?:[.\[].*)?\.{_starred(deep[2])}"
+    return (f"(?:{POD_SPEC})?" if _BY_NAME.search(glob) else "") + _starred(glob)
+
+
+def _starred(glob: str) -> str:
+    """Beside the digits of an index a star stands for digits: ``[1*]`` lets out no item by its name."""
+    stars = (r"[^.\[\]]*", "[0-9]*")
+    return "".join(stars[at % 2].join(map(re.escape, part.split("*"))) for at, part in enumerate(_BY_INDEX.split(glob)))
 
 
 def shown_value(path: str, before: Any, after: Any) -> ShownValue | None:
@@ -31,6 +58,25 @@ def shown_value(path: str, before: Any, after: Any) -> ShownValue | None:
     old, new = shown_scalar(before), shown_scalar(after)
     hidden = (before is not MISSING and old is None) or (after is not MISSING and new is None)
     return None if hidden or (old is None and new is None) else ShownValue(path, old, new)
+
+
+def readable_value(path: str, before: Any, after: Any) -> ShownValue | None:
+    """Return :func:`shown_value`, but an image cut only where that hides neither its tag nor what changes."""
+    shown = shown_value(path, before, after)
+    old, new = (_IMAGE.fullmatch(side) if isinstance(side, str) else None for side in (before, after))
+    if shown is None or not path.endswith(".image"):
+        return shown
+    return ShownValue(
+        path, _image(old, new or old) if old else shown.old, _image(new, old or new) if new else shown.new
+    )
+
+
+def _image(image: re.Match[str], other: re.Match[str]) -> str:
+    name, tag, digest = image.groups("")
+    start = digest[: len("@sha256:") + 12]
+    if start != digest and (digest == other[3] or not (other[3] or "").startswith(start)):
+        digest = f"{start}…"
+    return f"{shortened(name) if name == other[1] else name}{tag}{digest}"
 
 
 def shown_scalar(value: Any) -> str | None:

@@ -16,6 +16,8 @@ LOUD = ("delete", "replace")
 _FIRST_SEEN = (*LOUD, "create", "update", "none")
 _COUNTED = (*_FIRST_SEEN[:-1], "tracking")
 
+_TAGGED = re.compile(r"((?:[^/]*/)*+[^:@]+)[:@](.+)")
+
 _UNSEEN = re.compile(
     "[\u034f\u115f\u1160\u17b4\u17b5\u180b-\u180f\u2800\u3164\ufe00-\ufe0f\uffa0\U00016fe4\U0001d159\U000e0100-\U000e01ef]"
 )
@@ -71,8 +73,12 @@ def does(change: Change) -> str:
 
 
 def value(shown: ShownValue) -> str:
-    """Return what ``dashboard.showValues`` lets out at one path, as ``old → new``."""
-    return " → ".join(visible(side) for side in (shown.old, shown.new) if side is not None)
+    """Return what ``dashboard.showValues`` lets out at one path, as ``old → new``; an image's name is said once."""
+    old, new = shown.old, shown.new
+    if old and new and shown.path.endswith(".image"):
+        was, now = _TAGGED.fullmatch(old), _TAGGED.fullmatch(new)
+        new = now[2] if was and now and was[1] == now[1] else new
+    return " → ".join(visible(side) or '""' for side in (old, new) if side is not None)
 
 
 def holder(held: Holder) -> str:

@@ -11,7 +11,7 @@ from typing import Annotated, Any, Literal, NotRequired, cast
 
 from typing_extensions import TypedDict  # pydantic reads typing's own only from Python 3.12 on
 
-from sluiceway.model.changes import Change, Holder, Op, ShownValue, Tracking
+from sluiceway.model.changes import Change, Edit, EditOp, Holder, Op, ShownValue, Tracking
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import Detail, Kind, Reason
 from sluiceway.model.rows import Outcome, Row, State, counts
@@ -62,6 +62,30 @@ class ValueDocument(TypedDict):
     new: NotRequired[Text]
 
 
+class EditDocument(TypedDict):
+    """One line of a row: a field that is added, changed or removed, or a list whose items change places."""
+
+    op: Annotated[EditOp, Says("What the deploy does; in drift, what was done outside the code.")]
+    path: Annotated[str, Says("The whole path, with list items by their names where they have some.")]
+    keys: Annotated[list[str], Says("The changedKeys that this line stands for, sorted.")]
+    values: NotRequired[Annotated[list[ValueDocument], Says("What dashboard.showValues lets out at or below path.")]]
+    parts: NotRequired[Annotated[list[str], Says("The keys of a map that is added or removed as a whole.")]]
+
+
+Edits = Annotated[list[EditDocument], Says("The same fields as people read them, where the tool can tell.")]
+
+
+class HolderDocument(TypedDict):
+    """Who holds fields: another field manager."""
+
+    manager: Annotated[str, Says("The field manager's name.")]
+    operation: Annotated[str, Says("How it wrote: Apply or Update.")]
+    subresource: NotRequired[Annotated[str, Says("Through which subresource it wrote, scale for one.")]]
+    time: NotRequired[Annotated[str, Says("When the manager last wrote, RFC 3339.")]]
+    keys: Paths
+    edits: NotRequired[Edits]
+
+
 class ChangeDocument(TypedDict):
     """What a deploy would do to one object. Creates and deletes list no keys."""
 
@@ -74,16 +98,14 @@ class ChangeDocument(TypedDict):
     tracking: NotRequired[Annotated[Tracking, Says("What changes in the tool's own account of the object.")]]
     previousAddress: NotRequired[Annotated[str, Says("The address before a move.")]]
     values: NotRequired[Annotated[list[ValueDocument], Says("What dashboard.showValues lets out.")]]
-
-
-class HolderDocument(TypedDict):
-    """Who holds drifted fields: a field manager."""
-
-    manager: Annotated[str, Says("The field manager's name.")]
-    operation: Annotated[str, Says("How it wrote: Apply or Update.")]
-    subresource: NotRequired[Annotated[str, Says("Through which subresource it wrote, scale for one.")]]
-    time: NotRequired[Annotated[str, Says("When the manager last wrote, RFC 3339.")]]
-    keys: Paths
+    edits: NotRequired[Edits]
+    holders: NotRequired[
+        Annotated[
+            list[HolderDocument],
+            Says("Who holds fields that change; with tracking import, from whom it is taken over."),
+        ]
+    ]
+    unchecked: NotRequired[Annotated[bool, Says("True where the cluster could not check the object yet.")]]
 
 
 class DriftDocument(TypedDict):
@@ -95,6 +117,7 @@ class DriftDocument(TypedDict):
     op: Annotated[Literal["update", "delete"], Says("delete: the object is gone; update: fields of it changed.")]
     changedKeys: Annotated[list[str], Says("The paths of the fields that someone changed, sorted.")]
     holders: Annotated[list[HolderDocument], Says("Who holds those fields; empty where the tool can't tell.")]
+    edits: NotRequired[Edits]
 
 
 class ReasonDocument(TypedDict):
@@ -270,6 +293,21 @@ def _change(change: Change) -> ChangeDocument:
         document["previousAddress"] = change.previous_address
     if change.values:
         document["values"] = [_value(shown) for shown in change.values]
+    if change.edits:
+        document["edits"] = [_edit(edit) for edit in change.edits]
+    if change.holders:
+        document["holders"] = [_holder(holder) for holder in change.holders]
+    if change.unchecked:
+        document["unchecked"] = True
+    return document
+
+
+def _edit(edit: Edit) -> EditDocument:
+    document: EditDocument = {"op": edit.op, "path": edit.path, "keys": list(edit.keys)}
+    if edit.values:
+        document["values"] = [_value(shown) for shown in edit.values]
+    if edit.parts:
+        document["parts"] = list(edit.parts)
     return document
 
 
@@ -283,7 +321,7 @@ def _value(shown: ShownValue) -> ValueDocument:
 
 
 def _drift(change: Change) -> DriftDocument:
-    return {
+    document: DriftDocument = {
         "address": change.address,
         "type": change.type,
         "name": change.name,
@@ -291,6 +329,9 @@ def _drift(change: Change) -> DriftDocument:
         "changedKeys": list(sorted_unique(change.changed_keys)),
         "holders": [_holder(holder) for holder in change.holders],
     }
+    if change.edits:
+        document["edits"] = [_edit(edit) for edit in change.edits]
+    return document
 
 
 def _holder(holder: Holder) -> HolderDocument:
@@ -303,6 +344,8 @@ def _holder(holder: Holder) -> HolderDocument:
         document["subresource"] = holder.subresource
     if holder.time is not None:
         document["time"] = holder.time
+    if holder.edits:
+        document["edits"] = [_edit(edit) for edit in holder.edits]
     return document
 
 

@@ -7,6 +7,15 @@ from xml.etree.ElementTree import Element
 
 from sluiceway.model import relabelled
 from sluiceway.model.changes import Change
+from sluiceway.model.field_lines import (
+    FieldLine,
+    Remark,
+    change_lines,
+    changes_of,
+    count,
+    drift_lines,
+    object_remarks,
+)
 from sluiceway.model.order import by_code_unit, sorted_unique
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
@@ -22,11 +31,9 @@ from sluiceway.reports.words import (
     does,
     done_as,
     duration,
-    holder,
     number,
     option_text,
     place,
-    value,
 )
 
 _STATES: Final[dict[str, tuple[str, str]]] = {
@@ -40,6 +47,8 @@ _STATES: Final[dict[str, tuple[str, str]]] = {
     "in-sync": ("In sync", "good"),
 }
 """Each state and outcome as a person reads it, and how it looks; what needs someone comes first."""
+
+_SIGNS: Final = {"+": "create", "~": "update", "-": "delete"}
 
 MOST_TYPED = 20
 """Stacks in one command: with more, it is longer than anyone looks through."""
@@ -180,7 +189,7 @@ def _sentence(what: str, text: str) -> Element:
 
 def _changes(row: Row) -> Iterator[Element]:
     """Give what takes something away in the open, the rest in a fold, and mere new labels in a closed one."""
-    ordered, folded = relabelled.apart(as_read(row.changes))
+    ordered, folded = relabelled.apart(as_read(changes_of(row)))
     if loud := [_change(change) for change in ordered if change.op in LOUD]:
         yield element("div", _list(loud), class_="list")
     if others := tuple(change for change in ordered if change.op not in LOUD):
@@ -216,48 +225,40 @@ def _item(verb: str, looks: str, *content: Element | str | None) -> Element:
 
 
 def _change(change: Change) -> Element:
-    was = element("span", " was ", element("code", change.previous_address)) if change.previous_address else None
-    shown = {item.path: value(item) for item in change.values}
-    paths = [
-        _path(path, shown.get(path), forces=path in change.replace_keys)
-        for path in sorted_unique((*change.changed_keys, *shown))
-    ]
     name = element("code", change.address)
-    return _item(does(change), change.op, name, was, _paths(paths))
+    return _item(does(change), change.op, name, *_remarks(object_remarks(change)), _paths(change_lines(change)))
 
 
-def _path(path: str, shown: str | None, *, forces: bool) -> Element:
-    between = ": " if shown is not None else None
-    value_shown = element("code", shown) if shown is not None else None
+def _remarks(remarks: Iterable[Remark]) -> Iterator[Element]:
+    for ours, text in remarks:
+        yield element("span", f" ({ours}", ours and text and " ", element("code", text) if text else None, ")")
+
+
+def _path(line: FieldLine) -> Element:
+    sign = element("span", f"{line.sign} ", class_=f"sign {_SIGNS[line.sign]}") if line.sign else None
     return element(
-        "li", element("code", path), between, value_shown, " forces the replace" if forces else None, class_="path"
+        "li",
+        line.word and f"{line.word} ",
+        element("code", sign, line.name),
+        *(() if line.value is None else (": ", element("code", line.value, class_="value"))),
+        *_remarks(line.remarks),
+        _paths(line.below),
+        class_=None if line.below else "path",
     )
 
 
-def _paths(paths: Sequence[Element]) -> Element | None:
-    if not paths:
+def _paths(lines: Sequence[FieldLine]) -> Element | None:
+    if not lines:
         return None
-    listed = _list(paths, "paths")
-    if len(paths) <= _MANY:
+    listed = _list(map(_path, lines), "paths")
+    if len(lines) <= _MANY:
         return listed
-    return element("details", element("summary", number(len(paths), "field")), listed, class_="paths")
+    return element("details", element("summary", number(count(lines), "field")), listed, class_="paths")
 
 
 def _drift(change: Change) -> Element:
-    gone = change.op == "delete"
-    known = {path for held in change.holders for path in held.keys}
-    held = [
-        element(
-            "li",
-            "by ",
-            element("code", holder(by)),
-            _paths([_path(path, None, forces=False) for path in sorted_unique(by.keys)]),
-        )
-        for by in change.holders
-    ]
-    rest = [_path(path, None, forces=False) for path in sorted_unique(change.changed_keys) if path not in known]
-    name = element("code", change.address)
-    return _item("gone" if gone else "changed", change.op, name, _list(held, "paths") if held else None, _paths(rest))
+    verb = "gone" if change.op == "delete" else "changed"
+    return _item(verb, change.op, element("code", change.address), _paths(drift_lines(change)))
 
 
 def _command(row: Row, options: Sequence[str] | None) -> Iterator[Element]:

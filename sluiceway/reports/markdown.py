@@ -5,6 +5,14 @@ from enum import IntEnum
 
 from sluiceway.model import relabelled
 from sluiceway.model.changes import Change
+from sluiceway.model.field_lines import (
+    as_markdown,
+    bracketed,
+    change_lines,
+    changes_of,
+    drift_lines,
+    object_remarks,
+)
 from sluiceway.model.markdown import code, escaped
 from sluiceway.model.order import by_code_unit, sorted_unique
 from sluiceway.model.reasons import Reason
@@ -18,12 +26,10 @@ from sluiceway.reports.words import (
     deployable,
     does,
     done_as,
-    holder,
     losses,
     number,
     option_text,
     place,
-    value,
 )
 
 _STATES = {"drift": "drifted", "in-sync": "in sync", "preview-failed": "preview failed"}
@@ -84,7 +90,7 @@ def _row(row: Row, options: Sequence[str] | None, detail: Detail) -> Iterator[st
         facts.append(f"{number(len(row.drift), 'object')} changed outside the code")
     if facts:
         yield f"\n{', '.join(facts)}"
-    yield from _listed(_changes(row.changes, detail))
+    yield from _listed(_changes(changes_of(row), detail))
     if drift := _shown(row.drift or (), detail):
         yield "\nChanged outside the code:"
         yield from _listed(line for change in drift for line in _drift(change, detail))
@@ -129,25 +135,15 @@ def _changes(changes: Sequence[Change], detail: Detail) -> Iterator[str]:
 
 def _change(change: Change, detail: Detail) -> Iterator[str]:
     verb = f"**{does(change)}**" if change.op in LOUD else does(change)
-    was = f" (was {code(change.previous_address)})" if change.previous_address else ""
-    yield f"- {verb} {code(change.address)}{was}"
-    if detail is not Detail.WHOLE:
-        return
-    shown = {item.path: value(item) for item in change.values}
-    for path in sorted_unique((*change.changed_keys, *shown)):
-        forces = " (forces the replace)" if path in change.replace_keys else ""
-        yield f"  - {code(path)}" + (f": {code(shown[path])}" if path in shown else "") + forces
+    yield f"- {verb} {code(change.address)}{bracketed(object_remarks(change), code)}"
+    if detail is Detail.WHOLE:
+        yield from as_markdown(change_lines(change), code)
 
 
 def _drift(change: Change, detail: Detail) -> Iterator[str]:
     yield f"- {'**gone**' if change.op == 'delete' else 'changed'} {code(change.address)}"
-    if detail is not Detail.WHOLE:
-        return
-    for held in change.holders:
-        yield f"  - by {code(holder(held))}: " + ", ".join(code(path) for path in sorted_unique(held.keys))
-    known = {path for held in change.holders for path in held.keys}
-    for path in sorted_unique(path for path in change.changed_keys if path not in known):
-        yield f"  - {code(path)}"
+    if detail is Detail.WHOLE:
+        yield from as_markdown(drift_lines(change), code)
 
 
 def _reason(reason: Reason | None, what: str) -> Iterator[str]:

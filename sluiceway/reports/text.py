@@ -6,6 +6,16 @@ from typing import Final
 
 from sluiceway.model import relabelled
 from sluiceway.model.changes import Change
+from sluiceway.model.field_lines import (
+    FORCES,
+    FieldLine,
+    Remark,
+    bracketed,
+    change_lines,
+    changes_of,
+    drift_lines,
+    object_remarks,
+)
 from sluiceway.model.order import by_code_unit, sorted_unique
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
@@ -20,11 +30,9 @@ from sluiceway.reports.words import (
     does,
     done_as,
     duration,
-    holder,
     number,
     object_name,
     option_text,
-    value,
     visible,
     with_options,
 )
@@ -46,6 +54,7 @@ _SIGNS: Final[dict[str, tuple[str, Style]]] = {
     "delete": ("-", "delete"),
     "none": (">", "update"),
 }
+_STYLES: Final = dict(_SIGNS.values())
 _WIDTH = max(len(head) for head, _ in _HEADS.values())
 _NAMES = _WIDTH + 2
 """The column where a stack's id begins."""
@@ -73,7 +82,7 @@ def row_lines(row: Row, *, seen: bool = False) -> Iterator[Line]:
     """Yield the block of one stack. ``seen`` leaves out its changes, drift and hash: they were just shown."""
     yield _head(row)
     if row.outcome != "deployed" and not seen:
-        yield from _changes(row.changes)
+        yield from _changes(changes_of(row))
         yield from _drift(row)
     yield from _reason(row.reason)
     yield from _reason(row.drift_reason, "Drift was not checked: ")
@@ -166,13 +175,30 @@ def _change(change: Change, names: Counter[str]) -> Iterator[Line]:
     sign, style = _SIGNS[change.op]
     loud = change.op in LOUD
     verb = Span(f"{does(change).upper() if loud else does(change):<7} ", style if loud else "plain")
-    yield line(Span(f"{sign:<3} ", style), verb, _named(change, names), *_moved(change), depth=1, hang=_OBJECTS)
-    shown = {item.path: value(item) for item in change.values}
-    replacing = set(change.replace_keys)
-    for path in sorted_unique((*change.changed_keys, *shown)):
-        parts = [visible(path), f": {shown[path]}" if path in shown else ""]
-        forced = Span("  (forces the replace)", "delete") if path in replacing else ""
-        yield line(*parts, forced, depth=7)
+    yield line(
+        Span(f"{sign:<3} ", style),
+        verb,
+        _named(change, names),
+        *_remarks(object_remarks(change)),
+        depth=1,
+        hang=_OBJECTS,
+    )
+    yield from _fields(change_lines(change))
+
+
+def _fields(fields: Iterable[FieldLine], depth: int = 7) -> Iterator[Line]:
+    for field in fields:
+        lead = field.sign or field.word
+        name, bracket, facts = visible(field.name).partition(" (")
+        yield line(
+            Span(lead and f"{lead} ", _STYLES.get(lead, "plain")),
+            Span(name, "head" if field.word == "by" else "plain"),
+            bracket + facts,
+            "" if field.value is None else f": {field.value}",
+            *_remarks(field.remarks),
+            depth=depth,
+        )
+        yield from _fields(field.below, depth + 1)
 
 
 def _named(change: Change, names: Counter[str]) -> str:
@@ -181,8 +207,8 @@ def _named(change: Change, names: Counter[str]) -> str:
     return name if names[name] == 1 else f"{name}  ({visible(change.address)})"
 
 
-def _moved(change: Change) -> list[str]:
-    return [f"  (was {visible(change.previous_address)})"] if change.previous_address else []
+def _remarks(remarks: Iterable[Remark]) -> list[Span]:
+    return [Span(f" {bracketed([it], visible)}", "delete" if it[0] == FORCES else "plain") for it in remarks]
 
 
 def _drift(row: Row) -> Iterator[Line]:
@@ -195,18 +221,7 @@ def _drift(row: Row) -> Iterator[Line]:
             yield line(Span("-   GONE    ", "delete"), _named(change, names), depth=1, hang=_OBJECTS)
             continue
         yield line(Span("~   ", "update"), "changed ", _named(change, names), depth=1, hang=_OBJECTS)
-        yield from _held(change)
-
-
-def _held(change: Change) -> Iterator[Line]:
-    for held in change.holders:
-        manager, bracket, facts = holder(held).partition(" (")
-        yield line("by ", Span(manager, "head"), bracket, facts, depth=7)
-        for path in sorted_unique(held.keys):
-            yield line(visible(path), depth=8)
-    known = {path for held in change.holders for path in held.keys}
-    for path in sorted_unique(path for path in change.changed_keys if path not in known):
-        yield line(visible(path), depth=7)
+        yield from _fields(drift_lines(change))
 
 
 def _reason(reason: Reason | None, what: str = "") -> Iterator[Line]:

@@ -78,7 +78,8 @@ def test_a_pending_row_with_everything() -> None:
         "\n"
         "  - **gone** `Secret/shop/key`\n"
         "  - changed `Deployment.apps/shop/web`\n"
-        "    - by `kubectl (Update, subresource scale, 2026-11-30T12:30:56Z)`: `spec.replicas`\n"
+        "    - by `kubectl (Update, subresource scale, 2026-11-30T12:30:56Z)`\n"
+        "      - `spec.replicas`\n"
         "\n"
         "  </details>\n"
         '  <!-- sluiceway:end stack="envs/prod" -->'
@@ -108,7 +109,8 @@ def test_levels_of_shortening() -> None:
             "- update `ConfigMap/shop/settings`, 1 field",
             "- **gone** `Secret/shop/key`",
             "- changed `Deployment.apps/shop/web`",
-            "- by `kubectl (Update, subresource scale, 2026-11-30T12:30:56Z)`: `spec.replicas`",
+            "- by `kubectl (Update, subresource scale, 2026-11-30T12:30:56Z)`",
+            "- `spec.replicas`",
         ],
         [
             "- **Will be deleted:** `ConfigMap/shop/old`",
@@ -117,7 +119,8 @@ def test_levels_of_shortening() -> None:
             "2 other changes, not listed here.",
             "- **gone** `Secret/shop/key`",
             "- changed `Deployment.apps/shop/web`",
-            "- by `kubectl (Update, subresource scale, 2026-11-30T12:30:56Z)`: `spec.replicas`",
+            "- by `kubectl (Update, subresource scale, 2026-11-30T12:30:56Z)`",
+            "- `spec.replicas`",
         ],
         [
             "- **Will be deleted:** `ConfigMap/shop/old`",

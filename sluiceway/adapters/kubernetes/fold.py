@@ -1,13 +1,15 @@
 """The fold: both sides of one object become a change (the table of record 0060)."""
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable
+from dataclasses import replace
 from typing import Any
 
-from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
+from sluiceway.adapters.kubernetes.edits import Edits
+from sluiceway.adapters.kubernetes.objects import SECRET_PARTS, LiveObject, mapping
 from sluiceway.adapters.kubernetes.scopes import is_built_in
-from sluiceway.model.changes import Change, ShownValue
+from sluiceway.model.changes import Change, Edit, ShownValue
 from sluiceway.model.order import by_code_unit, sorted_unique
-from sluiceway.model.paths import Path, write_path
+from sluiceway.model.paths import Path, is_within, write_path
 from sluiceway.model.shown import shown_value
 from sluiceway.model.trees import at_path, changed_paths
 
@@ -15,9 +17,6 @@ SERVER_FIELDS = frozenset(
     {"generation", "resourceVersion", "uid", "creationTimestamp", "managedFields", "selfLink"}
 )  # fmt: skip
 """Fields of ``metadata`` that the server keeps for itself; ``status`` is left out too."""
-
-SECRET_PARTS = frozenset({"data", "stringData"})
-"""Where the paths of a v1 Secret stop."""
 
 STATUS: Path = ("status",)
 """What a controller writes, where the kind has a subresource for it."""
@@ -35,18 +34,20 @@ def was_applied(live: LiveObject) -> bool:
 
 def differing(live: LiveObject, merged_tree: Any) -> list[Path]:
     """Return the paths that differ, without the server's own fields; a Secret's are not cut yet."""
-    paths = list(changed_paths(comparable(live.tree), comparable(merged_tree)))
-    return [*paths, *_status(live, merged_tree)]
+    return list(changed_paths(*_sides(live, merged_tree)))
 
 
-def _status(live: LiveObject, merged_tree: Any) -> Iterator[Path]:
-    """Yield the paths of a custom object's status that an apply changes (decision 0117).
+def _sides(live: LiveObject, merged_tree: Any) -> tuple[dict[str, Any], dict[str, Any]]:
+    """Return what is compared, with the status of a custom object that an apply changes (decision 0117).
 
-    Where its kind has a status subresource there are none. A write in between shows a controller's status.
+    Where its kind has a status subresource that is the same. A write in between shows a controller's status.
     """
     merged = LiveObject(mapping(merged_tree))
-    if not is_built_in(live.group) and live.resource_version == merged.resource_version:
-        yield from changed_paths(at_path(live.tree, STATUS), at_path(merged.tree, STATUS), STATUS)
+    kept = STATUS if not is_built_in(live.group) and live.resource_version == merged.resource_version else ()
+    before, after = (
+        comparable(tree) | {key: node for key, node in tree.items() if key in kept} for tree in (live.tree, merged.tree)
+    )
+    return before, after
 
 
 def cut(live: LiveObject, paths: Iterable[Path]) -> list[Path]:
@@ -76,16 +77,33 @@ def delete(live: LiveObject) -> Change:
 
 
 def update(live: LiveObject, merged_tree: Any, paths: Iterable[Path], shows: Callable[[str], bool]) -> Change:
-    """Return the change of an object that stays, with every path that differs (uncut)."""
+    """Return the change of an object that stays, with every path that differs (uncut).
+
+    It has edits where ``paths`` are all that the two sides differ in. For a part of that, ask :func:`edits_of`.
+    """
     paths = cut(live, paths)
-    return Change(
-        live.address,
-        live.kind,
-        live.place,
-        "update",
-        changed_keys=sorted_unique(write_path(path) for path in paths),
-        values=() if live.is_secret else _values(live.tree, merged_tree, paths, shows),
-    )
+    keys = {write_path(path) for path in paths}
+    values = () if live.is_secret else _values(live.tree, merged_tree, paths, shows)
+    change = Change(live.address, live.kind, live.place, "update", sorted_unique(keys), values=values)
+    if not all(is_within(write_path(path), keys) for path in differing(live, merged_tree)):
+        return change
+    edits = edits_of(live, merged_tree, shows)
+    return replace(change, values=(*values, *edits.shown_by_name()), edits=_without_copy(edits.all(keys)))
+
+
+def edits_of(live: LiveObject, merged_tree: Any, shows: Callable[[str], bool] = lambda _path: False) -> Edits:
+    """Return what differs between two sides, as the lines of a row."""
+    copy = write_path(LAST_APPLIED_PATH)
+    return Edits(live, *_sides(live, merged_tree), lambda path: path != copy and shows(path))
+
+
+def _without_copy(edits: tuple[Edit, ...]) -> tuple[Edit, ...]:
+    """Leave out the annotation that holds a copy of the object, where it only follows another change."""
+    copy = write_path(LAST_APPLIED_PATH)
+    rest = [edit for edit in edits if (edit.op, edit.path) != ("change", copy)]
+    if len(rest) in (0, len(edits)):
+        return edits
+    return (replace(rest[0], keys=sorted_unique((*rest[0].keys, copy))), *rest[1:])
 
 
 def _values(before: Any, after: Any, paths: list[Path], shows: Callable[[str], bool]) -> tuple[ShownValue, ...]:

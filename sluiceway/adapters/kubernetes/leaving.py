@@ -11,6 +11,7 @@ from typing import Any
 
 from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH
 from sluiceway.adapters.kubernetes.left_fields import Fields
+from sluiceway.adapters.kubernetes.list_items import ITEM_KEYS
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of, nodes_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, mapping
 from sluiceway.model.paths import Path
@@ -18,9 +19,6 @@ from sluiceway.model.trees import MISSING, at_path
 
 AtRisk = Callable[[Path], bool]
 """Tells whether the live node at a path would be lost if the deploy did not state it."""
-
-_ITEM_KEYS = ("name", "mountPath", "containerPort", "port")
-"""What tells the items of a list apart, where each has one of its own."""
 
 
 def leaving(code: Tree, live: Tree, fields: Fields, at_risk: AtRisk = lambda _path: True) -> dict[str, Any]:
@@ -130,7 +128,7 @@ class _Leaving:
 
     def _places(self, code: list[Any], live: list[Any], at: Path) -> list[int | None]:
         """Return where each item of the code stands in the live list: found by its name or the like, else by index."""
-        keys = {key: found for key in _ITEM_KEYS if _numbered(code, key) and (found := _numbered(live, key))}
+        keys = {key: found for key in ITEM_KEYS if _numbered(code, key) and (found := _numbered(live, key))}
 
         def place(index: int, item: Any) -> int | None:
             named = next((found[item[key]] for key, found in keys.items() if item[key] in found), None)

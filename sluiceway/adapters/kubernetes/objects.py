@@ -6,6 +6,9 @@ from typing import Any
 
 Tree = Mapping[str, Any]
 
+SECRET_PARTS = frozenset({"data", "stringData"})
+"""Where the paths of a v1 Secret stop."""
+
 
 def group_of(api_version: str) -> str:
     """Return the API group of an ``apiVersion``; empty for the core group."""

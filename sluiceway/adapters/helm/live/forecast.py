@@ -143,6 +143,7 @@ def _both(first: Change, second: Change) -> Change:
         second,
         changed_keys=sorted_unique((*first.changed_keys, *second.changed_keys)),
         values=tuple(values[path] for path in by_code_unit(values)),
+        edits=tuple(dict.fromkeys((*first.edits, *second.edits))),
         holders=tuple(dict.fromkeys((*first.holders, *second.holders))),
     )
 

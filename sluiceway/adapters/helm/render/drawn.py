@@ -14,8 +14,8 @@ from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Event, Item, Key
 from sluiceway.adapters.helm.plugin.naming import placed
 from sluiceway.adapters.helm.plugin.structured import Entry
-from sluiceway.adapters.kubernetes import fold
 from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, LeftFields
+from sluiceway.adapters.kubernetes.objects import SECRET_PARTS
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path, write_path
@@ -177,13 +177,13 @@ def _marked(node: Any, marks: Mapping[Path, str], at: Path) -> Any:
 
 
 def _holds(item: Item, there: Mapping[str, Any], path: Path) -> bool:
-    places = fold.SECRET_PARTS if item.object.is_secret and path[0] in fold.SECRET_PARTS else path[:1]
+    places = SECRET_PARTS if item.object.is_secret and path[0] in SECRET_PARTS else path[:1]
     return path != NAME and any(_is_value(there, (place, *path[1:])) for place in places)
 
 
 def _told(item: Item, paths: Iterable[Path]) -> list[str]:
     """Write an object with its paths, nothing where there are none. A Secret's are ``data``, as on the row."""
-    cut = (("data",) if item.object.is_secret and path[0] in fold.SECRET_PARTS else path for path in paths)
+    cut = (("data",) if item.object.is_secret and path[0] in SECRET_PARTS else path for path in paths)
     written = sorted_unique(map(write_path, cut))
     return [f"{item.address} ({', '.join(written)})"] if written else []
 

@@ -1,0 +1,108 @@
+"""Both sides of an object compared as a person does it: item with item, and what comes or goes as a whole, once."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from typing import Any
+
+from sluiceway.adapters.kubernetes.list_items import merge_keys, names_of, numbered, paired
+from sluiceway.adapters.kubernetes.objects import SECRET_PARTS, LiveObject, items, mapping
+from sluiceway.model.changes import EditOp
+from sluiceway.model.paths import ItemName, Path, Segment
+from sluiceway.model.trees import MISSING, at_path, same
+
+
+@dataclass(frozen=True, slots=True)
+class Side:
+    """A node on one side, or ``MISSING``: its ``path`` by indexes, and the same with the items that are ``named``."""
+
+    node: Any = field(repr=False)
+    path: Path = ()
+    named: Path = ()
+
+    def below(self, step: Segment, name: str = "") -> "Side":
+        """Return the side one step further in."""
+        return Side(at_path(self.node, (step,)), (*self.path, step), (*self.named, ItemName(name) or step))
+
+
+@dataclass(frozen=True, slots=True)
+class Difference:
+    """One thing that differs. The side that lacks an item has the path of its list."""
+
+    op: EditOp
+    old: Side
+    new: Side
+
+    @property
+    def either(self) -> Side:
+        """The new side, or the old one of what is removed."""
+        return self.old if self.op == "remove" else self.new
+
+
+class Walk:
+    """A walk through two trees of the object ``live``, whose managed fields tell the keys of its lists."""
+
+    def __init__(self, live: LiveObject) -> None:
+        self._live = live
+        self._keys: dict[Path, list[str]] = {}
+
+    def differences(self, old: Side, new: Side) -> Iterator[Difference]:
+        """Yield what differs. Of a Secret no key of its data is told, and no name of an item."""
+        if same(old.node, new.node):
+            return
+        whole = Difference("add" if old.node is MISSING else "remove" if new.node is MISSING else "change", old, new)
+        if not self._is_told_in_parts(whole):
+            yield whole
+        elif isinstance(whole.either.node, list):
+            yield from self._list(old, new)
+        else:
+            for key in {**mapping(old.node), **mapping(new.node)}:
+                yield from self.differences(old.below(key), new.below(key))
+
+    def leaves(self, side: Side) -> Iterator[Side]:
+        """Yield each scalar at or below ``side``."""
+        if isinstance(side.node, dict):
+            for key in side.node:
+                yield from self.leaves(side.below(key))
+        elif isinstance(side.node, list):
+            for item in _items(side, self._names(side.node, side.path)):
+                yield from self.leaves(item)
+        elif side.node is not MISSING:
+            yield side
+
+    def _is_told_in_parts(self, whole: Difference) -> bool:
+        """Follow what comes or goes as long as there is one way only, and up to the items that have names."""
+        node, path = whole.either.node, whole.either.path
+        if not isinstance(node, dict | list) or (self._live.is_secret and not SECRET_PARTS.isdisjoint(path[:1])):
+            return False
+        if whole.op == "change":
+            return type(whole.old.node) is type(node)
+        return len(node) == 1 or bool(self._names(items(node), path))
+
+    def _list(self, old: Side, new: Side) -> Iterator[Difference]:
+        before, after = items(old.node), items(new.node)
+        names = self._names([*before, *after], new.path)
+        pairs = paired(before, after, names)
+        was, now = _items(old, names[: len(before)]), _items(new, names[len(before) :])
+        for at, item in enumerate(was):
+            if at in pairs:
+                yield from self.differences(item, now[pairs[at]])
+            else:
+                yield Difference("remove", item, Side(MISSING, new.path, new.named))
+        order = [pairs[at] for at in sorted(pairs)]
+        for at in sorted(set(range(len(now))).difference(order)):
+            yield Difference("add", Side(MISSING, old.path, old.named), now[at])
+        if order != sorted(order):
+            yield Difference("reorder", old, new)
+
+    def _names(self, listed: list[Any], at: Path) -> list[str]:
+        if self._live.is_secret:
+            return []
+        anywhere = tuple(0 if isinstance(step, int) else step for step in at)
+        if anywhere not in self._keys:
+            self._keys[anywhere] = merge_keys(self._live, anywhere)
+        return names_of(listed, at, self._keys[anywhere])
+
+
+def _items(side: Side, names: list[str]) -> list[Side]:
+    called = numbered(names)
+    return [side.below(at, next(called, "")) for at in range(len(items(side.node)))]

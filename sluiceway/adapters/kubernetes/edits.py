@@ -1,0 +1,112 @@
+"""The lines of a row, made from both sides of an object: each field that is added, changed or removed."""
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
+from itertools import islice, product
+from typing import Any, Literal
+
+from sluiceway.adapters.kubernetes.differences import Difference, Side, Walk
+from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
+from sluiceway.model.changes import Change, Edit, EditOp, ShownValue
+from sluiceway.model.order import naturally, sorted_unique
+from sluiceway.model.paths import Path, ancestors, write_path
+from sluiceway.model.shown import readable_value
+from sluiceway.model.trees import MISSING
+
+Of = Literal["before", "after", "both"]
+"""The tree whose lists the indexes in some keys count; ``both`` where the two were compared index by index."""
+
+_MOST_SPELLINGS = 16
+_UNDONE: dict[EditOp, EditOp] = {"add": "remove", "remove": "add"}
+
+
+class Edits:
+    """All that differs between the trees ``before`` and ``after`` a deploy of the object ``live``.
+
+    ``live`` tells whether it is a Secret and, where it has managed fields, the keys of its lists.
+    """
+
+    def __init__(
+        self, live: LiveObject, before: Any, after: Any, shows: Callable[[str], bool] = lambda _path: False
+    ) -> None:
+        self._walk, self._secret, self._shows = Walk(live), live.is_secret, shows
+        found = self._walk.differences(Side(before), Side(after))
+        self._found = sorted(found, key=lambda one: (naturally(write_path(one.either.named)), one.op != "remove"))
+
+    def all(self, keys: Iterable[str]) -> tuple[Edit, ...]:
+        """Return every edit; the changed ``keys`` are shared out among them."""
+        shared = self._shared(keys, "both")
+        return tuple(self._edit(one, shared.get(number, ())) for number, one in enumerate(self._found))
+
+    def at(self, keys: Iterable[str], of: Of) -> tuple[Edit, ...]:
+        """Return only the edits at ``keys``: for trees that differ in more than what is to be told."""
+        return tuple(self._edit(self._found[number], own) for number, own in sorted(self._shared(keys, of).items()))
+
+    def held(self, change: Change, of: Of) -> Change:
+        """Return ``change`` with the edits that each of its holders holds."""
+        return replace(change, holders=tuple(replace(it, edits=self.at(it.keys, of)) for it in change.holders))
+
+    def drift(self, change: Change, of: Of) -> Change:
+        """Return drift with what was done outside the code: the opposite of what the deploy does, without values."""
+
+        def undone(keys: Sequence[str]) -> tuple[Edit, ...]:
+            return tuple(replace(it, op=_UNDONE.get(it.op, it.op), values=()) for it in self.at(keys, of))
+
+        holders = tuple(replace(it, edits=undone(it.keys)) for it in change.holders)
+        return replace(change, edits=undone(change.changed_keys), holders=holders)
+
+    def shown_by_name(self) -> Iterator[ShownValue]:
+        """Yield the values that only a glob with the name of an item lets out, at their paths by index."""
+        for one in self._found:
+            for side, value in self._values(one):
+                if not self._shows(path := write_path(side.path)):
+                    yield replace(value, path=path)
+
+    def _shared(self, keys: Iterable[str], of: Of) -> dict[int, list[str]]:
+        """Return the keys of each difference: those at, in or around it; else those that it shifts in its list."""
+        at: dict[str, set[int]] = defaultdict(set)
+        around: dict[str, set[int]] = defaultdict(set)
+        shifts: dict[str, int] = {}
+        for number, one in enumerate(self._found):
+            is_item = one.op != "change" and isinstance(one.either.path[-1], int)
+            for side in {"before": [one.old], "after": [one.new], "both": [one.old, one.new]}[of]:
+                places = list(ancestors(write_path(side.path)))
+                for place in places:
+                    around[place].add(number)
+                if one.op == "reorder" or (is_item and side.node is MISSING):
+                    shifts.setdefault(places[0], number)
+                else:
+                    at[places[0]].add(number)
+        shared: dict[int, list[str]] = defaultdict(list)
+        for key in keys:
+            own = around[key].union(*(at.get(place, ()) for place in ancestors(key)))
+            for number in own or [shifts[place] for place in ancestors(key) if place in shifts][:1]:
+                shared[number].append(key)
+        return shared
+
+    def _edit(self, one: Difference, keys: Iterable[str]) -> Edit:
+        side = one.either
+        has_parts = one.op != "change" and isinstance(side.path[-1], str) and not self._secret
+        parts = sorted_unique(mapping(side.node) if has_parts else ())
+        values = tuple(value for _, value in self._values(one))
+        return Edit(one.op, write_path(side.named), sorted_unique(keys), values, parts)
+
+    def _values(self, one: Difference) -> Iterator[tuple[Side, ShownValue]]:
+        """Each side must be let out at its own place: an index names another item once the list has shifted."""
+        if self._secret or one.op == "reorder":
+            return
+        old, new = ({it.path[len(side.path) :]: it for it in self._walk.leaves(side)} for side in (one.old, one.new))
+        for below, leaf in {**old, **new}.items():
+            sides = [
+                whole if not below else it.get(below, Side(MISSING)) for whole, it in ((one.old, old), (one.new, new))
+            ]
+            allowed = all(side.node is MISSING or any(map(self._shows, _spellings(side))) for side in sides)
+            if allowed and (value := readable_value(write_path(leaf.named), sides[0].node, sides[1].node)):
+                yield leaf, value
+
+
+def _spellings(side: Side) -> Iterator[str]:
+    """Return the ways to write a path: each item by its index or by its name."""
+    mixed: Iterable[Path] = product(*map(dict.fromkeys, zip(side.path, side.named, strict=True)))
+    return map(write_path, {side.named, *islice(mixed, _MOST_SPELLINGS)})

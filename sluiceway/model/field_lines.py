@@ -1,0 +1,163 @@
+"""The lines below an object, as every report and the dashboard draw them: its fields, and who holds them."""
+
+import re
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from itertools import groupby
+
+from sluiceway.model.aligning import shared_start
+from sluiceway.model.changes import Change, Edit, Holder
+from sluiceway.model.order import naturally, sorted_unique
+from sluiceway.model.paths import POD_SPEC, ancestors, write_path
+from sluiceway.model.rows import Row
+from sluiceway.model.words import holder, value
+
+FORCES = "forces the replace"
+
+_SIGNS = {"add": "+", "change": "~", "remove": "-", "reorder": "~"}
+_DONE = {"add": "added", "change": "changed", "remove": "removed", "reorder": "reordered"}
+"""Drift is told in words: a sign would be read as what the deploy does, which is the opposite."""
+
+_LONG = 48
+"""Characters. A start of this length that neighbours share is said once, above them."""
+_MOST_PARTS = 6
+_STEP = re.compile(r'(?:\[(?:"(?:\\"|[^"])*+"?|[^\]])*+\]?|[^.])++\.?|\.')
+
+Remark = tuple[str, str]
+"""Words of ours, and the text from outside that follows them; either may be empty."""
+
+
+@dataclass(frozen=True, slots=True)
+class FieldLine:
+    """One line: a ``word`` or a ``sign`` of ours, then ``name`` and ``value``, which come from outside."""
+
+    name: str
+    sign: str = ""
+    word: str = ""
+    value: str | None = None
+    remarks: tuple[Remark, ...] = ()
+    below: tuple["FieldLine", ...] = ()
+
+
+def changes_of(row: Row) -> list[Change]:
+    """Return the changes of a row without the holders of whom its drift says the same."""
+    said = {(it.address, held.manager, key) for it in row.drift or () for held in it.holders for key in held.keys}
+
+    def unsaid(change: Change) -> Iterator[Holder]:
+        for held in change.holders:
+            if not held.keys or any((change.address, held.manager, key) not in said for key in held.keys):
+                yield held
+
+    return [replace(it, holders=tuple(unsaid(it))) if said and it.tracking != "import" else it for it in row.changes]
+
+
+def object_remarks(change: Change) -> Iterator[Remark]:
+    """Yield what stands behind the name of an object."""
+    if change.previous_address:
+        yield "was", change.previous_address
+    if change.tracking == "import" and change.holders:
+        yield "from", _managers(change.holders)
+    elif of_no_field := [held for held in change.holders if not held.keys]:
+        yield "held by", _managers(of_no_field)
+    if change.unchecked:
+        yield "not checked yet", ""
+
+
+def change_lines(change: Change) -> list[FieldLine]:
+    """Return what a deploy does to the fields of an object. A key that no edit stands for has a line without a sign."""
+    shown = {item.path: value(item) for item in change.values}
+    keys = _unexplained(change.changed_keys if change.edits else (*change.changed_keys, *shown), change.edits)
+    lines = [(_line(edit), edit.keys) for edit in change.edits]
+    lines += [(FieldLine(key, value=shown.get(key)), (key,)) for key in keys]
+    held = _holders(change)
+    if change.tracking != "import":
+        lines += [(FieldLine(path), ()) for path in sorted_unique(held.keys() - {line.name for line, _ in lines})]
+    forcing = set(change.replace_keys)
+
+    def remarked(line: FieldLine, own: Sequence[str]) -> FieldLine:
+        forces = [] if forcing.isdisjoint(own) else [(FORCES, "")]
+        holds = [("held by", _managers(held[line.name]))] if line.name in held else []
+        return replace(line, remarks=(*line.remarks, *forces, *holds))
+
+    return _shortened(remarked(line, own) for line, own in lines)
+
+
+def drift_lines(change: Change) -> list[FieldLine]:
+    """Return what was done to the fields of an object outside the code, below each holder what it holds."""
+    lines = [FieldLine(holder(it), word="by", below=tuple(_done(it.edits, it.keys))) for it in change.holders]
+    rest = set(change.changed_keys).difference(*(held.keys for held in change.holders))
+    return [
+        *lines,
+        *_done([edit for edit in change.edits if rest.issuperset(edit.keys)], _unexplained(rest, change.edits)),
+    ]
+
+
+def count(lines: Iterable[FieldLine]) -> int:
+    """Return how many fields ``lines`` name."""
+    return sum(count(line.below) or 1 for line in lines)
+
+
+def bracketed(remarks: Iterable[Remark], inert: Callable[[str], str]) -> str:
+    """Return each remark in brackets behind a blank; ``inert`` writes what comes from outside."""
+    return "".join(f" ({' '.join(filter(None, (ours, text and inert(text))))})" for ours, text in remarks)
+
+
+def as_markdown(lines: Iterable[FieldLine], code: Callable[[str], str], depth: int = 1) -> Iterator[str]:
+    """Yield a list. The sign stands in the code span: outside it, ``+`` and ``-`` would begin another list."""
+    for line in lines:
+        name = code(f"{line.sign} {line.name}" if line.sign else line.name)
+        shown = "" if line.value is None else f": {code(line.value)}"
+        yield f"{'  ' * depth}- {line.word and f'{line.word} '}{name}{shown}{bracketed(line.remarks, code)}"
+        yield from as_markdown(line.below, code, depth + 1)
+
+
+def _managers(holders: Iterable[Holder]) -> str:
+    return ", ".join(sorted_unique(held.manager for held in holders))
+
+
+def _holders(change: Change) -> dict[str, list[Holder]]:
+    """Return who holds each path; nothing where the object's own line names the only one."""
+    found: dict[str, list[Holder]] = defaultdict(list)
+    if change.tracking != "import" or len({held.manager for held in change.holders}) > 1:
+        for held in change.holders:
+            for path in (*(edit.path for edit in held.edits), *_unexplained(held.keys, held.edits)):
+                found[path].append(held)
+    return found
+
+
+def _unexplained(keys: Iterable[str], edits: Iterable[Edit]) -> list[str]:
+    return sorted(sorted_unique(set(keys).difference(*(edit.keys for edit in edits))), key=naturally)
+
+
+def _line(edit: Edit) -> FieldLine:
+    """Return the line of an edit; of a subtree it names the values that may be shown, and the other parts."""
+    shown = {item.path.removeprefix(edit.path).removeprefix("."): value(item) for item in edit.values}
+    own = shown.pop("", None)
+    said = {place for path in shown for place in ancestors(path)}
+    parts = [part for part in edit.parts if write_path((part,)) not in said]
+    if len(parts) > _MOST_PARTS:
+        parts[_MOST_PARTS - 1 :] = [f"and {len(parts) - _MOST_PARTS + 1} more"]
+    inside = ", ".join([*(f"{path}: {text}" for path, text in shown.items()), *parts])
+    remarks = [("in another order", "")] if edit.op == "reorder" else [("", inside)] if inside else []
+    return FieldLine(edit.path, _SIGNS[edit.op], value=own, remarks=tuple(remarks))
+
+
+def _done(edits: Sequence[Edit], keys: Iterable[str]) -> list[FieldLine]:
+    lines = [FieldLine(edit.path, word=_DONE[edit.op]) for edit in edits]
+    return _shortened([*lines, *map(FieldLine, _unexplained(keys, edits))])
+
+
+def _shortened(lines: Iterable[FieldLine]) -> list[FieldLine]:
+    """Leave out the way to a pod's containers and volumes, and say any other long start once."""
+    short = (replace(it, name=re.sub(f"^{POD_SPEC}", "", it.name)) if it.sign or it.word else it for it in lines)
+    found: list[FieldLine] = []
+    for _, neighbours in groupby(short, key=lambda line: line.name[:_LONG]):
+        group = list(neighbours)
+        ways = [_STEP.findall(line.name)[:-1] for line in group]
+        start = "".join(ways[0][: shared_start(*ways)])
+        if len(group) > 1 and len(start) >= _LONG:
+            below = tuple(replace(line, name=line.name.removeprefix(start)) for line in group)
+            group = [FieldLine(start.removesuffix("."), word="in", below=below)]
+        found += group
+    return found
