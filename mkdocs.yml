@@ -65,6 +65,7 @@ nav:
   - Reference:
       - configuration.md
       - command-line.md
+      - init.md
       - terminal.md
       - json.md
       - reports.md

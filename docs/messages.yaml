@@ -315,6 +315,7 @@ problems:
             steps:
               - uses: actions/checkout@v6
               - uses: your-org/sluiceway@main
+              - uses: your-org/sluiceway@main
   - says: "Advice, which stops nothing. The default branch of this repo is `trunk`:"
     files:
       .git/HEAD: "ref: refs/heads/trunk\n"

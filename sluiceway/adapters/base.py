@@ -128,12 +128,20 @@ class FileProblem:
 class Proposal:
     """A stack that an adapter finds in the files of a repo that has no ``sluiceway.yaml`` yet.
 
-    ``options`` are as the file spells them; ``unsure`` says which of them a person has to look at, and why.
+    ``options`` are as the file spells them; ``unsure`` says what a person has to look at, one thing a line.
+    ``explained`` are lines on the options, which the file holds once for all stacks. ``applications`` are the names of
+    what it deploys: where another tool has one of them too, that is said. With a reason in ``left_out`` it is no
+    stack, and only named in a comment.
     """
 
     path: str
     options: Mapping[str, Any]
     unsure: str = ""
+    name: str = ""
+    depends_on: tuple[str, ...] = ()
+    explained: tuple[str, ...] = ()
+    applications: frozenset[str] = frozenset()
+    left_out: str = ""
 
 
 @runtime_checkable

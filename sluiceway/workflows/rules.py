@@ -63,8 +63,8 @@ def tell(workflow: Workflow, branch: Callable[[], str | None]) -> Told:
         teller.problem(
             (), "has no `on`, without which nothing starts it: docs/dashboard.md shows which events it takes"
         )
+    _tell_placeholder(teller, workflow)
     for step in workflow.steps:
-        _tell_placeholder(teller, step)
         _tell_environment(teller, workflow, step)
     _tell_strangers(teller, workflow)
     for job in dict.fromkeys(step.job for step in workflow.steps):
@@ -74,10 +74,15 @@ def tell(workflow: Workflow, branch: Callable[[], str | None]) -> Told:
     return teller.told
 
 
-def _tell_placeholder(teller: _Teller, step: Step) -> None:
-    if step.uses.lower().startswith(PLACEHOLDER):
-        words = f"`{printable(step.uses)}` stands for the repository that holds Sluiceway's action: write yours"
-        teller.problem((*step.path, "uses"), f"{words} there, as OWNER/NAME@REF")
+def _tell_placeholder(teller: _Teller, workflow: Workflow) -> None:
+    """Tell of it once, however many steps have it: it is one thing to fill in."""
+    steps = [step for step in workflow.steps if step.uses.lower().startswith(PLACEHOLDER)]
+    if not steps:
+        return
+    first, *others = steps
+    also = "".join(f" and in line {position_of(workflow.root, (*step.path, 'uses')).line}" for step in others)
+    words = f"`{printable(first.uses)}` stands for the repository that holds Sluiceway's action: write yours"
+    teller.problem((*first.path, "uses"), f"{words} there{also}, as OWNER/NAME@REF")
 
 
 def _tell_strangers(teller: _Teller, workflow: Workflow) -> None:

@@ -55,14 +55,16 @@ def test_what_is_shipped_passes_as_soon_as_the_action_is_named(tmp_path: Path, t
 
 
 @pytest.mark.parametrize("name", ["dashboard", "dashboard-many"])
-def test_the_placeholder_is_found_wherever_it_stands(name: str) -> None:
+def test_the_placeholder_is_one_problem_that_names_each_line(name: str) -> None:
     text = (ROOT / "examples" / name / WORKFLOW).read_text("utf-8")
     found = check_workflows(ROOT / "examples" / name, lambda: "main")
     lines = [number for number, line in enumerate(text.splitlines(), 1) if ACTION in line]
     assert len(lines) > 1
-    assert ([one.line for one in found.problems], found.advice) == (lines, ())
+    assert ([one.line for one in found.problems], found.advice) == (lines[:1], ())
+    also = "".join(f" and in line {line}" for line in lines[1:])
     assert found.problems[0].problem == (
-        f"`{ACTION}` stands for the repository that holds Sluiceway's action: write yours there, as OWNER/NAME@REF"
+        f"`{ACTION}` stands for the repository that holds Sluiceway's action: write yours "
+        f"there{also}, as OWNER/NAME@REF"
     )
 
 

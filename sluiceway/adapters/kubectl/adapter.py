@@ -78,6 +78,6 @@ class KubectlAdapter:
 
     def reads(self, stack: Stack, root: Path) -> tuple[str, ...]:
         """Return what the stack's kustomization reads outside of its directory."""
-        from sluiceway.adapters.kubectl.proposals import reads
+        from sluiceway.adapters.kubectl.inputs import reads
 
         return reads(stack, root)

@@ -64,7 +64,7 @@ class Bases:
     def _entry(self, directory: Path, root: Path, file: str, key: str, entry: str) -> None:
         path = directory / entry
         if not _exists(path):
-            if _looks_remote(entry):
+            if looks_remote(entry):
                 self.remote.append(f"{file} ({key})")
             return
         if outside(path, root):
@@ -117,7 +117,8 @@ def _exists(path: Path) -> bool:
         return False
 
 
-def _looks_remote(entry: str) -> bool:
+def looks_remote(entry: str) -> bool:
+    """Tell whether an entry of a kustomization that names no file names something to fetch."""
     host, slash, _rest = entry.partition("/")
     return "://" in entry or entry.startswith("git@") or "?ref=" in entry or bool(slash and "." in host.strip("."))
 

@@ -9,18 +9,16 @@ from contextlib import suppress
 from dataclasses import dataclass
 from importlib.resources import files
 from pathlib import Path
-from typing import Any
 
 import yaml
 
-from sluiceway.adapters.base import Proposal, Proposes
-from sluiceway.adapters.registry import find_adapter, known_tools
 from sluiceway.checkout import default_branch, top_of
 from sluiceway.commands.copies import write_whole
+from sluiceway.commands.dashboard.first_config import config_text
+from sluiceway.commands.dashboard.proposing import Proposed, proposed
 from sluiceway.commands.output import Output
 from sluiceway.commands.settings import Exit, Settings, UsageProblem
 from sluiceway.config.file import NAMES
-from sluiceway.model.stacks import Stack
 from sluiceway.reports.words import number, visible
 
 WORKFLOW = ".github/workflows/sluiceway.yml"
@@ -33,25 +31,6 @@ _ACTION = re.compile(r"[A-Za-z0-9][A-Za-z0-9-]*/[A-Za-z0-9._-]+@[A-Za-z0-9._/-]+
 _PLAIN_BRANCH = re.compile(r"[A-Za-z][A-Za-z0-9._/-]*")
 _PATTERN = re.compile(r"[!+?*\[\]\\]")
 """What a filter of branches doesn't take as it is."""
-_HEAD = """\
-# What Sluiceway previews and deploys. `sluiceway check` tells what is wrong with this file, `sluiceway stacks` what it
-# declares, `sluiceway preview` what a deploy would change. All keys: docs/configuration.md of Sluiceway.
-"""
-_EXAMPLE = """\
-# Nothing here looks like a stack. Declare one like this, in place of the line below:
-# stacks:
-#   - path: app # a directory of manifests, or a kustomization
-#     tool: kubectl
-#     options: {namespace: shop}
-"""
-_TAIL = """
-# Who may deploy by a tick on the dashboard: everyone with write access to the repo. It can be narrowed.
-# tickers: maintain
-
-# Files that belong to no stack: a push that changes only these previews nothing.
-scan:
-  unrelated: ["**/*.md", "**/.github/**"]
-"""
 
 
 def run(settings: Settings, output: Output, *, force: bool, action: str | None) -> int:
@@ -76,7 +55,7 @@ def run(settings: Settings, output: Output, *, force: bool, action: str | None) 
     proposals = proposed(root)
     config = Target(root, next((name for name in NAMES if name in there), NAMES[0]))
     _write(
-        {config: config_text(root, proposals), workflow: workflow_text(action, branch or BRANCH, below)},
+        {config: config_text(proposals), workflow: workflow_text(action, branch or BRANCH, below)},
     )
     _tell(output, [config, workflow], proposals, named=action is not None, branch=branch)
     return Exit.DONE
@@ -105,17 +84,6 @@ class Target:
         return os.path.lexists(self.path)
 
 
-def proposed(root: Path) -> list[tuple[str, Proposal]]:
-    """Return the stacks that the files look like, each with its tool, by path; one directory is one tool's."""
-    found: dict[str, tuple[str, Proposal]] = {}
-    for tool in known_tools():
-        adapter = find_adapter(tool)
-        proposals: list[Proposal] = adapter.propose(root) if isinstance(adapter, Proposes) else []
-        for proposal in proposals:
-            found.setdefault(proposal.path, (tool, proposal))
-    return [found[path] for path in sorted(found)]
-
-
 def workflow_text(action: str | None = None, branch: str = BRANCH, root: str = ".") -> str:
     """Return the workflow; ``branch`` is the one whose pushes it scans, ``root`` where ``sluiceway.yaml`` is."""
     text = files("sluiceway.commands.dashboard").joinpath("template", "workflow.yml").read_text(encoding="utf-8")
@@ -133,36 +101,6 @@ def _branch(name: str) -> str:
     if _PLAIN_BRANCH.fullmatch(name) and yaml.safe_load(name) == name:
         return name
     return json.dumps(_PATTERN.sub(r"\\\g<0>", name), ensure_ascii=False)
-
-
-def config_text(root: Path, proposals: Sequence[tuple[str, Proposal]]) -> str:
-    """Return a ``sluiceway.yaml``; a stack that ``check`` would refuse stands in it as a comment that says why."""
-    entries = [(_entry(tool, proposal), _refused(root, tool, proposal)) for tool, proposal in proposals]
-    parts = [_commented(entry, problem) if problem else entry for entry, problem in entries]
-    stacks = "stacks:\n" if any(not problem for _entry, problem in entries) else "stacks: []\n"
-    return f"{_HEAD}{'' if parts else _EXAMPLE}{stacks}{''.join(parts)}{_TAIL}"
-
-
-def _refused(root: Path, tool: str, proposal: Proposal) -> str:
-    adapter = find_adapter(tool)
-    stack = Stack(proposal.path, proposal.path, tool, proposal.options)
-    problems = adapter.check_files(stack, root) if adapter else []
-    return problems[0].problem if problems else ""
-
-
-def _entry(tool: str, proposal: Proposal) -> str:
-    keys: dict[str, Any] = {"path": proposal.path, "tool": tool}
-    if proposal.options:
-        keys["options"] = dict(proposal.options)
-    text = yaml.safe_dump([keys], sort_keys=False, allow_unicode=True)
-    return "".join(
-        f"  {line}\n" for line in [*([f"# Look: {proposal.unsure}."] if proposal.unsure else []), *text.splitlines()]
-    )
-
-
-def _commented(entry: str, problem: str) -> str:
-    lines = [f"  # Left out: {visible(problem)}", *(f"  # {line[2:]}" for line in entry.splitlines())]
-    return "".join(f"{line}\n" for line in lines)
 
 
 def _write(texts: Mapping[Target, str]) -> None:
@@ -209,24 +147,27 @@ def _unwritten(path: Path, error: OSError) -> UsageProblem:
 def _tell(
     output: Output,
     targets: Sequence[Target],
-    proposals: Sequence[tuple[str, Proposal]],
+    proposals: Proposed,
     *,
     named: bool,
     branch: str | None,
 ) -> None:
     for target in targets:
         output.text(f"Wrote {target.shown}\n")
-    output.text(f"\n{number(len(proposals), 'stack')} found. Next:\n")
     shown, workflow = (target.shown for target in targets)
     unsure = f"Which branch is the default one can't be told here: if it isn't {BRANCH}, put its name in {workflow}."
     root = os.path.relpath(targets[0].base)
     at = "" if root == "." else f" --root {shlex.quote(visible(root))}"
-    first = "Look at" if proposals else "Declare your stacks in"
+    count = sum(not one.left_out for _tool, one in proposals)
+    left_out = f"; {shown} says what was left out, and why" if count < len(proposals) else ""
+    output.text(f"\n{number(count, 'stack')} found{left_out}.\n")
+    first = "look through" if count else "declare your stacks in"
+    output.text(f"Next: {first} {shown}, then run `sluiceway preview{at}`. It changes nothing.\n")
+    output.text("\nFor the dashboard on GitHub:\n")
     steps = [
         *([] if named else [f"In {workflow}, put the repository that holds Sluiceway's action in place of {ACTION}."]),
-        f"{first} {shown}, and run `sluiceway check{at}` and `sluiceway preview{at}`.",
         *([] if branch else [unsure]),
         f"Give the job in {workflow} its tools and its cluster.",
-        "Commit both. The first run makes the dashboard issue.",
+        f"Run `sluiceway check{at}`, and commit both files. The first run makes the dashboard issue.",
     ]
     output.text("".join(f"  {number}. {step}\n" for number, step in enumerate(steps, 1)))

@@ -1,5 +1,7 @@
 from pathlib import Path
 
+import pytest
+
 from sluiceway.adapters.helm.chart.proposals import propose, reads
 from sluiceway.model.stacks import Stack
 
@@ -18,24 +20,36 @@ def test_a_release_for_each_chart_that_stands_for_itself(tmp_path: Path) -> None
     with (tmp_path / "charts/shared/Chart.yaml").open("a") as file:
         file.write("type: library\n")
     (tmp_path / "charts/web/values-prod.yaml").write_text("a: 1\n")
-    (found,) = propose(tmp_path)
+    (found,) = [one for one in propose(tmp_path) if not one.left_out]
     assert found.path == "charts/web"
     assert found.options == {
         "release": "web",
         "namespace": "web",
         "chart": "./",
         "valuesFiles": ["values-prod.yaml"],
+        "createNamespace": True,
     }
-    assert found.unsure == "the release's name, its namespace and its values file are guessed"
 
 
-def test_of_several_values_files_the_first_is_a_guess_that_is_said(tmp_path: Path) -> None:
+@pytest.mark.parametrize(
+    "form", ["values-{}.yaml", "values.{}.yml", "{}-values.yaml", "values/{}.yaml", "envs/{}/values.yaml"]
+)
+def test_each_environment_is_a_release_in_a_namespace_of_its_own(tmp_path: Path, form: str) -> None:
     chart(tmp_path, "web")
-    for name in ("staging", "prod"):
-        (tmp_path / f"web/values-{name}.yaml").write_text("a: 1\n")
-    (found,) = propose(tmp_path)
-    assert found.options["valuesFiles"] == ["values-prod.yaml"]
-    assert found.unsure.endswith("its values file are guessed, the first of 2: each may be a release of its own")
+    for name in (form.format("staging"), form.format("prod"), "values-ha.yaml", "values.yaml"):
+        (tmp_path / "web" / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / "web" / name).write_text("a: 1\n")
+    assert [(one.name, one.options["namespace"], one.options["valuesFiles"]) for one in propose(tmp_path)] == [
+        (name, f"web-{name}", [form.format(name)]) for name in ("prod", "staging")
+    ]
+
+
+def test_a_chart_is_proposed_once_and_also_where_its_example_depends_on_it(tmp_path: Path) -> None:
+    chart(tmp_path, "web")
+    chart(tmp_path, "packaging/web")
+    chart(tmp_path, "examples/shop", "../../web")
+    left_out = {one.path: one.left_out for one in propose(tmp_path)}
+    assert (left_out["web"], left_out["packaging/web"]) == ("", "the same chart name as web")
 
 
 def test_what_a_release_reads_elsewhere_is_claimed(tmp_path: Path) -> None:

@@ -2,39 +2,35 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.kubectl.proposals import propose, reads
-from sluiceway.model.stacks import Stack
+from sluiceway.adapters.base import Proposal
+from sluiceway.adapters.kubectl.proposals import propose
+from tests.adapters.kubectl.test_inputs import write
 
 
-def write(root: Path, name: str, text: str = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n") -> None:
-    (root / name).parent.mkdir(parents=True, exist_ok=True)
-    (root / name).write_text(text)
+def manifest(kind: str, name: str, namespace: str = "", version: str = "v1") -> str:
+    return f"---\napiVersion: {version}\nkind: {kind}\nmetadata: {{name: '{name}', namespace: '{namespace}'}}\n"
 
 
-def test_what_a_kustomization_reads_elsewhere_is_claimed_through_its_bases(tmp_path: Path) -> None:
-    write(tmp_path, "over/kustomization.yaml", "resources: [../base, own.yaml]\npatches: [{path: ../patches/p.yaml}]\n")
-    write(tmp_path, "over/own.yaml")
-    write(tmp_path, "patches/p.yaml")
-    write(tmp_path, "base/kustomization.yml", "configMapGenerator: [{name: a, files: [key=../files/a.txt]}]\n")
-    write(tmp_path, "files/a.txt", "a")
-    stack = Stack("over", "over", "kubectl")
-    assert {"base/**", "patches/p.yaml", "files/a.txt"} <= set(reads(stack, tmp_path))
-    assert reads(Stack("patches", "patches", "kubectl"), tmp_path) == ()
+def app(name: str = "web", namespace: str = "") -> str:
+    return (
+        manifest("Service", name, namespace)
+        + manifest("Deployment", name, namespace, "apps/v1")
+        + "spec:\n  selector: {}\n"
+    )
 
 
-def test_what_a_push_took_away_is_claimed_by_its_name(tmp_path: Path) -> None:
-    write(tmp_path, "over/kustomization.yaml", "resources: [../gone, ../other/gone.yaml, own-gone.yaml]\n")
-    write(tmp_path, "other/all.yaml")
-    found = set(reads(Stack("over", "over", "kubectl"), tmp_path))
-    assert found == {"gone", "gone/**", "other/gone.yaml", "other/gone.yaml/**"}
+def found(root: Path, files: dict[str, str]) -> tuple[dict[str, Proposal], dict[str, str]]:
+    """Return the stacks, and why each other path is left out. A name that ends in a slash is a kustomization."""
+    for name, text in files.items():
+        write(root, f"{name}kustomization.yaml" if name.endswith("/") else name, text)
+    every = propose(root)
+    return {one.path: one for one in every if not one.left_out}, {
+        one.path: one.left_out for one in every if one.left_out
+    }
 
 
-def test_circles_and_what_leads_out_of_the_repo_are_not_followed(tmp_path: Path) -> None:
-    root = tmp_path / "repo"
-    write(root, "a/kustomization.yaml", "resources: [../b, ../../outside, https://example.com/x]\n")
-    write(root, "b/kustomization.yaml", "resources: [../a]\n")
-    write(tmp_path, "outside/kustomization.yaml", "resources: []\n")
-    assert set(reads(Stack("a", "a", "kubectl"), root)) == {"b/**"}
+BASE = {"base/": "resources: [web.yaml]", "base/web.yaml": app()}
+SHOP = manifest("Namespace", "shop")
 
 
 def test_plain_manifests_are_proposed_and_values_and_charts_are_not(tmp_path: Path) -> None:
@@ -69,7 +65,111 @@ def test_files_for_a_program_are_no_manifests(tmp_path: Path, version: str, kind
     assert [one.path for one in propose(tmp_path)] == ["app"]
 
 
-def test_a_kustomization_that_sets_the_namespace_needs_no_second_look(tmp_path: Path) -> None:
-    write(tmp_path, "a/kustomization.yaml", "namespace: shop\nresources: [all.yaml]\n")
-    write(tmp_path, "b/kustomization.yaml", "resources: [all.yaml]\n")
-    assert [bool(one.unsure) for one in propose(tmp_path)] == [False, True]
+@pytest.mark.parametrize("name", [".linter.yml", "linter.yml", "tools/.linter.yml"])
+def test_the_settings_of_an_unknown_program_are_no_stack(tmp_path: Path, name: str) -> None:
+    assert found(tmp_path, {name: manifest("Config", "a", version="linter.example/v1")}) == ({}, {})
+
+
+def test_every_environment_is_a_stack_and_no_part_of_one(tmp_path: Path) -> None:
+    files = {
+        "overlays/test/": "{resources: [../../base], namePrefix: test-}",
+        "overlays/dev/": "{resources: [../../base], namespace: dev, patches: [{path: ../../tweaks/a.yaml}]}",
+        "overlays/staging/": "resources: [../../base]",
+        "overlays/prod/": "resources: [../staging]",
+        "overlays/prod-ha/": "resources: [../../base]",
+        "tweaks/a.yaml": app(),
+        "unused/": "{kind: Component, resources: [a.yaml]}",
+        "unused/a.yaml": app("cache"),
+    }
+    stacks, left_out = found(tmp_path, BASE | files)
+    assert {path: one.unsure.partition(":")[0] for path, one in stacks.items()} == {
+        "overlays/dev": "needs the namespace dev in the cluster",
+        "overlays/prod": "",
+        "overlays/staging": "shares objects with overlays/prod",
+        "overlays/test": "",
+    }
+    assert list(left_out) == ["base", "overlays/prod-ha", "tweaks", "unused"]
+    assert stacks["overlays/dev"].options == {"prune": True, "forceConflicts": True}
+
+
+@pytest.mark.parametrize("sample", ["test", "docs", "examples", "hack", "config/samples", "src/smoke-tests", "e2e"])
+def test_samples_count_only_where_there_is_nothing_else(tmp_path: Path, sample: str) -> None:
+    assert list(found(tmp_path, {f"{sample}/one/a.yaml": app()})[0]) == [f"{sample}/one"]
+    stacks, left_out = found(tmp_path, BASE | {"tests/": "resources: [../base]"})
+    assert (list(stacks), list(left_out)) == (["base"], [sample])
+
+
+@pytest.mark.parametrize("path", ["apps/docs", "k8s/test", "envs/test", "latest"])
+def test_what_only_sounds_like_a_sample_is_a_stack(tmp_path: Path, path: str) -> None:
+    assert path in found(tmp_path, {f"{path}/a.yaml": app("other"), "k8s/prod/a.yaml": app()})[0]
+
+
+def test_of_files_that_are_alternatives_one_is_the_stack(tmp_path: Path) -> None:
+    stacks, left_out = found(
+        tmp_path, {"m/core.yaml": app(), "m/install.yaml": app() + app("ui"), "m/ha/a.yaml": app()}
+    )
+    assert list(stacks) == ["m/install.yaml"]
+    assert left_out == dict.fromkeys(["m/core.yaml", "m/ha"], "alternatives to m/install.yaml")
+
+
+def test_manifests_among_other_files_are_stacks_by_themselves(tmp_path: Path) -> None:
+    assert list(found(tmp_path, {"compose.yaml": "services: {}", "k8s.yaml": app()})[0]) == ["k8s.yaml"]
+
+
+def test_a_file_of_comments_does_not_split_a_directory(tmp_path: Path) -> None:
+    assert list(found(tmp_path, {"a/off.yaml": "\ufeff# later\r\n---\r\n", "a/web.yaml": app()})[0]) == ["a"]
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "why"),
+    [
+        ("b.yaml", manifest("ConfigMap", "a"), "one object stands twice"),
+        ("b.yaml", app() + "  image: web:${TAG}\n", "b.yaml is a template"),
+        ("b.yaml", app() + "  replicas: {{ count }}\n", "b.yaml is a template"),
+        ("b.yaml", manifest("Deployment", "a", version="apps/v1"), "b.yaml is a patch"),
+        ("b.yaml", manifest("Secret", "a") + "sops: {}\n", "b.yaml is encrypted"),
+        ("b.yaml", manifest("Ingress", "a", version="extensions/v1beta1"), "no longer serves"),
+        ("b.yaml", manifest("Secret", "a") + "data: [\n", "b.yaml can't be read as YAML"),
+        ("", "resources: [a.yaml, gone.yaml]", "not in the repo"),
+        ("", "secretGenerator: [{name: a, envs: [.env]}]", "not in the repo"),
+        ("", "helmCharts: [{name: a}]", "helmCharts"),
+        ("", "resources: [", "no objects"),
+        ("", "resources: [.]", "parts of"),
+    ],
+)
+def test_what_cannot_be_applied_is_left_out_with_its_reason(tmp_path: Path, name: str, text: str, why: str) -> None:
+    stacks, left_out = found(tmp_path, {"app/a.yaml": manifest("ConfigMap", "a"), f"app/{name}": text})
+    assert not stacks
+    assert why in left_out["app"]
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"k8s/common/a.yaml": SHOP, "k8s/web/a.yaml": app("web", "shop"), "k8s/db/a.yaml": app("db", "shop")},
+        {"k8s/a.yaml": app(), "k8s/config-maps/a.yaml": manifest("ConfigMap", "a")},
+    ],
+)
+def test_one_application_in_several_directories_is_one_stack(tmp_path: Path, files: dict[str, str]) -> None:
+    stacks, _ = found(tmp_path, files)
+    assert {path: one.options["recursive"] for path, one in stacks.items()} == {"k8s": True}
+    stacks, _ = found(tmp_path, {"k8s/examples/a.yaml": app("other", "shop")})
+    assert ["recursive" in one.options for one in stacks.values()] == [False] * len(files)
+
+
+def test_a_stack_depends_on_the_one_that_brings_what_it_needs(tmp_path: Path) -> None:
+    definition = manifest("CustomResourceDefinition", "cats.pets.example", version="apiextensions.k8s.io/v1")
+    files = {
+        "apps/pets/a.yaml": definition + "spec:\n  group: pets.example\n",
+        "apps/shop/a.yaml": SHOP,
+        "apps/cat/a.yaml": manifest("Cat", "tom", "shop", "pets.example/v1"),
+        "apps/blog/a.yaml": app("blog", "blog"),
+    }
+    stacks, _ = found(tmp_path, files)
+    assert (stacks["apps/cat"].depends_on, stacks["apps/cat"].unsure) == (("apps/pets", "apps/shop"), "")
+    assert stacks["apps/blog"].unsure == "needs the namespace blog in the cluster"
+
+
+def test_stacks_that_need_each_other_get_no_circle(tmp_path: Path) -> None:
+    files = {"a/a.yaml": SHOP + app("a", "blog"), "b/b.yaml": manifest("Namespace", "blog") + app("b", "shop")}
+    assert [one.depends_on for one in found(tmp_path, files)[0].values()] == [(), ()]

@@ -13,6 +13,11 @@ from sluiceway.commands.output import Output
 from sluiceway.commands.settings import Settings, UsageProblem
 from sluiceway.config.file import NAMES
 from sluiceway.discovery import Discovered, discover
+from sluiceway.model.shown import USUAL
+from sluiceway.workflows import check_workflows
+from tests.adapters.helm.test_proposals import chart
+from tests.adapters.kubectl.test_inputs import write
+from tests.adapters.kubectl.test_proposals import app
 from tests.expressions import Expressions
 from tests.workflow import read_workflow
 
@@ -24,6 +29,7 @@ def begun(root: Path, *, force: bool = False, action: str | None = None) -> dict
     assert run(Settings(root=root), Output(io.StringIO()), force=force, action=action) == 0
     found = discover(root)
     assert isinstance(found, Discovered), found
+    assert not found.warnings
     return {stack.path: stack.tool for stack in found.stacks}
 
 
@@ -49,6 +55,42 @@ def test_a_base_is_no_stack_and_its_overlays_are(tmp_path: Path) -> None:
     assert begun(tmp_path) == {"overlays/a": "kubectl", "overlays/b": "kubectl"}
 
 
+def test_one_thing_is_left_to_fill_in_and_each_option_is_explained_once(tmp_path: Path) -> None:
+    chart(tmp_path, "charts/web")
+    for name in ("web", "db"):
+        write(tmp_path, f"k8s/{name}/all.yaml", app(name))
+    assert begun(tmp_path) == {"charts/web": "helm", "k8s/db": "kubectl", "k8s/web": "kubectl"}
+    problems, advice = check_workflows(tmp_path, lambda: None)
+    assert (len(problems), advice) == (1, ())
+    text = (tmp_path / "sluiceway.yaml").read_text("utf-8")
+    assert [text.count(f"# {option}:") for option in ("prune", "forceConflicts", "createNamespace")] == [1, 1, 1]
+    assert "# May be the same application as charts/web: if so, keep one.\n  - path: k8s/web\n" in text
+    written = yaml.safe_load(text)
+    assert (written["drift"], written["dashboard"]) == ({"enabled": True}, {"showValues": list(USUAL)})
+
+
+def test_examples_give_way_to_a_stack_of_any_tool(tmp_path: Path) -> None:
+    write(tmp_path, "examples/one/all.yaml")
+    assert begun(tmp_path) == {"examples/one": "kubectl"}
+    chart(tmp_path, "web")
+    assert begun(tmp_path, force=True) == {"web": "helm"}
+    assert "# - examples: tests, docs" in (tmp_path / "sluiceway.yaml").read_text("utf-8")
+
+
+@pytest.mark.parametrize(
+    "name", ["no", "1.10", "1e3", "0o7", "09", "ab: c #d", "[a]", "*", "größe", " a ", "it's", "~", "a\xa0b"]
+)
+def test_an_odd_path_is_read_as_it_was_found(tmp_path: Path, name: str) -> None:
+    write(tmp_path, f"{name}/all.yaml")
+    assert begun(tmp_path) == {name: "kubectl"}
+
+
+@pytest.mark.parametrize("name", ["a\nstacks: 1", "a\\b", os.fsdecode(b"\xff")])
+def test_a_name_that_is_no_path_stays_in_its_comment(tmp_path: Path, name: str) -> None:
+    write(tmp_path, f"{name}/all.yaml")
+    assert begun(tmp_path) == {}
+
+
 def test_a_repo_with_nothing_gets_a_file_without_stacks(tmp_path: Path) -> None:
     (tmp_path / "values.yaml").write_text("a: 1\n")
     assert begun(tmp_path) == {}
@@ -65,7 +107,7 @@ def test_what_check_would_refuse_is_a_comment_that_says_why(tmp_path: Path) -> N
     (tmp_path / "app" / "a.yaml").write_text("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n")
     (tmp_path / "app" / "b.yaml").symlink_to("/etc/hostname")
     assert begun(tmp_path) == {}
-    assert "# Left out: app/b.yaml" in (tmp_path / "sluiceway.yaml").read_text()
+    assert "# - app: app/b.yaml is a link" in (tmp_path / "sluiceway.yaml").read_text()
 
 
 @pytest.mark.parametrize("name", ["sluiceway.yaml", "sluiceway.yml", WORKFLOW])

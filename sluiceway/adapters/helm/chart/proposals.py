@@ -1,8 +1,10 @@
 """Which charts of a repo look like releases, and what a release reads outside of its directory."""
 
 import os
+import posixpath
 import re
 from collections.abc import Iterable
+from dataclasses import replace
 from pathlib import Path
 
 from sluiceway.adapters.base import Proposal
@@ -10,19 +12,43 @@ from sluiceway.adapters.helm.chart import charts
 from sluiceway.adapters.helm.chart.sources import Unread, within
 from sluiceway.adapters.helm.target import is_local
 from sluiceway.adapters.kubernetes.walking import directories
+from sluiceway.adapters.layout import environment_of, samples_above, words_of
 from sluiceway.model.stacks import Stack
 
-_VALUES = re.compile(r"values-(.+)\.ya?ml")
+_EXPLAINED = (
+    "release, namespace: guessed. If the chart is installed already, write what `helm list -A` shows.",
+    "valuesFiles: list files with all values of an installed release (`helm get values`); a deploy keeps no others.",
+    "createNamespace: the first deploy makes the namespace.",
+)
+_VALUES = ("*.y*ml", "values/*.y*ml", "env*/*.y*ml", "env*/*/values.y*ml")
+"""Where a chart's directory holds the values of environments."""
 
 
 def propose(root: Path) -> list[Proposal]:
-    """Return a release for each chart that no other one holds or depends on. A library makes none."""
-    found = {path: names for path, names in directories(root, vendored=True) if charts.FILE in names}
-    trees = {path: charts.tree(root / path, root) for path in found}
-    needed = {need for path, tree in trees.items() for need in tree if need != path}
-    left_out = {path for path in found if path in needed or _is_held(path, found) or _is_library(root / path, root)}
-    own = [path for path in sorted(found) if trees[path] and path not in left_out]
-    return [_proposal(path, trees[path][within(root / path, root) or path].name, found[path]) for path in own]
+    """Return the releases of each chart that stands for itself, and the charts that are left out."""
+    found = [path for path, names in directories(root, vendored=True) if charts.FILE in names]
+    trees = {path: charts.tree(root / path, root) for path in found if not _is_held(path, found)}
+    samples = {path for path in trees if samples_above(root, path)}
+    # A chart that only its own example or test depends on is still the one that people install.
+    needed = {
+        need
+        for path, tree in trees.items()
+        for need in tree
+        if need != path and (path not in samples or need in samples)
+    }
+    proposals: list[Proposal] = []
+    first: dict[tuple[str, str], str] = {}
+    for path in sorted(trees, key=lambda path: (path in samples, path.count("/"), path)):
+        chart = trees[path].get(within(root / path, root) or path)
+        if chart is None:
+            proposals.append(Proposal(path, {}, left_out=f"its {charts.FILE} can't be read"))
+        elif path in needed or _is_library(root / path, root) or "base" in path.split("/")[:-1]:
+            proposals.append(Proposal(path, {}, left_out="library charts, and charts that are part of something else"))
+        elif (other := first.setdefault((chart.name, environment_of(path)), path)) != path:
+            proposals.append(Proposal(path, {}, left_out=f"the same chart name as {other}"))
+        else:
+            proposals += _releases(root, path, _slug(chart.name) or "release")
+    return proposals
 
 
 def _is_held(path: str, found: Iterable[str]) -> bool:
@@ -35,23 +61,41 @@ def _is_library(directory: Path, root: Path) -> bool:
     return not isinstance(says, Unread) and says.get("type") == "library"
 
 
-def _proposal(path: str, name: str, names: list[str]) -> Proposal:
-    release = re.sub(r"[^a-z0-9-]+", "-", name.lower()).strip("-")[:53].strip("-") or "release"
-    values = [file for file in names if _VALUES.fullmatch(file)]
+def _releases(root: Path, path: str, release: str) -> list[Proposal]:
+    """Return a release for each environment that has a values file, each in a namespace of its own; else one."""
+    values = _values_by_environment(root / path)
+    if len(values) > 1:
+        return [replace(_release(path, release, name, [file]), name=name) for name, file in values.items()]
+    return [_release(path, release, environment_of(posixpath.dirname(path)), list(values.values()))]
+
+
+def _release(path: str, release: str, environment: str, values: list[str]) -> Proposal:
     options = {
         "release": release,
-        "namespace": release,
+        "namespace": _slug(f"{release[:30]}-{environment}") if environment else release,
         "chart": "./",
-        **({"valuesFiles": values[:1]} if values else {}),
+        **({"valuesFiles": values} if values else {}),
+        "createNamespace": True,
     }
-    return Proposal(path, options, _unsure(len(values)))
+    return Proposal(path, options, explained=_EXPLAINED, applications=frozenset({release}))
 
 
-def _unsure(values: int) -> str:
-    if not values:
-        return "the release's name and its namespace are guessed"
-    more = f", the first of {values}: each may be a release of its own" if values > 1 else ""
-    return f"the release's name, its namespace and its values file are guessed{more}"
+def _values_by_environment(directory: Path) -> dict[str, str]:
+    found: dict[str, str] = {}
+    for file in sorted(path.relative_to(directory) for pattern in _VALUES for path in directory.glob(pattern)):
+        words = words_of(environment_of(file.with_suffix("").as_posix()))
+        name = _slug("-".join(word for word in words if word != "values"))
+        if name and (len(file.parts) > 1 or "values" in words or len(words) == 1) and _is_plain(file):
+            found.setdefault(name, file.as_posix())
+    return found
+
+
+def _is_plain(file: Path) -> bool:
+    return re.fullmatch(r"\w[\w./-]*", file.as_posix()) is not None
+
+
+def _slug(name: str) -> str:
+    return re.sub(r"[^a-z0-9-]+", "-", name.lower()).strip("-")[:53].strip("-")
 
 
 def reads(stack: Stack, root: Path) -> tuple[str, ...]:

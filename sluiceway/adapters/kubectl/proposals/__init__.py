@@ -1,0 +1,37 @@
+"""What ``init`` proposes for kubectl: the kustomizations, directories and files that people deploy."""
+
+from pathlib import Path
+
+from sluiceway.adapters.base import Proposal
+from sluiceway.adapters.kubectl.proposals.choosing import choose
+from sluiceway.adapters.kubectl.proposals.overlays import Kustomizations
+from sluiceway.adapters.kubectl.proposals.plain import plain_sets
+from sluiceway.adapters.kubectl.proposals.skimming import Skimmer
+from sluiceway.adapters.kubernetes.walking import directories
+from sluiceway.adapters.layout import SAMPLES, and_above, samples_above
+
+__all__ = ["propose"]
+
+
+def propose(root: Path) -> list[Proposal]:
+    """Return the stacks below ``root`` and what is left out. Samples are only read where there is nothing else."""
+    found = dict(directories(root))
+    charts = {path for path, names in found.items() if "Chart.yaml" in names}
+    samples = {
+        path: samples_above(root, path) for path, names in found.items() if names and charts.isdisjoint(and_above(path))
+    }
+    skimmer = Skimmer(root)
+    proposals = _among([path for path, above in samples.items() if not above], skimmer)
+    if all(proposal.left_out for proposal in proposals):
+        return _among(list(samples), skimmer)
+    skipped: set[str] = set()
+    for path, above in samples.items():
+        if above and above not in skipped and any(skimmer.read(file).objects for file in skimmer.files(path)):
+            skipped.add(above)
+    return [*proposals, *(Proposal(path, {}, left_out=SAMPLES) for path in sorted(skipped))]
+
+
+def _among(paths: list[str], skimmer: Skimmer) -> list[Proposal]:
+    kustomizations = Kustomizations(paths, skimmer)
+    plain = [path for path in paths if not kustomizations.use(path)]
+    return choose([*kustomizations.sets(), *plain_sets(plain, skimmer)])

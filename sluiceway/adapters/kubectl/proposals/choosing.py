@@ -1,0 +1,107 @@
+"""From sets to proposals: one of several ways to deploy the same thing, every environment, and what each needs."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator
+from pathlib import PurePosixPath
+
+from sluiceway.adapters.base import Proposal
+from sluiceway.adapters.kubectl.proposals.sets import WORKLOADS, Form, Identity, ObjectSet
+from sluiceway.adapters.kubernetes.scopes import is_built_in
+
+_OPTIONS = {"prune": True, "forceConflicts": True}
+_USUAL_NAMES = frozenset({"default", "install"})
+
+
+def choose(sets: list[ObjectSet]) -> list[Proposal]:
+    """Return a proposal for each set, by path. Of sets that are mostly the same objects all but one are left out."""
+    left_out = {
+        one.path: one.left_out or "no objects that can be read"
+        for one in sets
+        if one.left_out or not (one.objects or one.remote)
+    }
+    chosen = _Chosen()
+    sharing: dict[str, str] = {}
+    for one in sorted((one for one in sets if one.path not in left_out), key=_rank):
+        if other := chosen.alternative_to(one):
+            left_out[one.path] = f"alternatives to {other}"
+        else:
+            sharing[one.path] = chosen.add(one)
+    proposals = [_proposal(one, sharing[path], chosen.providers(one)) for path, one in chosen.sets.items()]
+    proposals += [Proposal(path, {}, left_out=why) for path, why in left_out.items()]
+    return sorted(proposals, key=lambda proposal: proposal.path)
+
+
+def _rank(one: ObjectSet) -> tuple[int | str, ...]:
+    """Return what puts the likelier of two alternatives first."""
+    path = PurePosixPath(one.path)
+    name = path.stem if one.form is Form.FILE else path.name
+    meant = (not one.workloads, not one.environment, name not in _USUAL_NAMES)
+    return *meant, one.remote, len(one.needs), one.form, len(path.parts), -len(one.workloads), name
+
+
+class _Chosen:
+    """The sets that are taken so far, and the first that holds each object."""
+
+    def __init__(self) -> None:
+        self.sets: dict[str, ObjectSet] = {}
+        self._holders: dict[Identity, str] = {}
+        self._bringing = defaultdict[str, list[ObjectSet]](list)
+
+    def add(self, one: ObjectSet) -> str:
+        """Take a set, and return the path of an earlier one that holds an object of it too, if any."""
+        holders = [self._holders.setdefault(_placed(held), one.path) for held in one.objects]
+        self.sets[one.path] = one
+        for thing in one.brings:
+            self._bringing[thing].append(one)
+        return next((path for path in holders if path != one.path), "")
+
+    def alternative_to(self, one: ObjectSet) -> str:
+        """Return the chief holder, where others hold most of its workloads or objects. Other environments are none."""
+        for objects in (one.workloads, [held for held in one.objects if held.kind != "Namespace"]):
+            holders = filter(None, (self._holders.get(_placed(held)) for held in objects))
+            rivals = Counter(path for path in holders if one.environment in {"", self.sets[path].environment})
+            if 2 * rivals.total() > len(objects):
+                return rivals.most_common(1)[0][0]
+        return ""
+
+    def providers(self, one: ObjectSet) -> dict[str, str]:
+        """Return the path of a set for each need that one meets. One that waits itself is none: so no circle."""
+        return {
+            need: other.path
+            for need in one.needs
+            for other in reversed(self._bringing[need])
+            if other.environment in {"", one.environment} and not any(self._bringing[own] for own in other.needs)
+        }
+
+
+def _placed(held: Identity) -> Identity:
+    return held._replace(namespace=held.namespace or "default")
+
+
+def _proposal(one: ObjectSet, sharing: str, providers: dict[str, str]) -> Proposal:
+    return Proposal(
+        one.path,
+        {"recursive": True, **_OPTIONS} if one.form is Form.TREE else _OPTIONS,
+        "\n".join(_doubts(sharing, one.needs - providers.keys())),
+        depends_on=tuple(sorted(set(providers.values()))),
+        explained=tuple(_explained(one)),
+        applications=frozenset(held.name for held in one.objects if held.kind in {*WORKLOADS, "ServiceAccount"}),
+    )
+
+
+def _doubts(sharing: str, unmet: set[str]) -> Iterator[str]:
+    if sharing:
+        yield f"shares objects with {sharing}: on one cluster, keep one of the two"
+    if unmet:
+        yield f"needs {', '.join(sorted(unmet))} in the cluster"
+
+
+def _explained(one: ObjectSet) -> Iterator[str]:
+    yield "prune: an object that you take out of the files shows as a delete, and the deploy deletes it."
+    yield "forceConflicts: a deploy puts back what was changed by hand, as `kubectl apply` does; the row says by whom."
+    if one.form is Form.TREE:
+        yield "recursive: the subdirectories belong to the stack too."
+    if one.environment:
+        yield "Stacks go to the cluster of your current context. For one on another cluster, add `context: NAME`."
+    if any(is_built_in(held.group) and held.namespaced and not held.namespace for held in one.objects):
+        yield "Some objects name no namespace and go into your context's. In place of `-n shop`, add `namespace: shop`."

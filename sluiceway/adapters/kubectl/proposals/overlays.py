@@ -1,0 +1,109 @@
+"""The kustomizations of a repo: what each would build, and which of them are only parts of others."""
+
+import os
+import posixpath
+from collections.abc import Iterator
+from dataclasses import replace
+
+from sluiceway.adapters.kubectl.bases import looks_remote
+from sluiceway.adapters.kubectl.files import kustomization_in, outside
+from sluiceway.adapters.kubectl.inputs import kustomization_of, named_by
+from sluiceway.adapters.kubectl.proposals.sets import DEFINITION, Form, Identity, ObjectSet
+from sluiceway.adapters.kubectl.proposals.skimming import RETIRED, Skimmer
+from sluiceway.adapters.kubernetes.objects import Tree, items, mapping, text
+from sluiceway.adapters.layout import and_above, environment_of, is_base, words_of
+
+_PART = "parts of kustomizations (bases, components, patches)"
+_MISSING = "it reads a file that is not in the repo"
+_GENERATORS = {"configMapGenerator": "ConfigMap", "secretGenerator": "Secret"}
+
+
+class Kustomizations:
+    """The kustomizations among some directories, followed through their bases."""
+
+    def __init__(self, directories: list[str], skimmer: Skimmer) -> None:
+        self._skimmer = skimmer
+        self._root = skimmer.root
+        self._built: dict[str, ObjectSet] = {}
+        self._parts: set[str] = set()
+        self._used: set[str] = set()
+        self._found = [self._build(path) for path in directories if kustomization_in(self._root / path)]
+
+    def sets(self) -> list[ObjectSet]:
+        """Return what each builds, and the directories elsewhere whose files they read."""
+        elsewhere = [path for path in self._used if self._built.keys().isdisjoint(and_above(path))]
+        return [
+            *(replace(one, left_out=_PART) if one.path in self._parts else one for one in self._found),
+            *(ObjectSet(path, Form.DIRECTORY, left_out=_PART) for path in elsewhere),
+        ]
+
+    def use(self, directory: str) -> bool:
+        """Tell whether a directory holds a kustomization, or a file that one reads."""
+        return directory in self._built or directory in self._used
+
+    def _build(self, path: str) -> ObjectSet:
+        if path in self._built:
+            return self._built[path]
+        self._built[path] = ObjectSet(path, Form.KUSTOMIZATION)  # ends a circle
+        tree = kustomization_of(self._root / path)
+        if tree.get("kind") == "Component":
+            self._parts.add(path)
+        self._note_used(path, tree)
+        listed = [text(entry) for key in ("resources", "bases", "components") for entry in items(tree.get(key))]
+        parts = [*(self._entry(path, entry) for entry in listed if entry), *self._generated(path, tree)]
+        objects = tuple(dict.fromkeys(_renamed(one, tree) for part in parts for one in part.objects))
+        flaw = next((part.left_out for part in parts if part.left_out), "")
+        if tree.get("helmCharts"):
+            flaw = "`helmCharts`, which kubectl does not build by itself"
+        self._built[path] = ObjectSet(path, Form.KUSTOMIZATION, objects, flaw, any(part.remote for part in parts))
+        return self._built[path]
+
+    def _note_used(self, path: str, tree: Tree) -> None:
+        for named in named_by(tree, self._root / path, self._root):
+            if named.is_file():
+                self._used.add(os.path.relpath(named.parent, self._root))
+
+    def _entry(self, path: str, entry: str) -> ObjectSet:
+        place = posixpath.normpath(posixpath.join(path, entry))
+        if not self._holds(place):
+            remote = looks_remote(entry)
+            return ObjectSet(place, Form.FILE, left_out="" if remote else _MISSING, remote=remote)
+        if not (self._root / place).is_dir():
+            file = self._skimmer.read(place)
+            # Whatever else is wrong with a file, an overlay may mend it.
+            return replace(file, left_out=f"{place} {RETIRED}" if file.left_out == RETIRED else "")
+        place = os.path.relpath((self._root / place).resolve(), self._root.resolve())
+        if not _are_stages(path, place):
+            self._parts.add(place)
+        return self._build(place)
+
+    def _generated(self, path: str, tree: Tree) -> Iterator[ObjectSet]:
+        for key, kind in _GENERATORS.items():
+            for generator in map(mapping, items(tree.get(key))):
+                files = [text(one).rpartition("=")[2] for key in ("files", "envs") for one in items(generator.get(key))]
+                made = Identity("", kind, text(generator.get("namespace")), text(generator.get("name")))
+                whole = all(self._holds(f"{path}/{file}") for file in files)
+                yield ObjectSet(
+                    path, Form.FILE, () if generator.get("behavior") else (made,), "" if whole else _MISSING
+                )
+
+    def _holds(self, path: str) -> bool:
+        return os.path.lexists(self._root / path) and not outside(self._root / path, self._root)
+
+
+def _are_stages(overlay: str, base: str) -> bool:
+    """Tell whether one environment builds on another beside it, as ``prod`` on ``staging``: both are deployed."""
+    (here, name), (there, other) = posixpath.split(overlay), posixpath.split(base)
+    stages = all(map(environment_of, (name, other))) and not any(map(is_base, words_of(other)))
+    return here == there and stages and not name.startswith(other)
+
+
+def _renamed(one: Identity, tree: Tree) -> Identity:
+    """Return an object as the ``namespace``, ``namePrefix`` and ``nameSuffix`` of a kustomization leave it."""
+    namespace = text(tree.get("namespace"))
+    if one.kind == "Namespace":
+        return one._replace(name=namespace or one.name)
+    if one.kind in {DEFINITION, "APIService"}:
+        return one
+    name = f"{text(tree.get('namePrefix'))}{one.name}{text(tree.get('nameSuffix'))}"
+    return one._replace(name=name, namespace=namespace if namespace and one.namespaced else one.namespace)

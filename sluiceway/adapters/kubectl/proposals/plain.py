@@ -1,0 +1,94 @@
+"""Plain manifests: whether a tree of directories, one directory or a single file is what people apply."""
+
+from collections import defaultdict
+from collections.abc import Iterator
+from dataclasses import replace
+from pathlib import PurePosixPath
+
+from sluiceway.adapters.kubectl.proposals.sets import DEFINITION, WORKLOADS, Form, ObjectSet
+from sluiceway.adapters.kubectl.proposals.skimming import NO_MANIFEST, Skimmer
+from sluiceway.adapters.kubernetes.scopes import is_built_in
+from sluiceway.adapters.layout import and_above, words_of
+
+_TWICE = "one object stands twice in it"
+_FEW = 5
+"""So many manifests among other files are each a stack; more are better moved into a directory."""
+
+
+def plain_sets(directories: list[str], skimmer: Skimmer) -> Iterator[ObjectSet]:
+    """Yield the sets of directories that no kustomization uses."""
+    files = {path: [skimmer.read(file) for file in skimmer.files(path)] for path in directories}
+    found = {path: _joined(path, Form.DIRECTORY, held) for path, held in files.items() if _are_meant(path, held)}
+    below = defaultdict[str, list[ObjectSet]](list)
+    for path, directory in found.items():
+        for above in and_above(path)[:-1]:
+            below[above].append(directory)
+    for path, parts in sorted(below.items()):
+        if all(part.path in found for part in parts) and (tree := _tree(path, parts, skimmer)):
+            yield tree
+            for part in parts:
+                del found[part.path]
+    for path, directory in found.items():
+        yield from _instead_of(directory, files[path]) if directory.left_out else [directory]
+
+
+def _are_meant(path: str, files: list[ObjectSet]) -> bool:
+    """Tell whether files are meant for a cluster. In the root, unknown kinds alone are the settings of some program."""
+    if path == ".":
+        return any(is_built_in(one.group) or one.namespace for file in files for one in file.objects)
+    return any(map(_is_manifest, files))
+
+
+def _is_manifest(file: ObjectSet) -> bool:
+    """Tell whether a file is meant as a manifest, be it a flawed one."""
+    return bool(file.objects) or file.left_out not in {"", NO_MANIFEST}
+
+
+def _joined(path: str, form: Form, files: list[ObjectSet]) -> ObjectSet:
+    objects = tuple(one for file in files for one in file.objects)
+    flaw = next((f"{PurePosixPath(file.path).name} {file.left_out}" for file in files if file.left_out), "")
+    if PurePosixPath(path).name in {"patches", "patch"}:
+        flaw = "patches"
+    return ObjectSet(path, form, objects, _TWICE if len(set(objects)) < len(objects) else flaw)
+
+
+def _tree(path: str, parts: list[ObjectSet], skimmer: Skimmer) -> ObjectSet | None:
+    """Return the directories below ``path`` as one set, where they are one application and ``-R`` reads no more."""
+    branches = {PurePosixPath(part.path).relative_to(path).parts[:1] for part in parts}
+    if len(branches) == 1 or len({part.environment for part in parts}) > 1 or any(part.left_out for part in parts):
+        return None
+    if not (_share_a_namespace(parts) or all(_is_named_by_kind(part) for part in parts if part.path != path)):
+        return None
+    tree = _joined(path, Form.TREE, [skimmer.read(file) for file in skimmer.files(path, recursive=True)])
+    return tree if not tree.left_out and len(tree.objects) == sum(len(part.objects) for part in parts) else None
+
+
+def _share_a_namespace(parts: list[ObjectSet]) -> bool:
+    """Tell whether they bring one Namespace, and each that has a place in any lives in that one."""
+    brought = {one.name for part in parts for one in part.objects if one.kind == "Namespace"}
+    used = [{one.namespace for one in part.objects if one.namespaced} for part in parts]
+    return len(brought) == 1 and all(brought <= namespaces for namespaces in used if namespaces)
+
+
+def _is_named_by_kind(part: ObjectSet) -> bool:
+    """Tell whether a directory is one such as ``deployments`` or ``rbac``, which no application is called."""
+    name = "".join(words_of(PurePosixPath(part.path).name)).lstrip("0123456789")
+    usual = name in {"rbac", "crd", "crds", "setup", "config", "storage", "volumes", "networking"}
+    return usual or all(name.startswith(one.kind.lower().removesuffix("y")) for one in part.objects)
+
+
+def _instead_of(directory: ObjectSet, files: list[ObjectSet]) -> list[ObjectSet]:
+    """Return the files that are stacks by themselves, of a directory that can't be applied as a whole."""
+    manifests = [_joined(file.path, Form.FILE, [file]) for file in files if _is_manifest(file)]
+    if len(manifests) <= _FEW and not _joined(directory.path, Form.DIRECTORY, manifests).left_out:
+        return manifests
+    whole = [_is_whole(file) for file in manifests if not file.left_out]
+    if not any(whole) or not (all(whole) or directory.left_out == _TWICE):
+        return [directory]
+    part = "single parts in a directory that can't be applied as a whole"
+    return [file if file.left_out or _is_whole(file) else replace(file, left_out=part) for file in manifests]
+
+
+def _is_whole(file: ObjectSet) -> bool:
+    """Tell whether a file installs something alone, as an ``install.yaml`` does."""
+    return len(file.objects) > 1 and any(one.kind in WORKLOADS or one.kind == DEFINITION for one in file.objects)
