@@ -75,11 +75,11 @@ class Picture:
 
 PICTURES = {
     "mixed": Picture(
-        "helm/v4.3.0/mixed:preview",
+        "kubectl/v1.37.1/named-lines:preview",
         "preview",
         "",
-        "A terminal with the preview of two stacks. The first row begins with a DELETE in red, then come what is "
-        "created and updated, field by field; below both stands one command that deploys exactly all this.",
+        "A terminal with a preview. The row begins with a DELETE in red, then comes a line for each field that is "
+        "added, changed or removed, such as the image, nginx:1.29 → 1.30; below stands the command that deploys it.",
     ),
     "drift": Picture(
         "kubectl/v1.37.1/drift-changed:drift",

@@ -65,6 +65,10 @@ class Concealed:
         """Let a :class:`Setting` stand where it lies within one of ``names``. Other values go there too."""
         self._names.add(set(names))
 
+    def holds_secret(self, text: str) -> bool:
+        """Tell whether a known value that is no mere :class:`Setting` stands in ``text``."""
+        return any(self._secrets.spans(text))
+
     def clean(self, text: str) -> str:
         """Return ``text`` with ``***`` in the place of every known value; values that overlap go together."""
         whole, gaps = (text.whole, text.gaps) if isinstance(text, Gapped) else (text, ())

@@ -4,7 +4,7 @@ from typing import Any, get_args
 
 from hypothesis import strategies as st
 
-from sluiceway.model.changes import Change, Holder, Op, ShownValue, Tracking
+from sluiceway.model.changes import Change, Edit, EditOp, Holder, Op, ShownValue, Tracking
 from sluiceway.model.reasons import Detail, Kind, Reason
 from sluiceway.model.rows import Outcome, Row
 
@@ -67,12 +67,18 @@ def changes(draw: st.DrawFn, *, drift: bool = False) -> Change:
         replace_keys=keys[:1] if op == "replace" else (),
         tracking=tracking,
         previous_address=draw(maybe) if tracking == "move" else None,
-        values=tuple(draw(st.lists(st.builds(ShownValue, names, maybe, maybe), max_size=2))) if keyed else (),
-        holders=tuple(draw(st.lists(holders, max_size=2))) if drift else (),
+        values=draw(shown_values) if keyed else (),
+        holders=tuple(draw(st.lists(holders, max_size=2))),
+        unchecked=not drift and draw(st.booleans()),
+        edits=draw(edits) if keyed else (),
     )
 
 
-holders = st.builds(Holder, names, names, maybe, maybe, paths)
+shown_values = st.lists(st.builds(ShownValue, names, maybe, maybe), max_size=2).map(tuple)
+edits = st.lists(st.builds(Edit, st.sampled_from(get_args(EditOp)), names, paths, shown_values, paths), max_size=2).map(
+    tuple
+)
+holders = st.builds(Holder, names, names, maybe, maybe, paths, edits)
 reasons = st.builds(
     Reason,
     st.sampled_from(get_args(Kind)),

@@ -77,6 +77,7 @@ class Session:
             hindrance=self._hindrance,
             report_bug=self._report_bug,
             explain=self._explain,
+            holds_secret=self.concealed.holds_secret,
             spare=self.concealed.spare,
             warn=self._warn,
             shared=self._shared,

@@ -36,7 +36,7 @@ class OpenReason(Reason):
 def warnings(changes: Sequence[Change], *, paths: bool) -> Iterator[str]:
     """Yield a line for each delete and replace, with the paths of a replace where ``paths`` are wanted."""
     for change in _loud(changes):
-        yield f"- **Will be {_GONE[change.op]}:** {named(change.address)}{_remarks(change)}{_fields(change, paths=paths)}"
+        yield f"- **Will be {_GONE[change.op]}:** {_object(change)}{_fields(change, paths=paths)}"
         yield from _paths(change) if paths else ()
 
 
@@ -61,7 +61,7 @@ def other_lines(changes: Sequence[Change], *, paths: bool) -> Iterator[str]:
     """Yield a line for each of the other changes, and below it its paths, with the values that may be shown."""
     listed, folded = relabelled.apart(changes)
     for change in listed:
-        yield f"- {does(change)} {named(change.address)}{_remarks(change)}{_fields(change, paths=paths)}"
+        yield f"- {does(change)} {_object(change)}{_fields(change, paths=paths)}"
         yield from _paths(change) if paths else ()
     yield from _relabelled(folded, values=paths)
 
@@ -130,8 +130,8 @@ def _relabelled(folded: Sequence[Change], *, values: bool) -> Iterator[str]:
         yield from (f"  - {named(shown)}" for shown in relabelled.values(folded) if values)
 
 
-def _remarks(change: Change) -> str:
-    return field_lines.bracketed(field_lines.object_remarks(change), named)
+def _object(change: Change) -> str:
+    return named(change.address) + field_lines.bracketed(field_lines.object_remarks(change), named)
 
 
 def _fields(change: Change, *, paths: bool) -> str:

@@ -9,7 +9,7 @@ from itertools import groupby
 from sluiceway.model.aligning import shared_start
 from sluiceway.model.changes import Change, Edit, Holder
 from sluiceway.model.order import naturally, sorted_unique
-from sluiceway.model.paths import POD_SPEC, ancestors, write_path
+from sluiceway.model.paths import BRACKET, POD_SPEC, ancestors, write_path
 from sluiceway.model.rows import Row
 from sluiceway.model.words import holder, value
 
@@ -22,7 +22,7 @@ _DONE = {"add": "added", "change": "changed", "remove": "removed", "reorder": "r
 _LONG = 48
 """Characters. A start of this length that neighbours share is said once, above them."""
 _MOST_PARTS = 6
-_STEP = re.compile(r'(?:\[(?:"(?:\\"|[^"])*+"?|[^\]])*+\]?|[^.])++\.?|\.')
+_STEP = re.compile(rf"(?:{BRACKET}|[^.])++\.?|\.")
 
 Remark = tuple[str, str]
 """Words of ours, and the text from outside that follows them; either may be empty."""
@@ -87,10 +87,9 @@ def drift_lines(change: Change) -> list[FieldLine]:
     """Return what was done to the fields of an object outside the code, below each holder what it holds."""
     lines = [FieldLine(holder(it), word="by", below=tuple(_done(it.edits, it.keys))) for it in change.holders]
     rest = set(change.changed_keys).difference(*(held.keys for held in change.holders))
-    return [
-        *lines,
-        *_done([edit for edit in change.edits if rest.issuperset(edit.keys)], _unexplained(rest, change.edits)),
-    ]
+    said = {(edit.op, edit.path) for held in change.holders for edit in held.edits}
+    edits = [edit for edit in change.edits if (edit.op, edit.path) not in said]
+    return [*lines, *_done(edits, _unexplained(rest, change.edits))]
 
 
 def count(lines: Iterable[FieldLine]) -> int:

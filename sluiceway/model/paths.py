@@ -13,6 +13,9 @@ Path = tuple[Segment, ...]
 
 _PLAIN = re.compile(r"[A-Za-z_][A-Za-z0-9_]*\Z")
 
+BRACKET = r'\[(?:"(?:\\"|[^"])*+"?|[^\]])*+\]?'
+"""An index, the name of an item or a quoted key in a written path."""
+
 POD_SPEC = r"spec\.(?:jobTemplate\.spec\.)?template\.spec\.(?=(?:containers|initContainers|volumes)\b)"
 """The way to the containers and volumes of a workload, which a row leaves out."""
 

@@ -63,6 +63,8 @@ class Job:
     warn: Callable[[str], None] = lambda _text: None
     environment: Callable[[Stack], Mapping[str, str]] = lambda _stack: {}
     """That of a stack's tools."""
+    holds_secret: Callable[[str], bool] = lambda _text: False
+    """Tells whether a text holds a secret that ``conceal`` was given."""
     readiness: Readiness = field(default_factory=Readiness, repr=False, compare=False)
 
     def adapter(self, stack: Stack) -> Adapter:

@@ -9,6 +9,7 @@ from typing import Protocol
 from sluiceway.adapters.base import Preview
 from sluiceway.model.changes import Change, Diff, repeated_address, sort_changes
 from sluiceway.model.hashing import diff_hash
+from sluiceway.model.item_names import without_secrets
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import CannotCheck, DriftFound, Failure
@@ -120,6 +121,7 @@ def see(job: Job, stack: Stack, private: Path, *, keep: bool = False, drift: boo
         row = _with_drift(row, stack, preview, found)
     elif preview.hindrance is not None:
         row = replace(row, hash=None, reason=preview.hindrance)
+    row = without_secrets(row, job.holds_secret)
     return Seen(_with_note_on_values(row, preview), preview)
 
 

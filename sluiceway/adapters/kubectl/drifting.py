@@ -6,7 +6,7 @@ from typing import Any
 
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.inventory import Listed
-from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, comparable, cut, differing
+from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, comparable, cut, differing, edits_of
 from sluiceway.adapters.kubernetes.managed_fields import Entry, Held, UnreadableFields, entries_of, place_in
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change, Holder
@@ -92,7 +92,8 @@ def _change(
         return None
     holders = tuple(_holders(others, live, drifted))
     keys = sorted_unique(write_path(path) for path in cut(live, drifted))
-    return Change(live.address, live.kind, live.place, "update", changed_keys=keys, holders=holders)
+    change = Change(live.address, live.kind, live.place, "update", changed_keys=keys, holders=holders)
+    return edits_of(live, merged.tree).drift(change, "before")
 
 
 def _held_by(held: list[Held], path: Path) -> bool:

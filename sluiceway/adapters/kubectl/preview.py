@@ -229,7 +229,7 @@ def _home(session: Session, saved: SavedSet, readings: Readings, name: str) -> s
 
 def _changes(session: Session, readings: Readings, hidden: "Hidden | None", name: str) -> list[Change]:
     shows = session.place.shows
-    shown = [diff for diff in readings.diffs if not is_inventory(diff.either, name)]
+    shown = [diff for diff in readings.with_managed_fields() if not is_inventory(diff.either, name)]
     found = [change for diff in shown if (change := _change(diff, hidden, shows)) is not None]
     changes = {change.address: change for change in found}
     for live in readings.live:

@@ -44,6 +44,8 @@ class Walk:
     def __init__(self, live: LiveObject) -> None:
         self._live = live
         self._keys: dict[Path, list[str]] = {}
+        self.whole_lists: list[Difference] = []
+        """The lists that differ and have no merge key: whoever writes one, writes all of it."""
 
     def differences(self, old: Side, new: Side) -> Iterator[Difference]:
         """Yield what differs. Of a Secret no key of its data is told, and no name of an item."""
@@ -81,6 +83,8 @@ class Walk:
     def _list(self, old: Side, new: Side) -> Iterator[Difference]:
         before, after = items(old.node), items(new.node)
         names = self._names([*before, *after], new.path)
+        if not self._merge_keys(new.path):
+            self.whole_lists.append(Difference("change", old, new))
         pairs = paired(before, after, names)
         was, now = _items(old, names[: len(before)]), _items(new, names[len(before) :])
         for at, item in enumerate(was):
@@ -95,12 +99,13 @@ class Walk:
             yield Difference("reorder", old, new)
 
     def _names(self, listed: list[Any], at: Path) -> list[str]:
-        if self._live.is_secret:
-            return []
+        return [] if self._live.is_secret else names_of(listed, at, self._merge_keys(at))
+
+    def _merge_keys(self, at: Path) -> list[str]:
         anywhere = tuple(0 if isinstance(step, int) else step for step in at)
         if anywhere not in self._keys:
             self._keys[anywhere] = merge_keys(self._live, anywhere)
-        return names_of(listed, at, self._keys[anywhere])
+        return self._keys[anywhere]
 
 
 def _items(side: Side, names: list[str]) -> list[Side]:

@@ -12,7 +12,7 @@ from sluiceway.model.changes import Change, Edit, EditOp, ShownValue
 from sluiceway.model.order import naturally, sorted_unique
 from sluiceway.model.paths import Path, ancestors, write_path
 from sluiceway.model.shown import readable_value
-from sluiceway.model.trees import MISSING
+from sluiceway.model.trees import MISSING, changed_paths
 
 Of = Literal["before", "after", "both"]
 """The tree whose lists the indexes in some keys count; ``both`` where the two were compared index by index."""
@@ -41,7 +41,14 @@ class Edits:
 
     def at(self, keys: Iterable[str], of: Of) -> tuple[Edit, ...]:
         """Return only the edits at ``keys``: for trees that differ in more than what is to be told."""
-        return tuple(self._edit(self._found[number], own) for number, own in sorted(self._shared(keys, of).items()))
+        wanted = set(keys)
+        shared = self._shared(wanted, of)
+        whole = {it.new.path for it in self._walk.whole_lists if wanted.issuperset(_keys(it, of))}
+        return tuple(
+            self._edit(one, shared.get(number, ()))
+            for number, one in enumerate(self._found)
+            if number in shared or any(one.new.path[: length + 1] in whole for length in range(len(one.new.path)))
+        )
 
     def held(self, change: Change, of: Of) -> Change:
         """Return ``change`` with the edits that each of its holders holds."""
@@ -104,6 +111,10 @@ class Edits:
             allowed = all(side.node is MISSING or any(map(self._shows, _spellings(side))) for side in sides)
             if allowed and (value := readable_value(write_path(leaf.named), sides[0].node, sides[1].node)):
                 yield leaf, value
+
+
+def _keys(one: Difference, of: Of) -> Iterator[str]:
+    return map(write_path, changed_paths(one.old.node, one.new.node, (one.old if of == "before" else one.new).path))
 
 
 def _spellings(side: Side) -> Iterator[str]:

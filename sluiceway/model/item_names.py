@@ -1,0 +1,29 @@
+"""The name of a list item is the value of one of its fields. Where that is known to be a secret, a row hides it."""
+
+import re
+from collections.abc import Callable
+from dataclasses import replace
+
+from sluiceway.model.changes import Change, Edit
+from sluiceway.model.paths import BRACKET
+from sluiceway.model.rows import Row
+
+
+def without_secrets(row: Row, holds_secret: Callable[[str], bool]) -> Row:
+    """Return ``row`` with ``[***]`` for each name that holds a secret, unless the object's address shows it."""
+    drift = row.drift and tuple(_hidden(change, holds_secret) for change in row.drift)
+    return replace(row, changes=tuple(_hidden(change, holds_secret) for change in row.changes), drift=drift)
+
+
+def _hidden(change: Change, holds_secret: Callable[[str], bool]) -> Change:
+    def step(found: re.Match[str]) -> str:
+        name = found[0][1:-1]
+        is_open = name.startswith('"') or name.isdigit() or name in change.address
+        return found[0] if is_open or not holds_secret(name) else "[***]"
+
+    def edit(it: Edit) -> Edit:
+        values = tuple(replace(value, path=re.sub(BRACKET, step, value.path)) for value in it.values)
+        return replace(it, path=re.sub(BRACKET, step, it.path), values=values)
+
+    holders = tuple(replace(held, edits=tuple(map(edit, held.edits))) for held in change.holders)
+    return replace(change, edits=tuple(map(edit, change.edits)), holders=holders)

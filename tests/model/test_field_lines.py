@@ -1,0 +1,79 @@
+import re
+from collections.abc import Callable
+from dataclasses import replace
+
+import pytest
+
+from sluiceway.dashboard import draw
+from sluiceway.gaps import Setting
+from sluiceway.model.changes import Change, Diff, Edit, Holder, ShownValue
+from sluiceway.model.field_lines import as_markdown, change_lines
+from sluiceway.model.hashing import diff_hash
+from sluiceway.model.item_names import without_secrets
+from sluiceway.model.rows import Row
+from sluiceway.relay import Concealed
+from sluiceway.reports.html import rows_html
+from sluiceway.reports.junit import rows_junit
+from tests.dashboard.boards import HASH, SETTINGS, pending
+from tests.model.test_relabelled import TEXTS
+
+ADDED = Edit("add", "env[LOG_LEVEL]", ("env[0].name",))
+HELD = Holder("kubectl-edit", "Update", None, None, ADDED.keys, (ADDED,))
+CHANGE = Change("Pod/shop/postgres", "Pod", "shop/postgres", "update", ADDED.keys, edits=(ADDED,), holders=(HELD,))
+everywhere = pytest.mark.parametrize("write", [*TEXTS, lambda row: rows_html([row]), lambda row: rows_junit([row])])
+
+
+def read(text: str) -> str:
+    return " ".join(re.sub("<[^>]*>|`", "", text).split())
+
+
+@everywhere
+@pytest.mark.parametrize(
+    ("change", "expected"),
+    [
+        (CHANGE, "+ env[LOG_LEVEL] (held by kubectl-edit)"),
+        (replace(CHANGE, tracking="import"), "shop/postgres (from kubectl-edit)"),
+        (replace(CHANGE, unchecked=True), "shop/postgres (not checked yet)"),
+        (replace(CHANGE, changed_keys=(*ADDED.keys, "of.no.edit")), "of.no.edit"),
+    ],
+)
+def test_every_form_says_the_same(write: Callable[[Row], str], change: Change, expected: str) -> None:
+    text = read(write(pending("web", HASH, change)))
+    assert expected in text
+    assert "env[0]" not in text
+
+
+@everywhere
+def test_a_holder_of_drift_is_named_once(write: Callable[[Row], str]) -> None:
+    text = read(write(replace(pending("web", HASH, CHANGE), drift=(CHANGE,), drift_checked=True)))
+    assert (text.count("kubectl-edit"), text.count("added env[LOG_LEVEL]")) == (1, 1)
+
+
+def test_a_redacted_dashboard_names_no_item_and_no_holder() -> None:
+    row = replace(pending("web", HASH, replace(CHANGE, unchecked=True)), drift=(CHANGE,), drift_checked=True)
+    text = draw(row, replace(SETTINGS, redact=True)).text()
+    assert "1 of them not checked yet" in text
+    assert not re.search("LOG_LEVEL|kubectl-edit", text)
+
+
+def test_that_an_object_is_unchecked_is_hashed_and_its_lines_are_not() -> None:
+    changes = (CHANGE, replace(CHANGE, edits=(), holders=()), replace(CHANGE, unchecked=True))
+    whole, bare, unchecked = (diff_hash(Diff("web", (change,))) for change in changes)
+    assert whole == bare != unchecked
+
+
+def test_a_long_start_is_said_once() -> None:
+    start = "spec.versions[v1.1].schema.openAPIV3Schema.properties"
+    change = Change("a", "A", "a", "update", edits=tuple(Edit("add", f'{start}.a["b.{end}"]') for end in "cd"))
+    assert list(as_markdown(change_lines(change), str, 0)) == [f"- in {start}", '  - + a["b.c"]', '  - + a["b.d"]']
+
+
+def test_a_name_that_holds_a_secret_is_hidden() -> None:
+    concealed = Concealed()
+    concealed.add(["CANARY", "postgres", Setting("LOG_LEVEL")])
+    path = 'a[postgres].b[LOG_LEVEL].c[is-CANARY].d[name="] CANARY"]'
+    edits = (Edit("add", path, values=(ShownValue(path, None, "1"),)),)
+    change = replace(CHANGE, edits=edits, holders=(replace(HELD, edits=edits),))
+    row = without_secrets(replace(pending("web", HASH, change), drift=(change,)), concealed.holds_secret)
+    assert row.changes[0].edits[0].path == "a[postgres].b[LOG_LEVEL].c[***].d[***]"
+    assert "CANARY" not in repr(row)
