@@ -85,6 +85,7 @@ nav:
       - explanation/promises.md
       - explanation/previews.md
       - explanation/pruning.md
+      - rows.md
       - what-is-shown.md
       - comparison.md
       - performance.md

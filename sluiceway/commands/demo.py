@@ -44,8 +44,8 @@ class Stop:
 
 TOUR: Final = (
     Stop(Act.PREVIEW, "new-stack", "preview", "A first preview: nothing is in the cluster yet."),
-    Stop(Act.PREVIEW, "named-lines", "preview", "A line for each change; values only where showValues lists them."),
     Stop(Act.DEPLOY, "deploy", "deploy", "A deploy puts out exactly what was approved: its hash."),
+    Stop(Act.PREVIEW, "named-lines", "preview", "A line for each change; values only where showValues lists them."),
     Stop(Act.PREVIEW, "changed-secret", "preview", "A Secret changed: the row says where, and never what."),
     Stop(Act.DIFF, "log-diff-changed-secret", "diff", "The tool's own diff has the values, but for a Secret's."),
     Stop(Act.DRIFT, "drift-changed", "drift", "Someone changed the cluster by hand: the row says what, and who."),

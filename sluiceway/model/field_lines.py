@@ -8,9 +8,11 @@ from itertools import groupby
 
 from sluiceway.model.aligning import shared_start
 from sluiceway.model.changes import Change, Edit, Holder
+from sluiceway.model.item_names import BRACKET
 from sluiceway.model.order import naturally, sorted_unique
-from sluiceway.model.paths import BRACKET, POD_SPEC, ancestors, write_path
+from sluiceway.model.paths import ancestors, write_path
 from sluiceway.model.rows import Row
+from sluiceway.model.shown import POD_SPEC
 from sluiceway.model.words import holder, value
 
 FORCES = "forces the replace"

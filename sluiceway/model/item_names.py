@@ -5,8 +5,10 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from sluiceway.model.changes import Change, Edit
-from sluiceway.model.paths import BRACKET
 from sluiceway.model.rows import Row
+
+BRACKET = r'\[(?:"(?:\\"|[^"])*+"?|[^\]])*+\]?'
+"""An index, the name of an item or a quoted key in a written path."""
 
 
 def without_secrets(row: Row, holds_secret: Callable[[str], bool]) -> Row:

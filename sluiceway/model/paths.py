@@ -3,7 +3,7 @@
 import re
 from collections.abc import Container, Iterator, Sequence
 
-__all__ = ["Path", "Segment", "is_within", "write_path"]
+__all__ = ["ItemName", "Path", "Segment", "ancestors", "is_within", "write_path"]
 
 Segment = str | int
 """A map key (``str``) or a list index (``int``)."""
@@ -12,12 +12,6 @@ Path = tuple[Segment, ...]
 """Where a property stands, from the outermost key on."""
 
 _PLAIN = re.compile(r"[A-Za-z_][A-Za-z0-9_]*\Z")
-
-BRACKET = r'\[(?:"(?:\\"|[^"])*+"?|[^\]])*+\]?'
-"""An index, the name of an item or a quoted key in a written path."""
-
-POD_SPEC = r"spec\.(?:jobTemplate\.spec\.)?template\.spec\.(?=(?:containers|initContainers|volumes)\b)"
-"""The way to the containers and volumes of a workload, which a row leaves out."""
 
 
 class ItemName(str):

@@ -5,7 +5,6 @@ from collections.abc import Iterable
 from typing import Any
 
 from sluiceway.model.changes import ShownValue
-from sluiceway.model.paths import POD_SPEC
 from sluiceway.model.trees import MISSING, Float
 
 LONGEST = 40
@@ -20,6 +19,9 @@ USUAL = (
     'metadata.labels["helm.sh/chart"]',
 )
 """What everybody wants to see and nobody keeps secret: images, replicas, resources, chart versions."""
+
+POD_SPEC = r"spec\.(?:jobTemplate\.spec\.)?template\.spec\.(?=(?:containers|initContainers|volumes)\b)"
+"""The way to the containers and volumes of a workload, which a row leaves out."""
 
 _ANY_DEPTH = re.compile(r"(\w+)\.\.([A-Za-z].*)")
 _BY_NAME = re.compile(r'\[[0-9*]*+[^"\]]')

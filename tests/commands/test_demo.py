@@ -80,6 +80,14 @@ def test_it_shows_times_where_a_recording_holds_stand_ins(capsys: pytest.Capture
     assert "<time-step" not in shown
 
 
+def test_it_shows_a_new_image_and_the_name_of_a_variable(capsys: pytest.CaptureFixture[str]) -> None:
+    settings = Settings(quiet=True)
+    assert concluded(settings, lambda output: demo.run(settings, output, Act.PREVIEW)) == 0
+    shown = capsys.readouterr().out
+    assert "~ containers[web].image: nginx:1.29 → 1.30\n" in shown
+    assert "+ containers[web].env[LOG_LEVEL]\n" in shown
+
+
 def test_a_stop_that_does_not_end_as_it_should_fails_the_tour(program: Program, tour: Tour) -> None:
     program.adapter.drifts = {"web": CONFLICT}
     assert tour().code == 1
