@@ -1,6 +1,6 @@
 description: >-
   Someone once applied the directory client-side. What is taken out of the code is removed by a server-side apply,
-  although its dry run shows nothing.
+  or goes back to its default, although its dry run shows nothing.
 example: kubernetes-basic
 repository: octo-org/shop
 stacks:
@@ -18,10 +18,8 @@ steps:
         labels:
           app.kubernetes.io/name: web
       spec:
-        replicas
-    new: |2-
-      spec:
-        replicas
+        replicas: 2
+    new: "spec:"
   - preview: recorded
   - deploy: recorded
   - preview: recorded

@@ -12,6 +12,8 @@ from typing import Any
 import pytest
 import yaml
 
+from sluiceway.adapters.kubectl.probes import probe_of
+from tests.adapters.kubectl.test_migration import of_tree
 from tests.live.repo import Repo, config_map, deployment, documents
 
 pytestmark = pytest.mark.live
@@ -376,7 +378,7 @@ def untrack(repo: Repo, trees: list[Any]) -> None:
 
 
 def test_what_others_added_to_an_object_without_managed_fields_is_on_the_row(repo: Repo) -> None:
-    """Also of a Secret, and of a Service whose defaults can't be asked for: its node port is taken."""
+    """Also of a Secret, and of a Service with a fixed node port."""
     secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s"}, "data": {"a": "aGk="}}
     ports = [{"port": 80, "nodePort": 30000 + secrets.randbelow(80)}]
     trees = [config_map("c"), secret, service("web", type="NodePort", ports=ports)]
@@ -493,26 +495,71 @@ def test_two_of_one_name_each_lose_their_own(repo: Repo) -> None:
     assert set(repo.deploy(seen.row["hash"]).row["done"]["applied"]) == addresses
 
 
-def test_an_object_whose_defaults_are_refused_costs_the_others_nothing(repo: Repo) -> None:
-    """kubectl prints nothing of a dry run in which one object is refused: here a node port that is taken."""
-    port = {"port": 80, "name": "a"}
-    service = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"}}
-    spec = {"type": "NodePort", "ports": [port]}
-    before = [{**service, "spec": {**spec, "internalTrafficPolicy": "Local"}}, deployment(revisionHistoryLimit=10)]
-    repo.by_hand("apply", "-f-", content=documents(*before))
-    taken = repo.live("Service", "web")["spec"]["ports"][0]["nodePort"]
+def held_against_the_cluster(repo: Repo, trees: list[Any]) -> Any:
+    """Preview and deploy ``trees``, see that the row was true and the log is clean, and return the preview."""
     repo.only()
-    after = {**service, "spec": {**spec, "ports": [{**port, "nodePort": taken}]}}
-    repo.write("app/all.yaml", documents(after, deployment()))
-
+    repo.write("app/all.yaml", documents(*trees))
+    before = states(repo, trees)
     seen = repo.preview()
+    assert repo.deploy(seen.row.get("hash")).code == 0
+    after = states(repo, trees)
+    aside = {'metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]', *CONTROLLERS_OWN}
+    shown = {(at.rpartition("/")[2], key) for at, keys in seen.changes.items() for key in {*keys} - aside}
+    assert shown == {(at.rpartition("/")[2], key) for at in before for key in changed(before[at], after[at]) - aside}
+    assert "sluiceway-probe" not in seen.err
+    return seen
 
-    kept = 'metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]'
-    space = repo.namespace
-    assert seen.changes[f"Deployment.apps/{space}/web"] == [kept]
-    assert f"Service/{space}/web was applied client-side before" in seen.notes
-    assert f"Deployment.apps/{space}/web was" not in seen.notes
-    assert len(seen.argv("apply")) == 3
+
+@pytest.mark.parametrize("loses", [False, True], ids=["nothing goes", "something goes"])
+def test_what_only_one_object_can_have_is_no_alarm(repo: Repo, loses: bool) -> None:
+    spec = {"type": "LoadBalancer", "externalTrafficPolicy": "Local"}
+    repo.by_hand("apply", "-f-", content=documents(service("web", **spec, ports=[{"port": 80}])))
+    given = repo.live("Service", "web")["spec"]
+    spec |= {key: given[key] for key in ("clusterIP", "clusterIPs", "healthCheckNodePort", "ports")}
+    group = f"{repo.namespace}.example.com"
+    served = {"group": group, "version": "v1", "groupPriorityMinimum": 100, "versionPriority": 100}
+    api = {"apiVersion": "apiregistration.k8s.io/v1", "kind": "APIService", "metadata": {"name": f"v1.{group}"}}
+    more = {"sessionAffinity": "ClientIP"} if loses else {}
+    repo.by_hand("apply", "-f-", content=documents(service("web", **spec, **more), deployment()))
+
+    seen = held_against_the_cluster(repo, [service("web", **spec), deployment()])
+
+    assert "applied client-side before" not in seen.notes
+    assert len(seen.argv("apply")) == loses
+    probe = probe_of(of_tree({**api, "spec": served}), 0)
+    repo.by_hand("apply", "--server-side", "--dry-run=server", "-f-", content=documents(probe))
+
+
+def test_a_default_that_is_none_any_more_is_on_the_row(repo: Repo) -> None:
+    """Nobody ever stated it, and the manifests are as they were last applied."""
+    policy = {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "net"}}
+    web = deployment()
+    for image, rules in (("nginx:latest", {}), ("nginx:1", {"egress": [{"ports": [{"port": 53, "protocol": "UDP"}]}]})):
+        web["spec"]["template"]["spec"]["containers"][0]["image"] = image
+        trees = [web, {**policy, "spec": {"podSelector": {}, **rules}}]
+        repo.by_hand("apply", "-f-", content=documents(*trees))
+
+    seen = held_against_the_cluster(repo, trees)
+
+    shown = {key for keys in seen.changes.values() for key in keys}
+    assert shown >= {"spec.policyTypes[1]", "spec.template.spec.containers[0].imagePullPolicy"}
+
+
+def test_an_object_whose_defaults_are_refused_costs_the_others_nothing(repo: Repo) -> None:
+    """kubectl prints nothing of a dry run in which one object is refused: here by a quota that is full."""
+    ports = [{"port": 80}]
+    quota = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "q"}, "spec": {"hard": {"services": 2}}}
+    before = [service("loses", ports=ports, internalTrafficPolicy="Local"), service("gains", ports=ports)]
+    repo.by_hand("apply", "-f-", content=documents(*before, deployment(revisionHistoryLimit=10), quota))
+    full = json.dumps({"status": {"hard": {"services": 2}, "used": {"services": 2}}})
+    repo.by_hand("patch", "quota/q", "--subresource=status", "--patch", full)
+    after = [service("loses", ports=ports), service("gains", ports=ports, selector={"a": "b"}), deployment()]
+
+    seen = held_against_the_cluster(repo, after)
+
+    assert f"Service/{repo.namespace}/loses was applied client-side before" in seen.notes
+    assert seen.notes.count("applied client-side before") == 1
+    assert len(seen.argv("apply")) == 2
 
 
 def test_what_only_new_objects_are_given_does_not_come_back(repo: Repo) -> None:

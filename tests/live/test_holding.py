@@ -54,10 +54,6 @@ spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 """
 
 
-def on_holding(notes: list[str]) -> list[str]:
-    return [note for note in notes if "stringData" not in note]
-
-
 @pytest.mark.parametrize(
     "made", [("create",), ("apply", "--server-side", "--field-manager=old")], ids=["create", "apply"]
 )
@@ -71,7 +67,7 @@ def test_one_deploy_takes_over_all_and_leaves_no_note(repo: Repo, made: tuple[st
     assert seen.row["state"] == "in-sync"
     assert "the stack does not hold it yet" in seen.notes
     assert repo.deploy(None).row["outcome"] == "deployed"
-    assert on_holding(repo.preview().row["notes"]) == []
+    assert repo.preview().row["notes"] == []
     assert repo.deploy(None).row["outcome"] == "in-sync"
 
 

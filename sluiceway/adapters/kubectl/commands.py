@@ -67,7 +67,7 @@ class Commands:
 
     @property
     def probe(self) -> Path:
-        """The objects whose server-side defaults are asked for (see ``migration.py``)."""
+        """The objects whose server-side defaults are asked for (see ``probes.py``)."""
         return self.private / PROBE
 
     @property
@@ -141,11 +141,12 @@ class Commands:
         return replace(command, tuning={}, answers=frozenset({"Error from server (Forbidden): pods is forbidden: *"}))
 
     def probe_defaults(self) -> Command:
-        """Ask what the API server makes of objects that are not there yet; a dry run."""
-        return self._command(
+        """Ask what the API server makes of objects that are not there yet; a dry run that may well be refused."""
+        command = self._command(
             "apply", "--server-side", "--dry-run=server", *self.target.apply_flags(), "--output=json", "-f",
             str(self.probe),
         )  # fmt: skip
+        return replace(command, tried=True)
 
     def inventory(self, name: str) -> Command:
         """Read the stack's inventory; nothing is printed where there is none."""

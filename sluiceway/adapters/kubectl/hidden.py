@@ -5,25 +5,27 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from sluiceway.adapters.kubectl import migration
-from sluiceway.adapters.kubectl.answers import read_stream
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.migration import Migration
 from sluiceway.adapters.kubectl.pairing import Pair, Pairing
+from sluiceway.adapters.kubectl.probes import ask_defaults
 from sluiceway.adapters.kubectl.readings import diff_with_managed_fields
-from sluiceway.adapters.kubectl.rendered import write_private
 from sluiceway.adapters.kubectl.session import Session
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.fold import LAST_APPLIED, LAST_APPLIED_PATH, differing, was_applied
-from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, UnreadableFields, entries_of, with_entries
+from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, UnreadableFields, entries_of, place_in, with_entries
 from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping
 from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.adapters.kubernetes.scopes import is_built_in
 from sluiceway.model.paths import Path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.trees import MISSING, at_path, same
 
-MOST_PROBES = 20
-"""How many dry runs a preview takes at most to learn defaults, where some objects are refused."""
+_CLIENT_SIDE = "kubectl-client-side-apply"
+
+_INTERTWINED = frozenset({"Job", "ReplicationController", "StatefulSet"})
+"""Kinds whose defaults follow from other fields: what was filled in once need not be what is filled in now."""
 
 _FIXED = frozenset({("", "PersistentVolumeClaim"), ("", "Pod"), ("batch", "Job")})
 """Kinds to whose spec the cluster adds what nobody may take out again."""
@@ -53,8 +55,9 @@ def find_hidden(session: Session, pairing: Pairing) -> Hidden | Failure:
     stuck = [item.live.address for item in migrations if _would_jam(item)]
     if stuck:
         return Failure(_jammed(listed(stuck)))
-    probes = _probe(session, [item for item in migrations if item.needs_probe])
     shown = {diff.live.address: diff for diff in pairing.readings.diffs if diff.live and diff.merged}
+    migrations = [_without_what_comes_back(item, shown.get(item.live.address)) for item in migrations]
+    probes = ask_defaults(session, [item for item in migrations if item.open_to_defaults])
     for item in migrations:
         _settle(item, shown.get(item.live.address), probes, hidden)
     return hidden
@@ -97,36 +100,32 @@ def _migrations(session: Session, pairs: list[Pair], hidden: Hidden) -> list[Mig
     return found
 
 
-def _probe(session: Session, migrations: list[Migration]) -> Mapping[str, LiveObject]:
-    """Ask, as a dry run, what the API server makes of the manifests alone; what it can't answer is left out.
-
-    kubectl prints nothing at all when one object is refused (its port is taken, say): each half is asked then.
-    """
-    answers: dict[str, LiveObject] = {}
-    waiting = [migrations] if migrations else []
-    for _ in range(MOST_PROBES):
-        if not waiting:
-            break
-        group = waiting.pop(0)
-        found = _asked(session, group)
-        answers |= found
-        if not found and len(group) > 1:
-            half = len(group) // 2
-            waiting += [group[:half], group[half:]]
-    return answers
+def _without_what_comes_back(item: Migration, shown: ObjectDiff | None) -> Migration:
+    """Spare the probe where it is known what it would say: all that goes was filled in, and is filled in alike."""
+    live = item.live
+    known = (
+        item.managers == {_CLIENT_SIDE}  # another one may hold what somebody wrote and the annotation lacks
+        and is_built_in(live.group)
+        and live.kind not in _INTERTWINED
+        and not _changes_below_metadata(shown)
+        and not _may_lose(item, live.tree)
+    )
+    return item.only(item.doomed - item.open_to_defaults) if known else item
 
 
-def _asked(session: Session, migrations: list[Migration]) -> dict[str, LiveObject]:
-    write_private(session.commands.probe, migration.probe_content(migrations))
-    outcome = session.place.runner.run(session.commands.probe_defaults())
-    session.commands.probe.unlink(missing_ok=True)
-    named = {(live.group, live.kind, live.name): live for live in read_stream(outcome.stdout)}
-    answers = {}
-    for number, item in enumerate(migrations):
-        answer = named.get((item.live.group, item.live.kind, migration.probe_name(number, item.manifest)))
-        if answer is not None:
-            answers[item.live.address] = answer
-    return answers
+def _changes_below_metadata(shown: ObjectDiff | None) -> bool:
+    if shown is None or shown.live is None or shown.merged is None:
+        return False
+    return any(path[0] != "metadata" for path in differing(shown.live, shown.merged.tree))
+
+
+def _may_lose(item: Migration, merged: Any) -> bool:
+    """Tell whether more goes than what the API server filled in: a field once stated, or a default that is none now."""
+    paths = item.open_to_defaults
+    if paths & (migration.was_stated(item) | _added_by_others(item)):
+        return True
+    places = (place_in(path, item.fields, item.live.tree, merged) for path in paths)
+    return is_built_in(item.live.group) and not all(is_filled_in(merged, place) for place in places if place)
 
 
 def _added_by_others(item: Migration) -> set[Path]:
@@ -156,12 +155,13 @@ def _settle(item: Migration, shown: ObjectDiff | None, probes: Mapping[str, Live
     address = item.live.address
     probe = probes[address].tree if address in probes else MISSING
     by_others = _added_by_others(item)
-    if item.needs_probe and probe is MISSING:
+    if item.open_to_defaults and probe is MISSING:
+        if _may_lose(item, shown.whole()[1] if shown else item.live.tree):
+            hidden.notes.append(
+                f"{address} was applied client-side before: the deploy takes out what its manifest no longer states. "
+                "Defaults may take its place: the cluster refused the dry run of a copy, which would have shown them"
+            )
         item = item.only(migration.was_stated(item) | by_others | {LAST_APPLIED_PATH})
-        hidden.notes.append(
-            f"{address} was applied client-side before: the deploy takes out what its manifest no longer states, and "
-            "whether a default takes its place can't be told"
-        )
     if item.live.is_secret:
         after = migration.after_migration(item, item.live.tree, MISSING)
         hidden.alone[address] = after

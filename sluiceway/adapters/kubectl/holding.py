@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 
 from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.pairing import Pair
+from sluiceway.adapters.kubectl.string_data import stranded_keys
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.field_sets import compare
 from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, cut
@@ -98,6 +99,8 @@ def _unheld(
 def _left(
     manifest: Manifest, live: LiveObject, own: Entry | None, others: list[Entry], theirs: Fields
 ) -> Iterator[str]:
+    if live.is_secret and own:
+        yield from stranded_keys(manifest, live, own, others, theirs)
     for entry in others:
         if entry.manager in _CONTROLLERS or _migrates(entry, manifest):
             continue

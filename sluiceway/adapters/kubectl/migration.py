@@ -27,7 +27,7 @@ from sluiceway.adapters.kubernetes.managed_fields import (
 )
 from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import MISSING, Float, at_path, same
+from sluiceway.model.trees import MISSING, at_path, same
 from sluiceway.model.trees import leaves as tree_leaves
 
 _Fields = list[dict[str, Any]]
@@ -56,8 +56,6 @@ _ADMITTED: dict[tuple[str, str], Path] = {
     ("", "PersistentVolumeClaim"): ("spec", "storageClassName"),
 }
 
-_DEFINITION = "CustomResourceDefinition"
-
 _NO_DEFAULTS = (("metadata", "labels"), ("metadata", "annotations"))
 """Maps in which the API server sets no default: what is taken out there is gone."""
 
@@ -68,7 +66,7 @@ class Migration:
 
     ``doomed`` are the paths of the live object that nobody holds afterwards; ``whole`` are those of them that go with
     all that is below, since nobody else holds a part of it; ``unheld`` are leaves that nobody holds now: the API server
-    filled them in.
+    filled them in. ``managers`` are those whose entries move.
     """
 
     live: LiveObject
@@ -76,6 +74,7 @@ class Migration:
     doomed: frozenset[Path]
     whole: frozenset[Path]
     unheld: frozenset[Path]
+    managers: frozenset[str]
     fields: tuple[dict[str, Any], ...] = field(repr=False)
 
     def only(self, paths: frozenset[Path]) -> "Migration":
@@ -83,9 +82,9 @@ class Migration:
         return replace(self, doomed=self.doomed & paths)
 
     @property
-    def needs_probe(self) -> bool:
-        """Whether a default could stand where something is taken out."""
-        return not self.live.is_secret and any(not _without_default(self.live, path) for path in self.doomed)
+    def open_to_defaults(self) -> frozenset[Path]:
+        """The doomed paths at which a default could stand afterwards."""
+        return frozenset(p for p in self.doomed if not (self.live.is_secret or _without_default(self.live, p)))
 
 
 def _without_default(live: LiveObject, path: Path) -> bool:
@@ -104,13 +103,13 @@ def migration_of(live: LiveObject, manifest: Manifest, manager: str) -> Migratio
     same_version = [Held.of(entry, live) for entry in moved if entry.api_version == manifest.api_version]
     others = [Held.of(entry, live) for entry in entries if entry not in moved and not entry.applied_by(manager)]
     stated = with_string_data(manifest.tree) if live.is_secret else manifest.tree
-    kept = _KEPT.get((live.group, live.kind), ())
+    # kubectl keeps its copy of the manifest up to date, as long as it applies under its own name.
+    kept = (_KEPT.get((live.group, live.kind), ()), LAST_APPLIED_PATH if manager == DEFAULT_MANAGER else ())
     doomed = frozenset(
         path
         for held in same_version
         for path in held.explicit
-        if (path != LAST_APPLIED_PATH or manager != DEFAULT_MANAGER)
-        and path != kept
+        if path not in kept
         and not any(other.holds(path) for other in others)
         and find_in(path, [held.entry.fields], live.tree, stated) is MISSING
     )
@@ -118,10 +117,11 @@ def migration_of(live: LiveObject, manifest: Manifest, manager: str) -> Migratio
         return None
     everyone = [Held.of(entry, live) for entry in entries]
     unheld = frozenset(p for p in _below_metadata(live.tree) if not any(held.holds(p) for held in everyone))
-    staying = (kept, *(path for other in others for path in other.explicit))
+    staying = (*kept, *(path for other in others for path in other.explicit))
     shared = {path[:length] for path in staying for length in range(1, len(path))}
     whole = doomed - shared
-    return Migration(live, manifest, doomed, whole, unheld, tuple(held.entry.fields for held in same_version))
+    fields = tuple(held.entry.fields for held in same_version)
+    return Migration(live, manifest, doomed, whole, unheld, frozenset(names), fields)
 
 
 def _below_metadata(tree: Any) -> Iterable[Path]:
@@ -136,38 +136,6 @@ def _migrates(entry: Entry, live: LiveObject) -> bool:
 
 def _client_side(entry: Entry, names: set[str]) -> bool:
     return entry.operation == "Update" and entry.subresource is None and entry.manager in names
-
-
-def probe_content(migrations: Iterable[Migration]) -> bytes:
-    """Return the objects as they would be created under names that are not there, in the order given."""
-    documents = (_probe_document(number, migration.manifest) for number, migration in enumerate(migrations))
-    return "---\n".join(documents).encode("utf-8", "surrogateescape")
-
-
-def _probe_document(number: int, manifest: Manifest) -> str:
-    name = probe_name(number, manifest)
-    tree = {**manifest.tree, "metadata": {**mapping(manifest.tree.get("metadata")), "name": name}}
-    if manifest.kind == _DEFINITION:
-        spec = mapping(manifest.tree.get("spec"))
-        tree["spec"] = {**spec, "names": {**mapping(spec.get("names")), "plural": name.partition(".")[0]}}
-    return json.dumps(_numbers(tree), ensure_ascii=True) + "\n"
-
-
-def probe_name(number: int, manifest: Manifest) -> str:
-    """Return the name under which the n-th object is asked for. Nothing of that name is ever made.
-
-    That of a CustomResourceDefinition has to be ``<plural>.<group>``.
-    """
-    _, dot, group = manifest.name.partition(".") if manifest.kind == _DEFINITION else ("", "", "")
-    return f"sluiceway-probe-{number}{dot}{group}"
-
-
-def _numbers(tree: Any) -> Any:
-    if isinstance(tree, dict):
-        return {key: _numbers(node) for key, node in tree.items()}
-    if isinstance(tree, list):
-        return [_numbers(node) for node in tree]
-    return float(tree) if isinstance(tree, Float) else tree
 
 
 def after_migration(migration: Migration, merged: Any, probe: Any) -> Any:
@@ -224,7 +192,8 @@ def _counted(after: Any, merged: Any) -> Any:
 def _consequences(migration: Migration, merged: Any, probe: Any) -> dict[Path, "_Action"]:
     """Return what the API server drops by itself once another default stands somewhere (a node port, for example)."""
     live, fields = migration.live.tree, list(migration.fields)
-    gone = (path for path in migration.unheld if find_in(path, fields, live, probe) is MISSING)
+    kept = (probe, migration.manifest.tree)  # the probe leaves out what only one object can have
+    gone = (path for path in migration.unheld if all(find_in(path, fields, live, tree) is MISSING for tree in kept))
     places = [place for path in gone if (place := place_in(path, fields, live, merged)) is not None]
     rest = {key: node for key, node in comparable(merged).items() if key not in _IDENTITY}
     places.extend(_filled_in(rest, [live, migration.manifest.tree, probe], fields))

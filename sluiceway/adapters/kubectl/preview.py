@@ -20,7 +20,7 @@ from sluiceway.adapters.kubectl.rendered import Rendered, digest, write_private
 from sluiceway.adapters.kubectl.session import Session, refused
 from sluiceway.adapters.kubernetes import fold
 from sluiceway.adapters.kubernetes.clusters import cluster_of
-from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
+from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.sealing import Stated, seal
 from sluiceway.model.changes import Change, Diff, repeated_address, sort_changes
 from sluiceway.model.order import sorted_unique
@@ -291,11 +291,6 @@ def _notes(session: Session, saved: SavedSet, taken: Taken, pairing: Pairing) ->
         "on the row, and each deploy runs it again"
         for pair in pairing.pairs
         if pair.created and pair.created.deletes_itself
-    )
-    notes.extend(
-        f"{pairing.address(number)}: a key taken out of a Secret's stringData stays in the cluster"
-        for number, manifest in enumerate(saved.rendered.manifests)
-        if manifest.is_secret and mapping(manifest.tree.get("stringData"))
     )
     return tuple(notes)
 

@@ -105,8 +105,10 @@ def _is_default(tree: Any, path: Path) -> bool:
     if name in _FOLLOWS:
         return same(value, beside.get(_FOLLOWS[name]))
     if name == "policyTypes":
-        return value == "Ingress" or bool(mapping(tree.get("spec")).get("egress"))
-    return (name in _GIVEN and value != "None") or any(same(value, default) for default in _VALUES.get(name, ()))
+        spec = mapping(tree.get("spec"))
+        return spec.get(name) == (["Ingress", "Egress"] if spec.get("egress") else ["Ingress"])
+    defaults = (443,) if path[-2:] == ("service", "port") else _VALUES.get(name, ())  # an APIService, a webhook
+    return (name in _GIVEN and value != "None") or any(same(value, default) for default in defaults)
 
 
 def _pull_policy(image: str) -> str:

@@ -1,11 +1,12 @@
 """Managed fields: who holds which part of a live object (record 0070; ``spec/kubectl.md``)."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
+from functools import lru_cache
 from typing import Any
 
 from sluiceway.adapters.kubernetes.goscalars import JSON
-from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping, text
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping, text
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, at_path, same
 
@@ -89,6 +90,7 @@ def _entry(node: dict[str, Any]) -> Entry:
     )
 
 
+@lru_cache(maxsize=4096)
 def read_element(written: str) -> Element:
     """Read one key of ``fieldsV1``: ``f:name``, ``k:{…}``, ``v:…`` or ``i:…``. Raises :class:`UnreadableFields`."""
     kind, colon, rest = written.partition(":")
@@ -164,18 +166,19 @@ class Held:
         return path in self.explicit or any(path[:length] in self.leaves for length in range(1, len(path)))
 
 
-def place_in(path: Path, fields: list[dict[str, Any]], live: Any, other: Any) -> Path | None:
+def place_in(path: Path, fields: Sequence[Tree], live: Any, other: Any) -> Path | None:
     """Return where the node at ``path`` of the live tree stands in another tree, or None when it is not there.
 
     Where one of ``fields`` describes a list as keyed or as a set, its items are found by key or value, not by index.
     """
     found: list[str | int] = []
     for step in path:
-        key = _matching(step, fields, live, other)
+        names = [f"f:{step}"] if isinstance(step, str) else _names_of_item(step, fields, live)
+        key = _matching(step, names, other)
         if key is None:
             return None
         found.append(key)
-        fields = [below for known in fields for below in _below(known, step, live)]
+        fields = [mapping(known[name]) for known in fields for name in names if name in known]
         live, other = at_path(live, (step,)), at_path(other, (key,))
         if other is MISSING:
             return None
@@ -194,21 +197,20 @@ def node_in(path: Path, fields: list[dict[str, Any]], live: Any, other: Any) -> 
     return MISSING if place is None else at_path(other, place)
 
 
-def _matching(step: str | int, fields: list[dict[str, Any]], live: Any, other: Any) -> str | int | None:
-    element = _element_at(step, fields, live) if isinstance(step, int) else None
+def _matching(step: str | int, names: list[str], other: Any) -> str | int | None:
+    element = next((read_element(name) for name in names if name[:2] in ("k:", "v:")), None)
     if element is None:
         return step
     match = locate(element, other) or _lenient(element, other)
     return None if match is None else match[0]
 
 
-def _element_at(index: int, fields: list[dict[str, Any]], live: Any) -> Element | None:
-    for written in (name for known in fields for name in known if name[:2] in ("k:", "v:")):
-        element = read_element(written)
-        match = locate(element, live)
-        if match is not None and match[0] == index:
-            return element
-    return None
+def _names_of_item(index: int, fields: Sequence[Tree], live: Any) -> list[str]:
+    """Return how ``fields`` name one item of a list; of two items with the same keys they name the first."""
+    item = items(live)[index : index + 1]
+    keyed = {name: read_element(name) for known in fields for name in known if name[:2] in ("k:", "v:")}
+    names = [name for name, element in keyed.items() if locate(element, item) and not locate(element, live[:index])]
+    return [*names, f"i:{index}"]
 
 
 def _lenient(element: Element, other: Any) -> tuple[str | int, Any] | None:
@@ -225,12 +227,3 @@ def _lenient(element: Element, other: Any) -> tuple[str | int, Any] | None:
         ):
             return number, item
     return None
-
-
-def _below(fields: dict[str, Any], step: str | int, live: Any) -> Iterator[dict[str, Any]]:
-    for written, below in fields.items():
-        if written == ".":
-            continue
-        match = locate(read_element(written), live)
-        if match is not None and match[0] == step:
-            yield dict(mapping(below))

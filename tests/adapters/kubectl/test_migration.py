@@ -5,6 +5,7 @@ the manifest alone under another name, and ``after`` the object that the apply l
 """
 
 import json
+import time
 from pathlib import Path
 from typing import Any
 
@@ -13,12 +14,11 @@ import pytest
 from sluiceway.adapters.kubectl import migration
 from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.migration import Migration
-from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.fold import LAST_APPLIED, LAST_APPLIED_PATH, comparable
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.model.trees import MISSING, Float, changed_paths
+from sluiceway.model.trees import MISSING, changed_paths
 from tests.adapters.kubectl.made import OWN, applied, entry, held_by, live, manifest
 
 CANARY = "c4n4ry-v4lue"
@@ -66,7 +66,7 @@ def test_the_dry_run_alone_does_not_show_it(case: dict[str, Any]) -> None:
 
 @pytest.mark.parametrize("case", CASES)
 def test_defaults_are_asked_for_where_there_can_be_some_and_a_secret_is_never_sent(case: dict[str, Any]) -> None:
-    assert recorded(case).needs_probe is (case["before"]["kind"] in {"Service", "Deployment"})
+    assert bool(recorded(case).open_to_defaults) is (case["before"]["kind"] in {"Service", "Deployment"})
 
 
 @pytest.mark.parametrize("case", CASES)
@@ -106,6 +106,24 @@ def doomed(found: LiveObject, stated: Manifest, manager: str = OWN) -> set[str]:
 def test_what_a_client_side_apply_holds_and_the_manifest_does_not_state_goes() -> None:
     assert doomed(client_side(a="1", b="2"), manifest(data={"a": "1"})) >= {"data.b"}
     assert "data.a" not in doomed(client_side(a="1", b="2"), manifest(data={"a": "1"}))
+
+
+@pytest.mark.parametrize(("manager", "stays"), [(OWN, True), ("mine", False)])
+def test_the_last_applied_annotation_stays_under_kubectls_own_name(manager: str, stays: bool) -> None:
+    item = migration.migration_of(client_side(a="1"), manifest(data={"a": "1"}), manager)
+    assert item is not None
+    left = migration.after_migration(item, item.live.tree, MISSING)
+    assert (LAST_APPLIED in left["metadata"].get("annotations", {})) is stays
+
+
+def test_a_long_keyed_list_is_not_searched_for_each_pair_of_its_items() -> None:
+    env = [{"name": f"N{number}", "value": "1"} for number in range(300)]
+    held: dict[str, Any] = {f'k:{{"name":"{one["name"]}"}}': {".": {}, "f:name": {}, "f:value": {}} for one in env}
+    found = live(env=env, metadata=held_by(entry(CLIENT_SIDE, {**fields(), "f:env": held})))
+    began = time.process_time()
+    gone = doomed(found, manifest(env=env[1:]))
+    assert time.process_time() - began < 5
+    assert {path for path in gone if path.startswith("env")} == {"env.0", "env.0.name", "env.0.value"}
 
 
 def test_a_client_that_applied_under_another_name_migrates_too() -> None:
@@ -156,31 +174,6 @@ def test_managed_fields_of_no_known_shape_are_refused() -> None:
 
 
 # what is asked for
-
-
-def test_the_probe_holds_the_manifests_under_names_that_are_not_there() -> None:
-    items = []
-    for tree in ({"data": {"k": "é---\n"}}, {"spec": {"n": Float("1.5"), "i": 10**18, "b": True, "x": None}}):
-        item = migration.migration_of(client_side(gone="1"), manifest(**tree), OWN)
-        assert item is not None
-        items.append(item)
-    parts = migration.probe_content(items).decode().split("---\n")
-    read = [goyaml.load(part, alone=True) for part in parts]
-    assert [tree["metadata"]["name"] for tree in read] == ["sluiceway-probe-0", "sluiceway-probe-1"]
-    assert read[0]["data"] == {"k": "é---\n"}
-    assert read[1]["spec"] == {"n": Float("1.5"), "i": 10**18, "b": True, "x": None}
-
-
-def test_the_probe_of_a_definition_has_a_name_that_it_can_have() -> None:
-    spec = {"group": "e.com", "names": {"plural": "widgets", "kind": "Widget"}}
-    stated = manifest("CustomResourceDefinition", "widgets.e.com", version="apiextensions.k8s.io/v1", spec=spec)
-    held = entry(CLIENT_SIDE, fields(gone="1"), apiVersion="apiextensions.k8s.io/v1")
-    found = live(data={"gone": "1"}, metadata=held_by(held, annotations={LAST_APPLIED: "{}"}))
-    item = migration.migration_of(found, stated, OWN)
-    assert item is not None
-    asked = json.loads(migration.probe_content([item]))
-    assert asked["metadata"]["name"] == migration.probe_name(0, stated) == "sluiceway-probe-0.e.com"
-    assert asked["spec"]["names"] == {"plural": "sluiceway-probe-0", "kind": "Widget"}
 
 
 def test_the_label_of_a_namespace_with_its_name_stays() -> None:

@@ -1,7 +1,7 @@
 format: 1
 scenario: client-side-applied
 description: Someone once applied the directory client-side. What is taken out of the code is removed by a server-side apply,
-  although its dry run shows nothing.
+  or goes back to its default, although its dry run shows nothing.
 repository: octo-org/shop
 cluster: local
 versions:
