@@ -21,7 +21,7 @@ _SIGNS = {"add": "+", "change": "~", "remove": "-", "reorder": "~"}
 _DONE = {"add": "added", "change": "changed", "remove": "removed", "reorder": "reordered"}
 """Drift is told in words: a sign would be read as what the deploy does, which is the opposite."""
 
-_LONG = 48
+_LONG = 40
 """Characters. A start of this length that neighbours share is said once, above them."""
 _MOST_PARTS = 6
 _STEP = re.compile(rf"(?:{BRACKET}|[^.])++\.?|\.")
@@ -151,14 +151,17 @@ def _done(edits: Sequence[Edit], keys: Iterable[str]) -> list[FieldLine]:
 
 def _shortened(lines: Iterable[FieldLine]) -> list[FieldLine]:
     """Leave out the way to a pod's containers and volumes, and say any other long start once."""
-    short = (replace(it, name=re.sub(f"^{POD_SPEC}", "", it.name)) if it.sign or it.word else it for it in lines)
+    return _grouped(replace(it, name=re.sub(f"^{POD_SPEC}", "", it.name)) if it.sign or it.word else it for it in lines)
+
+
+def _grouped(lines: Iterable[FieldLine], levels: int = 3) -> list[FieldLine]:
     found: list[FieldLine] = []
-    for _, neighbours in groupby(short, key=lambda line: line.name[:_LONG]):
+    for _, neighbours in groupby(lines, key=lambda line: line.name[:_LONG]):
         group = list(neighbours)
         ways = [_STEP.findall(line.name)[:-1] for line in group]
         start = "".join(ways[0][: shared_start(*ways)])
-        if len(group) > 1 and len(start) >= _LONG:
-            below = tuple(replace(line, name=line.name.removeprefix(start)) for line in group)
-            group = [FieldLine(start.removesuffix("."), word="in", below=below)]
+        if levels and len(group) > 1 and len(start) >= _LONG:
+            rest = (replace(line, name=line.name.removeprefix(start)) for line in group)
+            group = [FieldLine(start.removesuffix("."), word="in", below=tuple(_grouped(rest, levels - 1)))]
         found += group
     return found

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Container, Iterator, Sequence
+from functools import lru_cache
 
 __all__ = ["ItemName", "Path", "Segment", "ancestors", "is_within", "write_path"]
 
@@ -39,6 +40,7 @@ def ancestors(written: str) -> Iterator[str]:
     yield from (written[:end] for end in reversed(range(len(written))) if written[end] in ".[")
 
 
+@lru_cache(maxsize=4096, typed=True)
 def _written(segment: Segment, *, first: bool) -> str:
     if isinstance(segment, int | ItemName):
         return f"[{segment}]"
