@@ -114,7 +114,7 @@ def _queued() -> str:
 
 
 def _failed() -> str:
-    return _drawn(_row(f"{KUBECTL}/conflict:preview", "app")).text()
+    return _drawn(_row(f"{KUBECTL}/immutable-field:preview", "app")).text()
 
 
 def _upkeep() -> str:
@@ -151,7 +151,7 @@ def _whole() -> str:
         _drawn(_row(f"{HELM}/mixed:preview", "charts/web", "shop")),
         _drawn(_row(f"{KUBECTL}/drift-and-change:drift", "app", "stock", drift=True)).with_tick(True),
         _drawn(_row(f"{HELM}/drift:drift", "charts/web", "mail", drift=True)),
-        _drawn(_row(f"{KUBECTL}/conflict:preview", "app", "search")),
+        _drawn(_row(f"{KUBECTL}/immutable-field:preview", "app", "search")),
         _drawn(_row(f"{KUBECTL}/no-changes:preview", "app", "billing")),
         _drawn(_row(f"{HELM}/no-changes:preview", "charts/web", "accounts")),
     )
@@ -205,8 +205,8 @@ ISSUES = {
     ),
     "issue-failed": Issue(
         "A row whose preview failed",
-        "A row without a box: app, with a link to the run. It says why: another field manager, autoscaler, holds "
-        "spec.replicas. Then it says what can be done.",
+        "A row without a box: app, with a link to the run. It says why: a field of the Deployment can't be changed "
+        "in place. Then it says what can be done.",
         _failed,
     ),
     "issue-upkeep": Issue(

@@ -393,6 +393,7 @@ reasons:
   output-too-large:
     - "kubectl diff printed more than 128 MiB. Split the stack into smaller ones."
   preparation-failed:
+    - "someone wrote to Deployment.apps/shop/web after the preview, and this deploy would overwrite that. Preview again."
     - "PersistentVolumeClaim/shop/data: applied client-side and without managed fields, so a deploy would take out what can't be changed. Take the annotation off, and nothing is lost: `kubectl annotate KIND NAME kubectl.kubernetes.io/last-applied-configuration-`."
     - "vendor/app has no manifests here, but Git may hold some: its submodule is not checked out. Run `git submodule update --init`; until then nothing is deleted."
     - "The machine refused a file or a process: No space left on device. Run it again with --verbose to see where."

@@ -89,10 +89,10 @@ PICTURES = {
         "fields in the cluster by hand: kubectl-patch, kubectl scale and kubectl-set.",
     ),
     "failed": Picture(
-        "kubectl/v1.37.1/conflict:preview",
+        "kubectl/v1.37.1/immutable-field:preview",
         "preview",
         "app",
-        "A terminal with a preview that failed. It says why, that another field manager holds a field, and what to do.",
+        "A terminal with a preview that failed. It says why, that a field can't be changed in place, and what to do.",
     ),
     "narrow": Picture(
         "kubectl/v1.37.1/drift-changed:drift",

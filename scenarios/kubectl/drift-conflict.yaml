@@ -1,4 +1,4 @@
-description: Someone scales the Deployment of a stack that takes nothing by force. The preview fails on the conflict.
+description: Someone scales the Deployment of a stack without forceConflicts. The check names who, and has a hash.
 example: kubernetes-basic
 repository: octo-org/shop
 stacks:
@@ -9,3 +9,5 @@ steps:
   - deploy: arranged
   - outside: [kubectl, scale, deployment, web, --namespace=shop, --replicas=5]
   - drift: recorded
+  - deploy: recorded
+    repair_drift: true

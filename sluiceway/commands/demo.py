@@ -50,7 +50,7 @@ TOUR: Final = (
     Stop(Act.DIFF, "log-diff-changed-secret", "diff", "The tool's own diff has the values, but for a Secret's."),
     Stop(Act.DRIFT, "drift-changed", "drift", "Someone changed the cluster by hand: the row says what, and who."),
     Stop(Act.PREVIEW, "prune", "preview", "A manifest was removed: its object goes, and that is said first."),
-    Stop(Act.PREVIEW, "conflict", "preview", "A preview that failed says why, and what to do.", code=Exit.FAILED),
+    Stop(Act.PREVIEW, "conflict", "preview", "An autoscaler holds a field: the row says what to do.", code=Exit.FAILED),
     Stop(
         Act.PREVIEW, "dependencies-nested", "preview", "A Helm release, made of local charts: they are built first.",
         "charts/worker", tool="helm",

@@ -68,6 +68,8 @@ def object_remarks(change: Change) -> Iterator[Remark]:
 
 def change_lines(change: Change) -> list[FieldLine]:
     """Return what a deploy does to the fields of an object. A key that no edit stands for has a line without a sign."""
+    if change.op == "none" and change.tracking == "import":  # only a tool's own bookkeeping changes
+        return []
     shown = {item.path: value(item) for item in change.values}
     keys = _unexplained(change.changed_keys if change.edits else (*change.changed_keys, *shown), change.edits)
     lines = [(_line(edit), edit.keys) for edit in change.edits]

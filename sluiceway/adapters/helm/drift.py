@@ -5,13 +5,14 @@ from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm import outlook
-from sluiceway.adapters.helm.live.forecast import Forecast, forecast, joined, told
-from sluiceway.adapters.helm.marks import MANAGER
+from sluiceway.adapters.helm.live.forecast import Forecast, forecast, joined
 from sluiceway.adapters.helm.plugin import three_way
 from sluiceway.adapters.helm.preview import HelmPreview
 from sluiceway.adapters.helm.readings import Readings, with_live
 from sluiceway.adapters.helm.sealing import seals
 from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.kubernetes.conflicts import told
+from sluiceway.adapters.kubernetes.helm_marks import MANAGER
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.paths import is_within

@@ -7,11 +7,11 @@ from sluiceway.adapters.helm.deploying import rollback
 from sluiceway.adapters.helm.live import namespaces
 from sluiceway.adapters.helm.live.forecast import Forecast
 from sluiceway.adapters.helm.live.lookup import Named
-from sluiceway.adapters.helm.marks import is_applied
 from sluiceway.adapters.helm.plan import plan_of
 from sluiceway.adapters.helm.readings import Readings
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored.release import DEPLOYED, SUPERSEDED, Release
+from sluiceway.adapters.kubernetes.helm_marks import is_applied
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.model.paths import write_path
 from sluiceway.model.trees import MISSING, at_path, leaves

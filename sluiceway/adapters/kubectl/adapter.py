@@ -61,7 +61,7 @@ class KubectlAdapter:
         return tool_diff(Session.at(place))
 
     def deploy(self, place: Workplace, plan: Plan, *, repair_drift: bool = False) -> Deployed | Failure:  # noqa: ARG002
-        """Put out exactly ``plan``. A repair deploys the same set with the same flags (record 0070)."""
+        """Put out exactly ``plan``. Its commands have the force that a repair needs."""
         from sluiceway.adapters.kubectl.deploy import deploy
         from sluiceway.adapters.kubectl.plan import KubectlPlan
         from sluiceway.adapters.kubectl.session import Session

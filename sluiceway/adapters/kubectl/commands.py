@@ -25,6 +25,10 @@ NOT_SERVED = "Error from server (NotFound): the server could not find the reques
 KEY_DENIED = f'Error from server (Forbidden): configmaps "{KEY_OBJECT}" is forbidden: '
 """How the answer begins where the account may not read the key of the seals."""
 
+_CONFLICT = frozenset({"Error from server (Conflict): Apply failed with *", 'conflicts with "*', "- .*"})
+_RETRIED = (") keeps changing, diffing without lock",)
+"""What a diff says of a conflict, which is no trouble: a forced one follows, and the row names the holders."""
+
 _LESS_COLLECTING = {"GOGC": "400"}
 """kubectl lives for a moment, and spends a good part of it collecting garbage."""
 
@@ -91,7 +95,7 @@ class Commands:
 
     def diff(self, *, managed_fields: bool = False) -> Command:
         """Ask what an apply of the set would change."""
-        return self._command(
+        command = self._command(
             "diff",
             "--server-side",
             *self._diff_flags(),
@@ -100,6 +104,7 @@ class Commands:
             self._asked_about(),
             env={"KUBECTL_EXTERNAL_DIFF": DIFF_PROGRAM},
         )
+        return replace(command, answers=_CONFLICT, chatter=_RETRIED)
 
     def diff_for_a_person(self) -> Command:
         """Show the same diff with the job's own diff program and kuberc (record 0048)."""
@@ -110,6 +115,8 @@ class Commands:
             env={"TMPDIR": str(self.private)},
             placeholders=self._placeholders(),
             shown=True,
+            answers=_CONFLICT,
+            chatter=_RETRIED,
             cut=QUOTES,
             sieve=Quoted,
         )

@@ -11,6 +11,7 @@ from sluiceway.adapters.kubectl.failures import failed
 from sluiceway.adapters.kubectl.inventory import Listed, objects_text
 from sluiceway.adapters.kubectl.kinds import look_again_for, read_alone
 from sluiceway.adapters.kubectl.leaving import write_set
+from sluiceway.adapters.kubectl.ownership.guard import written_since
 from sluiceway.adapters.kubectl.plan import Applied, KubectlPlan, word_of
 from sluiceway.adapters.kubectl.pruning import Candidate, Surroundings
 from sluiceway.adapters.kubectl.refused import of_apply
@@ -77,6 +78,8 @@ def deploy(session: Session, plan: KubectlPlan) -> Deployed | Failure:
         if isinstance(written, Failure):
             return replace(written, notes=("nothing was deployed",))
         plan = replace(plan, digest=written.digest)
+    if moved := written_since(session, plan.watched):
+        return moved
     return _put_out(session, plan)
 
 

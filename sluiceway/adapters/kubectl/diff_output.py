@@ -42,6 +42,8 @@ class ObjectDiff:
     live: LiveObject | None
     merged: LiveObject | None
     hunk: Hunk | None = field(default=None, repr=False)
+    forced: bool = False
+    """Whether it is of the second look after a conflict, which has the managed fields on both sides."""
 
     def whole(self) -> tuple[Any, Any]:
         """Return both trees whole, equal blocks included, which ``read_diff`` has not read.

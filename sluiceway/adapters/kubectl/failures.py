@@ -10,7 +10,6 @@ from sluiceway.adapters.kubernetes.access import ACCESS, LOGIN_FAILED
 from sluiceway.adapters.kubernetes.conflicts import read
 from sluiceway.adapters.kubernetes.ends import missing, not_exited, unexplained
 from sluiceway.adapters.kubernetes.invalid import with_fields
-from sluiceway.adapters.kubernetes.managed_fields import MADE_UP
 from sluiceway.adapters.kubernetes.patterns import KEYS, NAME, ODD, Match, Pattern, Words, first_match
 from sluiceway.adapters.kubernetes.refusals import KIND_FIRST, REFUSALS, UNMAPPED_KIND
 from sluiceway.model.reasons import Reason
@@ -65,7 +64,7 @@ _PATTERNS = (
         "conflict",
         r'<denies>Apply failed with \d+ conflicts?: (?=conflicts? with ")',
         "another field manager ({managers}) holds {fields}that the manifests set",
-        "Take the field out of the manifests, or let that manager give it up, or set forceConflicts: true to take it.",
+        "Preview again: the row says who holds what now.",
     ),
     UNMAPPED_KIND,
     Pattern(
@@ -168,11 +167,6 @@ _OBJECT = re.compile(
 )
 
 _INVENTORY = re.compile(r"ConfigMap sluiceway-[0-9a-f]{16}")
-_TAKE_IT_BACK = "Someone edited the stack's inventory. Set forceConflicts: true until a deploy took it back."
-_TAKE_IT_OVER = (
-    f"There is no such manager: {MADE_UP} stands for all that an object without managed fields held. "
-    "Only forceConflicts: true takes the field; set it for one deploy."
-)
 
 
 def failed(outcome: Outcome, doing: str, about: Mapping[str, str] | None = None) -> Reason:
@@ -205,10 +199,6 @@ def _reason(match: Match, outcome: Outcome, doing: str, *, before: str) -> Reaso
     if pattern.detail == "conflict":
         objects = list(_OBJECT.finditer(before))
         names = _conflict_names(match.rest, objects[-1] if objects else None)
-        if _INVENTORY.fullmatch(names.get("object", "")):
-            step = _TAKE_IT_BACK
-        elif MADE_UP in names.get("manager", "").split(", "):
-            step = _TAKE_IT_OVER
     return Reason(
         "tool-error",
         f"{doing} exited with code {outcome.exit_code}: {pattern.what.format_map(Words(names))}",

@@ -8,7 +8,7 @@ list would bring the values of everybody else's.
 import json
 import re
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.kubectl.answers import read_objects
 from sluiceway.adapters.kubectl.commands import KEY_DENIED
@@ -125,6 +125,18 @@ def _start_alone(session: Session, shares: Shares) -> Running | None:
         return None
     write_private(session.commands.alone, names_file(shares.alone))
     return session.place.runner.start(session.commands.live_alone(named=bool(shares.alone), key=key))
+
+
+def read_named(session: Session, named: Iterable[Manifest], *, tried: bool = False) -> list[LiveObject] | Failure:
+    """Read some objects, and conceal what the Secrets among them hold. With ``tried`` an error is not relayed."""
+    manifests = tuple(named)
+    if not manifests:
+        return []
+    write_private(session.commands.alone, names_file(manifests))
+    command = replace(session.commands.live_alone(named=True, key=False), tried=tried)
+    found = read_live_outcome(session.place.runner.run(command), manifests)
+    session.conceal_live(() if isinstance(found, Failure) else found)
+    return found
 
 
 def read_live_outcome(outcome: Outcome, manifests: _Manifests) -> list[LiveObject] | Failure:

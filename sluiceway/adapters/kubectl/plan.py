@@ -9,6 +9,7 @@ from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.rendered import still_holds
 
 if TYPE_CHECKING:
+    from sluiceway.adapters.kubectl.pairing import Pair
     from sluiceway.adapters.kubectl.pruning import Candidate
 
 
@@ -43,6 +44,8 @@ class KubectlPlan:
     prune_digest: str | None = field(default=None, repr=False)
     content: bytes | None = field(default=None, repr=False)
     """The set as the code has it, where fields are left to others: they may write until the apply."""
+    watched: "tuple[Pair, ...]" = field(default=(), repr=False)
+    """The objects as the preview saw them, where the apply is forced without ``forceConflicts``."""
 
     def __enter__(self) -> Self:
         return self

@@ -9,10 +9,11 @@ from sluiceway.adapters.base import Preview
 from sluiceway.adapters.kubectl import agreement, inventory
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff, UnreadableDiff
 from sluiceway.adapters.kubectl.documents import stands_twice
-from sluiceway.adapters.kubectl.drift import drift_of
-from sluiceway.adapters.kubectl.holding import Holding, holding, told
 from sluiceway.adapters.kubectl.inventory import is_inventory
 from sluiceway.adapters.kubectl.leaving import Written, write_set
+from sluiceway.adapters.kubectl.ownership import guard, takeover
+from sluiceway.adapters.kubectl.ownership.holding import Holding, holding, told
+from sluiceway.adapters.kubectl.ownership.verdict import judge
 from sluiceway.adapters.kubectl.pairing import Pairing, pair
 from sluiceway.adapters.kubectl.plan import Applied, KubectlPlan, word_of
 from sluiceway.adapters.kubectl.readings import RETAKES, Readings, Taken, take
@@ -22,7 +23,7 @@ from sluiceway.adapters.kubernetes import fold
 from sluiceway.adapters.kubernetes.clusters import cluster_of
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.sealing import Stated, seal
-from sluiceway.model.changes import Change, Diff, repeated_address, sort_changes
+from sluiceway.model.changes import Change, Diff, repeated_address
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import unreadable
@@ -119,7 +120,7 @@ def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Fa
     twice = readings.shown_twice()
     if twice is not None:
         return Failure(unreadable("the diff", f"{twice} once"))
-    hidden = _hidden(session, pairing)
+    hidden = _hidden(session.forcing() if readings.forced else session, pairing)
     if isinstance(hidden, Failure):
         return hidden
     changes = _changes(session, readings, hidden, name)
@@ -131,25 +132,29 @@ def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Fa
     twice = repeated_address(changes)
     if twice is not None:
         return Failure(unreadable("the diff", f"{twice} once"))
+    verdict = judge(session, changes, pairing, hidden, saved.stock.inventory if saved.stock else None)
     held = holding(pairing.pairs, session.target.manager, {change.address for change in changes}, session.target.left)
     stale = any(is_inventory(diff.either, name) for diff in readings.diffs)
     behind = stale and saved.stock is not None and saved.stock.lacks_some
     notes = (*_notes(session, saved, taken, pairing), *(hidden.notes if hidden else ()), *told(held.left))
+    deploy = "the deploy" if changes or keep else f"`sluiceway deploy {shlex.quote(session.place.stack.id)}`"
+    notes += (*verdict.notes, *takeover.notes(verdict.changes, readings.live, held.taken_over, deploy))
     if not keep:  # a deploy sees to these
-        notes += _upkeep(session, held, behind=behind, pending=bool(changes))
+        notes += _upkeep(held, deploy, behind=behind and not changes)
     return Preview(
-        Diff(session.place.stack.id, sort_changes(changes)),
+        Diff(session.place.stack.id, verdict.changes),
         notes=tuple(dict.fromkeys(notes)),
         fingerprint=saved.digest,
-        plan=_plan(session, saved, pairing) if keep else None,
-        upkeep=bool(held.unheld) or (stale if keep else behind),
+        plan=_plan(session, saved, pairing, force=verdict.force) if keep else None,
+        upkeep=bool(held.unheld or held.taken_over) or (stale if keep else behind),
         shape=_shape(saved),
         footprint=Footprint(
             cluster_of(session.place, session.target.context),
             tuple(map(pairing.address, range(len(pairing.pairs)))),
         ),
         seals=_seals(session, saved, pairing, changes),
-        drift=drift_of(changes, pairing, saved.stock.inventory.listed if saved.stock else None, session.target.manager),
+        hindrance=verdict.hindrance,
+        drift=verdict.drift,
     )
 
 
@@ -169,11 +174,10 @@ def _agreed(session: Session, saved: SavedSet) -> Taken | Failure:
     return failure
 
 
-def _upkeep(session: Session, held: Holding, *, behind: bool, pending: bool) -> tuple[str, ...]:
+def _upkeep(held: Holding, deploy: str, *, behind: bool) -> tuple[str, ...]:
     """Return the notes on what a deploy puts in order although no object changes by it."""
-    deploy = "the deploy" if pending else f"`sluiceway deploy {shlex.quote(session.place.stack.id)}`"
     notes = [f"{said}; {deploy} puts that in order" for said in told(held.unheld)]
-    if behind and not pending:
+    if behind:
         notes.append(f"the stack's inventory is behind: {deploy} brings it up to date")
     return tuple(notes)
 
@@ -303,7 +307,7 @@ def _deletion_note(live: LiveObject) -> str:
     )
 
 
-def _plan(session: Session, saved: SavedSet, pairing: Pairing) -> KubectlPlan:
+def _plan(session: Session, saved: SavedSet, pairing: Pairing, *, force: bool) -> KubectlPlan:
     deletes = saved.stock.judgement.deletes if saved.stock else ()
     session.commands.prune.unlink(missing_ok=True)
     prune_digest = _write_prune_file(session, deletes) if deletes else None
@@ -314,7 +318,7 @@ def _plan(session: Session, saved: SavedSet, pairing: Pairing) -> KubectlPlan:
     if saved.stock is not None:
         applied.append(Applied(word_of("", "ConfigMap", saved.stock.inventory.name), "", created=False))
     return KubectlPlan(
-        session.commands,
+        (session.forcing() if force else session).commands,
         saved.written.digest,
         tuple(applied),
         saved.rendered.manifests,
@@ -325,6 +329,7 @@ def _plan(session: Session, saved: SavedSet, pairing: Pairing) -> KubectlPlan:
         deletes,
         prune_digest,
         saved.content if session.target.left else None,
+        watched=guard.watched(pairing) if force and not session.target.force_conflicts else (),
     )
 
 

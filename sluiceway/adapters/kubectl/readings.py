@@ -45,6 +45,11 @@ class Readings:
             and differing(diff.live, diff.merged.tree)
         )
 
+    @property
+    def forced(self) -> bool:
+        """Whether the diff met a conflict, and was taken again with ``--force-conflicts``."""
+        return any(diff.forced for diff in self.diffs)
+
     def with_managed_fields(self) -> Iterator[ObjectDiff]:
         """Yield the objects that differ, with who holds what on the live side."""
         entries = {live.address: live.metadata.get("managedFields") for live in self.live}
@@ -104,11 +109,21 @@ def _once(session: Session, manifests: tuple[Manifest, ...]) -> Readings | Failu
         objects = () if isinstance(found, Failure) else found.objects
         session.conceal_live(objects)  # before what the diff wrote is relayed: a refusal can quote an old value
         diffs = read_diff_outcome(diff.wait(), manifests)
+        if isinstance(diffs, Failure) and diffs.reason.detail == "conflict":
+            session = session.forcing()
+            diffs = _forced_diff(session, manifests) or diffs
     if isinstance(diffs, Failure):
         return Failure(of_diff(session, diffs.reason, manifests, objects))
     if isinstance(found, Failure):
         return found
     return Readings(tuple(diffs), tuple(found.objects), found.key)
+
+
+def _forced_diff(session: Session, manifests: tuple[Manifest, ...]) -> list[ObjectDiff] | Failure:
+    """Look past a conflict. The managed fields on both sides tell who loses what, also where no value differs."""
+    command = session.commands.diff(managed_fields=True)
+    diffs = read_diff_outcome(session.place.runner.run(replace(command, newer=command.argv)), manifests)
+    return diffs if isinstance(diffs, Failure) else [replace(diff, forced=True) for diff in diffs]
 
 
 def diff_with_managed_fields(session: Session, manifests: tuple[Manifest, ...]) -> list[ObjectDiff] | Failure:

@@ -39,6 +39,10 @@ class Session:
         target = Target.of(place.stack)
         return cls(place, target, Commands(target, working_directory(place.stack, place.root), place.private))
 
+    def forcing(self) -> "Session":
+        """Return the session whose commands have ``--force-conflicts``; ``target`` stays what the options say."""
+        return replace(self, commands=replace(self.commands, target=replace(self.target, force_conflicts=True)))
+
     def render(self) -> Rendered | Failure:
         """Render the stack and conceal what its Secrets hold; what the directory holds now decides how."""
         try:

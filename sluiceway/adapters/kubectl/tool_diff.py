@@ -1,5 +1,6 @@
 """kubectl's own diff, for a person (record 0048): the same command with the job's own diff program."""
 
+from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.failures import failed
 from sluiceway.adapters.kubectl.live_set import read_live_outcome
 from sluiceway.adapters.kubectl.parts import in_parts
@@ -28,6 +29,12 @@ def _shown(session: Session, saved: SavedSet) -> ToolDiff | Failure:
     concealed = _conceal_live_secrets(session, saved)
     if isinstance(concealed, Failure):
         return concealed
+    result = _diffed(session, manifests)
+    conflict = isinstance(result, Failure) and result.reason.detail == "conflict"
+    return _diffed(session.forcing(), manifests) if conflict else result
+
+
+def _diffed(session: Session, manifests: tuple[Manifest, ...]) -> ToolDiff | Failure:
     with in_parts(session.commands):
         outcome = session.place.runner.run(session.commands.diff_for_a_person())
     differs = outcome.exit_code == 1 and bool(outcome.stdout)

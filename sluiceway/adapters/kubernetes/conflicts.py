@@ -1,10 +1,12 @@
 """Conflicts of a server-side apply: which field managers hold which fields, as the API server says it."""
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from sluiceway.adapters.kubernetes.patterns import KEYS, NAME, listed
+from sluiceway.model.changes import Change
+from sluiceway.model.order import sorted_unique
 
 _FIELD = re.compile(r"\.[A-Za-z0-9_.\[\]/=-]{1,200}\Z")
 _CONFLICT = re.compile(
@@ -70,3 +72,22 @@ def plain_field(written: str, *, secret: bool) -> str | None:
     if secret and bare.startswith((".data.", ".stringData.")):
         bare = "." + bare.split(".")[1]
     return bare[1:] if _FIELD.match(bare) else None
+
+
+def told(changes: Iterable[Change]) -> str:
+    """Name some fields of some objects, and who holds them."""
+    return listed([f"{listed(it.changed_keys)} of {it.address}{by_whom(it)}" for it in changes])
+
+
+def by_whom(change: Change) -> str:
+    """Name the holders of a change in brackets; nothing where it has none."""
+    return f" ({listed(sorted_unique(it.manager for it in change.holders))})" if change.holders else ""
+
+
+def names_of(changes: Sequence[Change]) -> Mapping[str, str]:
+    """Return the names for the reason of conflicts that a preview foresees."""
+    return {
+        "manager": ", ".join(sorted_unique(holder.manager for it in changes for holder in it.holders)),
+        "field": listed([key for it in changes for key in it.changed_keys]),
+        "object": listed([f"{it.type} {it.name.rpartition('/')[2]}" for it in changes]),
+    }

@@ -1,3 +1,4 @@
+from dataclasses import dataclass, replace
 from typing import Any
 
 import pytest
@@ -6,8 +7,9 @@ from hypothesis import strategies as st
 
 from sluiceway.adapters.kubectl.both_sides import load_sides
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff
-from sluiceway.adapters.kubectl.drifting import Found, deleted, updated
 from sluiceway.adapters.kubectl.inventory import Listed
+from sluiceway.adapters.kubectl.ownership import drift
+from sluiceway.adapters.kubectl.ownership.claims import claims_on
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change, Holder
 from tests.adapters.kubectl.made import OWN, applied, entry, held_by, live, sides
@@ -16,6 +18,25 @@ from tests.adapters.kubectl.strategies import dump
 CANARY = "c4n4ry-v4lue"
 TIME = "2026-11-30T12:30:56Z"
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
+
+
+@dataclass
+class Found:
+    change: Change | None = None
+    note: str | None = None
+
+
+def updated(diff: ObjectDiff, manager: str) -> Found:
+    """Return the drift of one object, without the lines that a row draws of it."""
+    assert diff.live is not None
+    claims = claims_on(diff.live, diff.whole(), diff, manager, taken_over=False)
+    found = drift.changed([claims], force_conflicts=True)
+    bare = (replace(it, edits=(), holders=tuple(replace(by, edits=()) for by in it.holders)) for it in found.drift)
+    return Found(next(bare, None), next(iter(found.notes), None))
+
+
+def deleted(listed: list[Listed], diffs: list[ObjectDiff], home: str | None) -> list[Change]:
+    return list(drift.gone(listed, [diff.either for diff in diffs], home).drift)
 
 
 def keys(found: Found) -> tuple[str, ...]:
@@ -120,10 +141,8 @@ def test_a_node_above_that_is_not_a_leaf_holds_nothing_below() -> None:
     assert updated(sides(before, spec={"a": {"b": 1, "c": 2}}), OWN) == Found()
 
 
-def test_a_create_a_delete_and_no_difference_are_no_drift() -> None:
+def test_no_difference_is_no_drift() -> None:
     found = scaled(applied(), entry("other", of_spec("replicas")))
-    assert updated(ObjectDiff(None, found), OWN) == Found()
-    assert updated(ObjectDiff(found, None), OWN) == Found()
     assert updated(sides(found), OWN) == Found()
     assert updated(sides(found, metadata={**found.metadata, "generation": 2, "managedFields": []}), OWN) == Found()
 
@@ -302,8 +321,7 @@ def test_an_object_of_the_cluster_is_listed_with_or_without_a_namespace() -> Non
         assert [change.address for change in deleted(listed, [new("Namespace", "a", None)], "t")] == ["Namespace/a"]
 
 
-def test_what_is_there_or_was_never_listed_is_no_delete() -> None:
+def test_what_was_never_listed_is_no_delete() -> None:
     listed = [Listed("v1", "ConfigMap", "t", "a")]
-    found = live()
-    assert deleted(listed, [ObjectDiff(found, found), ObjectDiff(found, None), new(name="b")], "t") == []
+    assert deleted(listed, [new(name="b")], "t") == []
     assert deleted([], [new()], "t") == []

@@ -255,7 +255,6 @@ def test_what_is_not_known_is_left_to_the_log(name: str) -> None:
         ("proxy-forbids.apply", "the proxy does not connect"),
         ("config-files.diff", "key file that can't be read"),
         ("config-shape.diff", "the kubeconfig can't be used"),
-        ("first-apply.diff", "Only forceConflicts: true takes the field"),
         ("policy-inventory.diff", "inventoryLabels and inventoryAnnotations"),
         ("quota-inventory.apply", "own inventory, the ConfigMap that prune needs. Make room for one more"),
         ("ondelete.diff", "state the field with all its present values"),

@@ -2,7 +2,7 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl.holding import Holding, holding, told
+from sluiceway.adapters.kubectl.ownership.holding import Holding, holding, told
 from sluiceway.adapters.kubectl.pairing import Pair
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.field_sets import compare
@@ -23,7 +23,6 @@ def held(*entries: dict[str, Any], kind: str = "ConfigMap") -> Holding:
     ("entries", "said"),
     [
         ([applied(data("k"))], []),
-        ([], ["the stack does not hold it yet"]),
         ([entry(OWN, data("k"))], ["the stack does not hold it yet; it is held by kubectl (Update)"]),
         ([applied(data()), entry("edit", data("k"))], ["the stack does not hold data.k yet"]),
         ([applied(data("k", "old"))], ["the stack still holds data.old, which no manifest states (the value stays)"]),

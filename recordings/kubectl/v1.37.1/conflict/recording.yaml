@@ -51,3 +51,19 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: preview/3-get.stdout
+  - argv:
+    - kubectl
+    - diff
+    - --server-side
+    - --namespace=shop
+    - --force-conflicts
+    - --show-managed-fields
+    - -f
+    - <set>
+    cwd: <root>/app
+    env:
+      KUBECTL_EXTERNAL_DIFF: diff -N -U1000000
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 1
+    stdout: preview/4-diff.stdout

@@ -1,6 +1,6 @@
 format: 1
 scenario: drift-conflict
-description: Someone scales the Deployment of a stack that takes nothing by force. The preview fails on the conflict.
+description: Someone scales the Deployment of a stack without forceConflicts. The check names who, and has a hash.
 repository: octo-org/shop
 cluster: local
 versions:
@@ -65,3 +65,122 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: drift/4-get.stdout
+  - argv:
+    - kubectl
+    - diff
+    - --server-side
+    - --namespace=shop
+    - --force-conflicts
+    - --show-managed-fields
+    - -f
+    - <set>
+    cwd: <root>/app
+    env:
+      KUBECTL_EXTERNAL_DIFF: diff -N -U1000000
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 1
+    stdout: drift/5-diff.stdout
+- name: deploy
+  does: deploy
+  commands:
+  - argv:
+    - kubectl
+    - version
+    - --client
+    - --output=json
+    cwd: <root>
+    env:
+      KUBERC: 'off'
+    exit: 0
+    stdout: deploy/1-version.stdout
+  - argv:
+    - kubectl
+    - get
+    - configmap
+    - sluiceway-ce35b6d30de45ca1
+    - --namespace=shop
+    - --ignore-not-found
+    - --output=json
+    cwd: <root>/app
+    env:
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/2-get.stdout
+  - argv:
+    - kubectl
+    - diff
+    - --server-side
+    - --namespace=shop
+    - -f
+    - <set>
+    cwd: <root>/app
+    env:
+      KUBECTL_EXTERNAL_DIFF: diff -N -U1000000
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 2
+    stderr: deploy/3-diff.stderr
+  - argv:
+    - kubectl
+    - get
+    - --namespace=shop
+    - --ignore-not-found
+    - --show-managed-fields
+    - --output=json
+    - -f
+    - <set>
+    - -f
+    - <tmp>/key.yaml
+    cwd: <root>/app
+    env:
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/4-get.stdout
+  - argv:
+    - kubectl
+    - diff
+    - --server-side
+    - --namespace=shop
+    - --force-conflicts
+    - --show-managed-fields
+    - -f
+    - <set>
+    cwd: <root>/app
+    env:
+      KUBECTL_EXTERNAL_DIFF: diff -N -U1000000
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 1
+    stdout: deploy/5-diff.stdout
+  - argv:
+    - kubectl
+    - get
+    - --namespace=shop
+    - --ignore-not-found
+    - --show-managed-fields
+    - --output=json
+    - -f
+    - <tmp>/alone.yaml
+    cwd: <root>/app
+    env:
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/6-get.stdout
+  - argv:
+    - kubectl
+    - apply
+    - --server-side
+    - --namespace=shop
+    - --force-conflicts
+    - -f
+    - <set>
+    cwd: <root>/app
+    env:
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/7-apply.stdout

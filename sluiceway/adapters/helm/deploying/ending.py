@@ -5,12 +5,13 @@ from dataclasses import dataclass, replace
 
 from sluiceway.adapters.helm.deploying import remains, unknown_fields
 from sluiceway.adapters.helm.live import claims, lookup, namespaces
-from sluiceway.adapters.helm.live.forecast import not_arrived, told
+from sluiceway.adapters.helm.live.forecast import not_arrived
 from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.plan import HelmPlan
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored import recovery, release
 from sluiceway.adapters.helm.stored.history import History, read_history
+from sluiceway.adapters.kubernetes.conflicts import told
 from sluiceway.adapters.kubernetes.ends import answered
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure

@@ -3,8 +3,8 @@
 from sluiceway.adapters.helm.errors.chart_causes import IN_THE_LOG, OF_THE_CHART, OF_THE_REFERENCE
 from sluiceway.adapters.helm.errors.failures import TAKE_BACK
 from sluiceway.adapters.helm.errors.said import FILE, STORED
-from sluiceway.adapters.helm.marks import OF_ANOTHER
 from sluiceway.adapters.kubernetes.access import ACCESS
+from sluiceway.adapters.kubernetes.helm_marks import OF_ANOTHER
 from sluiceway.adapters.kubernetes.patterns import NAME, ODD, Pattern
 from sluiceway.adapters.kubernetes.refusals import REFUSALS, UNMAPPED_KIND
 

@@ -6,9 +6,9 @@ from collections.abc import Mapping
 from sluiceway.adapters.helm import floors
 from sluiceway.adapters.helm.errors import said as saying
 from sluiceway.adapters.helm.errors.said import Said, State
-from sluiceway.adapters.helm.marks import OF_ANOTHER, hand_over
 from sluiceway.adapters.kubernetes import conflicts, replacing
 from sluiceway.adapters.kubernetes.ends import not_exited, unexplained
+from sluiceway.adapters.kubernetes.helm_marks import OF_ANOTHER, hand_over
 from sluiceway.adapters.kubernetes.invalid import with_fields
 from sluiceway.adapters.kubernetes.objects import LiveObject, place_of
 from sluiceway.adapters.kubernetes.patterns import NAME, Match, Words, first_match, listed

@@ -4,11 +4,11 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import HOOK, Item
-from sluiceway.adapters.helm.marks import annotations, by_hand, release_of
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored import recovery, release
 from sluiceway.adapters.helm.stored.release import Release
 from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.kubernetes.helm_marks import annotations, by_hand, release_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping, text
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.model.reasons import Reason

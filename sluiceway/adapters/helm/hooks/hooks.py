@@ -7,11 +7,11 @@ from sluiceway.adapters.helm.hooks import hook_owners
 from sluiceway.adapters.helm.hooks.hook_runs import Run
 from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import BEFORE, FAILED, HOOK, HOOK_DELETE, SUCCEEDED, Event, Item
-from sluiceway.adapters.helm.marks import by_hand
 from sluiceway.adapters.helm.render.drawn import ANY
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored import recovery
 from sluiceway.adapters.helm.stored.release import Release
+from sluiceway.adapters.kubernetes.helm_marks import by_hand
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.model.changes import Change, sort_changes

@@ -6,7 +6,7 @@ from typing import Any
 
 from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Item
-from sluiceway.adapters.helm.marks import MANAGER, is_applied
+from sluiceway.adapters.kubernetes.helm_marks import MANAGER, is_applied
 from sluiceway.adapters.kubernetes.leaving import by_apply, by_patch, leaving
 from sluiceway.adapters.kubernetes.left_fields import LeftFields
 from sluiceway.adapters.kubernetes.patterns import listed

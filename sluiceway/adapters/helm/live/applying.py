@@ -11,10 +11,10 @@ from typing import Any
 
 from sluiceway.adapters.helm.live.fields import Field, beside
 from sluiceway.adapters.helm.manifests import Item, decoded_secret
-from sluiceway.adapters.helm.marks import MANAGER, MARKS
 from sluiceway.adapters.helm.plugin.paths import covers
 from sluiceway.adapters.kubernetes import field_sets
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
+from sluiceway.adapters.kubernetes.helm_marks import MANAGER, MARKS
 from sluiceway.adapters.kubernetes.managed_fields import Entry, Held, entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
 from sluiceway.adapters.kubernetes.scopes import is_built_in

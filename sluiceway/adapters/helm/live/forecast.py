@@ -15,6 +15,7 @@ from sluiceway.adapters.helm.render.drawn import MARK
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored.method import Method
 from sluiceway.adapters.kubernetes import fold
+from sluiceway.adapters.kubernetes.conflicts import by_whom, names_of, told
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
 from sluiceway.adapters.kubernetes.objects import mapping
 from sluiceway.adapters.kubernetes.patterns import listed
@@ -61,17 +62,12 @@ class Forecast:
         """Why a deploy that repairs nothing would fail, and its rollback too."""
         if not self.conflicts:
             return None
-        managers = sorted_unique(holder.manager for it in self.conflicts for holder in it.holders)
         return Reason(
             "tool-error",
             f"helm would fail: another field manager holds what the chart sets: {told(self.conflicts)}",
             TAKE_BACK,
             detail="conflict",
-            names={
-                "manager": ", ".join(managers),
-                "field": listed([key for it in self.conflicts for key in it.changed_keys]),
-                "object": listed([f"{it.type} {it.name.rpartition('/')[2]}" for it in self.conflicts]),
-            },
+            names=names_of(self.conflicts),
         )
 
 
@@ -126,15 +122,6 @@ def joined(*sides: Iterable[Change]) -> list[Change]:
         first = found.get(change.address, change)
         found[change.address] = _both(first, change) if first.op == change.op == "update" else change
     return list(found.values())
-
-
-def told(changes: Iterable[Change]) -> str:
-    """Name some fields of some objects, and who holds them."""
-    return listed([f"{listed(it.changed_keys)} of {it.address}{_by(it)}" for it in changes])
-
-
-def _by(change: Change) -> str:
-    return f" ({listed(sorted_unique(it.manager for it in change.holders))})" if change.holders else ""
 
 
 def _both(first: Change, second: Change) -> Change:
@@ -222,8 +209,8 @@ def _of_fields(one: Applying) -> Iterator[str]:
         )
     if one.before is None and one.shared:
         yield (
-            f"whoever wrote {address}{_by(_held(one, one.shared))} goes on holding the fields that stay as they are: "
-            "the first change of one takes --repair-drift"
+            f"whoever wrote {address}{by_whom(_held(one, one.shared))} goes on holding the fields that stay as they "
+            "are: the first change of one takes --repair-drift"
         )
     if one.mixed_up:
         yield (

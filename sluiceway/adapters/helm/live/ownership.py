@@ -7,8 +7,8 @@ from dataclasses import replace
 from sluiceway.adapters.helm.comparison import Compared
 from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import POLICY
-from sluiceway.adapters.helm.marks import LABEL, OF_ANOTHER, by_hand, hand_over, release_of
 from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.kubernetes.helm_marks import LABEL, OF_ANOTHER, by_hand, hand_over, release_of
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.patterns import NAME
 from sluiceway.model.reasons import Reason

@@ -10,19 +10,21 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 
 from sluiceway.adapters.kubectl.documents import Manifest
+from sluiceway.adapters.kubectl.ownership.claims import keys_of
+from sluiceway.adapters.kubectl.ownership.managers import LIKE_A_CONTROLLER, is_client_side, is_taken_over
 from sluiceway.adapters.kubectl.pairing import Pair
 from sluiceway.adapters.kubectl.string_data import stranded_keys
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.field_sets import compare
-from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, cut
+from sluiceway.adapters.kubernetes.helm_marks import MARKS
 from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, Fields, LeftFields
 from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, Entry, UnreadableFields, entries_of, with_string_data
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.adapters.kubernetes.scopes import is_built_in
 from sluiceway.model.order import sorted_unique
-from sluiceway.model.paths import Path, write_path
-from sluiceway.model.trees import MISSING, at_path
+from sluiceway.model.paths import Path
+from sluiceway.model.trees import at_path
 
 _DEPLOYERS = re.compile(
     r"kubectl-(?:create|replace|client-side-apply)|before-first-apply|helm|(?:helm|kustomize)-controller|argocd.*"
@@ -35,22 +37,24 @@ _CONTROLLERS = frozenset(
 )
 """Field managers that only ever add to what others put out."""
 
-_LIKE_A_CONTROLLER = re.compile(r"controller|operator|injector|scaler")
 
 _BOUND = frozenset({("spec", "storageClassName"), ("spec", "volumeName"), ("spec", "claimRef")})
 """What ties a claim to its volume: nobody should be told to take it out."""
 
-_CLIENT_SIDE: Path = tuple(f"f:{step}" for step in LAST_APPLIED_PATH)
 _UNTRACKED = ("certificates.k8s.io", "CertificateSigningRequest")
 """The API server lets nobody hold its spec."""
 
 
 @dataclass(slots=True)
 class Holding:
-    """The addresses of objects, by what is said of them: ``unheld`` a deploy puts in order, ``left`` it does not."""
+    """The addresses of objects, by what is said of them: ``unheld`` a deploy puts in order, ``left`` it does not.
+
+    ``taken_over`` are the objects that a person deployed, of which no value changes.
+    """
 
     unheld: dict[str, list[str]] = field(default_factory=dict)
     left: dict[str, list[str]] = field(default_factory=dict)
+    taken_over: list[LiveObject] = field(default_factory=list)
 
 
 def told(objects: dict[str, list[str]]) -> Iterator[str]:
@@ -72,7 +76,10 @@ def holding(pairs: Iterable[Pair], manager: str, changing: set[str], ignored: Le
         theirs = ignored.of(live)
         with suppress(UnreadableFields):
             for said in () if live.address in changing else _unheld(pair.manifest, live, own, others, theirs):
-                result.unheld.setdefault(said, []).append(live.address)
+                if own is None and is_taken_over(pair.manifest.tree, live, manager):
+                    result.taken_over.append(live)
+                else:
+                    result.unheld.setdefault(said, []).append(live.address)
             for said in _left(pair.manifest, live, own, others, theirs):
                 result.left.setdefault(said, []).append(live.address)
     return result
@@ -104,7 +111,7 @@ def _left(
     for entry in others:
         if entry.manager in _CONTROLLERS or _migrates(entry, manifest):
             continue
-        paths = [path for path in _kept_by(entry, manifest, live, own) if not theirs.cover(path)]
+        paths = [path for path in _kept_by(entry, manifest, live, own) if not theirs.cover(path) and path not in MARKS]
         if paths:
             fields, are, stay = ("field", "is", "stays") if len(paths) == 1 else ("fields", "are", "stay")
             yield (
@@ -115,8 +122,7 @@ def _left(
 
 def _migrates(entry: Entry, manifest: Manifest) -> bool:
     """Tell whether the deploy takes out what an entry holds beyond the manifest: the row has that as a change."""
-    client_side = entry.operation == "Update" and at_path(entry.fields, _CLIENT_SIDE) is not MISSING
-    return client_side and entry.api_version == manifest.api_version
+    return is_client_side(entry) and entry.api_version == manifest.api_version
 
 
 def _kept_by(entry: Entry, manifest: Manifest, live: LiveObject, own: Entry | None) -> list[Path]:
@@ -134,7 +140,7 @@ def _kept_by(entry: Entry, manifest: Manifest, live: LiveObject, own: Entry | No
     if not paths or found.shared or made or _DEPLOYERS.fullmatch(entry.manager):
         return paths
     leaving = set(compare(stated, own.fields_in(live), live.tree, built_in=False).unstated) if own else set()
-    applies = entry.operation == "Apply" and not _LIKE_A_CONTROLLER.search(entry.manager)
+    applies = entry.operation == "Apply" and not LIKE_A_CONTROLLER.search(entry.manager)
     return [path for path in paths if applies or path in leaving]
 
 
@@ -144,5 +150,5 @@ def _holder(entry: Entry) -> str:
 
 def _paths(live: LiveObject, paths: list[Path]) -> str:
     """Write paths, those of the metadata last: every tool leaves its labels there."""
-    written = sorted_unique(map(write_path, cut(live, paths)))
+    written = keys_of(live, paths)
     return listed(sorted(written, key=lambda path: path.startswith("metadata")), most=10)

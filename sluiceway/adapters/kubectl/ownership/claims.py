@@ -1,0 +1,161 @@
+"""What other field managers hold of the fields that a deploy changes in one object."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
+from typing import Any
+
+from sluiceway.adapters.kubectl.diff_output import ObjectDiff
+from sluiceway.adapters.kubectl.ownership import managers
+from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, cut, differing
+from sluiceway.adapters.kubernetes.managed_fields import (
+    Entry,
+    Held,
+    UnreadableFields,
+    entries_of,
+    place_in,
+    with_entries,
+)
+from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.model.changes import Holder
+from sluiceway.model.order import by_code_unit, sorted_unique
+from sluiceway.model.paths import Path, write_path
+from sluiceway.model.trees import MISSING, at_path, same
+
+_UNTOLD = "so who changed it can't be told"
+
+
+@dataclass(frozen=True, slots=True)
+class Claim:
+    """The changing ``paths`` that one entry holds.
+
+    ``outside`` are those that were changed outside the code. ``contested`` are those that a plain deploy must not
+    take: it needs ``--repair-drift`` or ``forceConflicts``.
+    """
+
+    entry: Entry
+    paths: tuple[Path, ...]
+    outside: tuple[Path, ...] = ()
+    contested: tuple[Path, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Claims:
+    """An object ``before`` (with its managed fields) and ``after`` the deploy; ``doubt`` says what can't be told."""
+
+    before: LiveObject
+    after: LiveObject
+    taken_over: bool
+    claims: tuple[Claim, ...] = ()
+    doubt: str | None = None
+
+    def holders(self, held: Iterable[tuple[Entry, Iterable[Path]]]) -> tuple[Holder, ...]:
+        """Return some entries, each with some paths, as a row names them."""
+        found = (
+            Holder(it.manager, it.operation, it.subresource, it.time, keys_of(self.before, paths)) for it, paths in held
+        )
+        return tuple(by_code_unit(found, key=lambda it: f"{it.manager}\0{it.subresource}\0{it.keys}"))
+
+
+def keys_of(live: LiveObject, paths: Iterable[Path]) -> tuple[str, ...]:
+    """Write paths of an object; those of a Secret stop at its data."""
+    return sorted_unique(map(write_path, cut(live, paths)))
+
+
+def losing(diff: ObjectDiff | None) -> list[Entry]:
+    """Return the entries from which the forced dry run took something."""
+    if diff is None or diff.live is None or not diff.forced:
+        return []
+    after = entries_of(diff.either)
+    return [entry for entry in entries_of(diff.live) if entry not in after]
+
+
+def claims_on(
+    live: LiveObject, sides: tuple[Any, Any], diff: ObjectDiff | None, manager: str, *, taken_over: bool
+) -> Claims:
+    """Judge an object that changes. Its ``sides`` may have more than the ``diff``: what the dry run hides."""
+    tracked = diff.live if diff and diff.live and diff.forced else live
+    before, after = with_entries(LiveObject(sides[0]), tracked.metadata.get("managedFields")), LiveObject(sides[1])
+    result = Claims(before, after, taken_over)
+    changed = tuple(path for path in differing(before, after.tree) if path != LAST_APPLIED_PATH)
+    entries = [entry for entry in entries_of(before) if entry.subresource != "status" or entry in losing(diff)]
+    own = next((entry for entry in entries if entry.applied_by(manager)), None)
+    others = [entry for entry in entries if entry is not own]
+    if not changed or (own and not others):
+        return result
+    try:
+        held = _resolved(entries, before)
+        judge = _Judge(result, live, changed, next((it for it in held if it.entry is own), None), diff)
+        found = [claim for it in held if it.entry is not own and (claim := judge.claim(it)).paths]
+    except UnreadableFields:
+        found = [Claim(entry, changed, contested=changed) for entry in losing(diff) if entry in others]
+        return replace(result, claims=tuple(found), doubt=f"its managed fields can't be read, {_UNTOLD}")
+    return replace(result, claims=tuple(found), doubt=_doubt(live, own, others))
+
+
+def _resolved(entries: list[Entry], live: LiveObject) -> list[Held]:
+    """Return what each entry holds. An empty map reads like an atomic one, but is none where anybody holds a part."""
+    held = [Held.of(entry, live) for entry in entries]
+    with_parts = {path[:end] for it in held for path in it.explicit for end in range(1, len(path))}
+    return [replace(it, leaves=it.leaves - with_parts) for it in held]
+
+
+def _doubt(live: LiveObject, own: Entry | None, others: list[Entry]) -> str | None:
+    if not others:
+        return f"it has no managed fields, {_UNTOLD}"
+    if own and own.api_version != live.api_version:
+        return (
+            "the manifests last applied it in another API version, so what of it changed outside the code can't be told"
+        )
+    if names := sorted_unique(entry.manager for entry in others if entry.api_version != live.api_version):
+        return (
+            f"{', '.join(names)} holds fields of it in another API version than {live.api_version}, "
+            "so whether those drifted can't be told"
+        )
+    return None
+
+
+@dataclass(frozen=True, slots=True)
+class _Judge:
+    sides: Claims
+    live: LiveObject
+    changed: tuple[Path, ...]
+    own: Held | None
+    diff: ObjectDiff | None
+
+    def claim(self, held: Held) -> Claim:
+        entry, own = held.entry, self.own.entry if self.own else None
+        paths = self._changing(held)
+        person = managers.is_a_person(entry)
+        if (person and self.sides.taken_over) or managers.came_before(entry, own, self.live):
+            return Claim(entry, paths)
+        alone = self._not_ours(paths)
+        readable = all(it.api_version == self.live.api_version for it in (entry, own) if it)
+        overridden = entry in losing(self.diff) or managers.is_client_side(entry) or is_unchecked(self.diff)
+        contested = (alone if person else paths) if overridden else ()
+        return Claim(entry, paths, alone if readable else (), contested)
+
+    def _changing(self, held: Held) -> tuple[Path, ...]:
+        entry = held.entry
+        paths = tuple(path for path in self.changed if held.holds(path) and self._differs(path, entry))
+        if entry not in losing(self.diff):
+            # Who once patched a Secret holds its data for ever, beside the stack's stringData.
+            return self._not_ours(paths) if self.live.is_secret else paths
+        if not paths and entry.api_version != self.live.api_version:  # it may call any of them otherwise
+            return self._not_ours(self.changed) or self.changed
+        return paths
+
+    def _not_ours(self, paths: tuple[Path, ...]) -> tuple[Path, ...]:
+        return tuple(path for path in paths if not (self.own and self.own.holds(path)))
+
+    def _differs(self, path: Path, entry: Entry) -> bool:
+        """Tell whether the same item, found by its keys, differs afterwards: a shifted index is no change."""
+        before, after = self.sides.before.tree, self.sides.after.tree
+        if not any(isinstance(step, int) for step in path) or at_path(before, path) is MISSING:
+            return True
+        place = place_in(path, [entry.fields], before, after)
+        return place is None or not same(at_path(before, path), at_path(after, place))
+
+
+def is_unchecked(diff: ObjectDiff | None) -> bool:
+    """Tell whether a diff is not the server's, which therefore could not say whether there is a conflict."""
+    return diff is not None and diff.hunk is None

@@ -1,0 +1,66 @@
+"""What a row says of the objects that a person deployed before the stack did."""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+
+from sluiceway.adapters.kubectl.ownership import managers
+from sluiceway.adapters.kubectl.ownership.claims import Claims
+from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, edits_of
+from sluiceway.adapters.kubernetes.helm_marks import release_of
+from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, Entry, entries_of
+from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.patterns import NAME, listed
+from sluiceway.model.changes import Change
+from sluiceway.model.order import sorted_unique
+from sluiceway.model.paths import write_path
+from sluiceway.model.words import number
+
+
+def with_holders(change: Change, found: Claims) -> Change:
+    """Return a change with who holds its fields, and as a takeover where it is one."""
+    held = [(claim.entry, claim.paths) for claim in found.claims]
+    former = [it for it in _deployers(found.before) if found.taken_over or managers.is_client_side(it)]
+    bare = change.changed_keys == (write_path(LAST_APPLIED_PATH),)
+    if found.taken_over or (bare and former):
+        change = replace(change, op="none" if bare else change.op, tracking="import")
+        held += [(entry, ()) for entry in former if all(entry != claim.entry for claim in found.claims)]
+    change = replace(change, holders=found.holders(held))
+    return edits_of(found.before, found.after.tree).held(change, "before") if found.claims else change
+
+
+def notes(
+    changes: Sequence[Change], live: Iterable[LiveObject], unchanged: Sequence[LiveObject], deploy: str
+) -> Iterator[str]:
+    """Yield what there is to say of the takeovers among ``changes``, and of those that are ``unchanged``."""
+    if any(change.op == "none" for change in changes):
+        yield "a takeover without an update changes only kubectl's own last-applied-configuration annotation"
+    yield from _of_unchanged(unchanged, deploy)
+    taken = {change.address for change in changes if change.tracking == "import"}
+    yield from _of_releases([*unchanged, *(it for it in live if it.address in taken)])
+
+
+def _of_unchanged(objects: Iterable[LiveObject], deploy: str) -> Iterator[str]:
+    """Say from whom ``deploy`` takes over the objects of which no value changes."""
+    groups: dict[str, list[str]] = {}
+    for live in objects:
+        names = listed(sorted_unique(entry.manager for entry in _deployers(live)))
+        groups.setdefault(f"from {names}" if names else "without managed fields", []).append(live.address)
+    for whose, addresses in groups.items():
+        which = listed(sorted_unique(addresses))
+        yield f"{deploy} takes over {number(len(addresses), 'unchanged object')} {whose}: {which}"
+
+
+def _of_releases(objects: Iterable[LiveObject]) -> Iterator[str]:
+    """Warn once of each Helm release whose objects are taken over."""
+    for name, namespace in dict.fromkeys(map(release_of, objects)):
+        if re.fullmatch(NAME, name) and re.fullmatch(NAME, namespace):
+            yield (
+                f"the Helm release {namespace}/{name} still lists what is taken over from it, and `helm uninstall` "
+                "would delete that. To make Helm forget the release and keep its objects: "
+                f"`kubectl delete secret --namespace={namespace} --selector=owner=helm,name={name}`"
+            )
+
+
+def _deployers(live: LiveObject) -> list[Entry]:
+    return [entry for entry in entries_of(live) if managers.deploys(entry) and entry.manager != MADE_UP]
