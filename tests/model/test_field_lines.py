@@ -74,6 +74,6 @@ def test_a_name_that_holds_a_secret_is_hidden() -> None:
     path = 'a[postgres].b[LOG_LEVEL].c[is-CANARY].d[name="] CANARY"]'
     edits = (Edit("add", path, values=(ShownValue(path, None, "1"),)),)
     change = replace(CHANGE, edits=edits, holders=(replace(HELD, edits=edits),))
-    row = without_secrets(replace(pending("web", HASH, change), drift=(change,)), concealed.holds_secret)
+    row = without_secrets(replace(pending("web", HASH, change), drift=(change,), notes=(path,)), concealed.holds_secret)
     assert row.changes[0].edits[0].path == "a[postgres].b[LOG_LEVEL].c[***].d[***]"
     assert "CANARY" not in repr(row)

@@ -1,6 +1,6 @@
 """Both sides of an object compared as a person does it: item with item, and what comes or goes as a whole, once."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -70,6 +70,17 @@ class Walk:
                 yield from self.leaves(item)
         elif side.node is not MISSING:
             yield side
+
+    def named(self, paths: Iterable[Path]) -> Iterator[Path]:
+        """Yield paths of the live object with the items by their names."""
+        lists: dict[Path, dict[Segment, Side]] = {}
+        for path in paths:
+            side = Side(self._live.tree)
+            for step in path:
+                if side.path not in lists and isinstance(side.node, list):
+                    lists[side.path] = dict(enumerate(_items(side, self._names(side.node, side.path))))
+                side = lists.get(side.path, {}).get(step) or side.below(step)
+            yield side.named
 
     def _is_told_in_parts(self, whole: Difference) -> bool:
         """Follow what comes or goes as long as there is one way only, and up to the items that have names."""

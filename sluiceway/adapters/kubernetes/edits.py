@@ -10,7 +10,7 @@ from sluiceway.adapters.kubernetes.differences import Difference, Side, Walk
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
 from sluiceway.model.changes import Change, Edit, EditOp, ShownValue
 from sluiceway.model.order import naturally, sorted_unique
-from sluiceway.model.paths import Path, ancestors, write_path
+from sluiceway.model.paths import Path, ancestors, is_within, write_path
 from sluiceway.model.shown import readable_value
 from sluiceway.model.trees import MISSING, changed_paths
 
@@ -44,11 +44,18 @@ class Edits:
         wanted = set(keys)
         shared = self._shared(wanted, of)
         whole = {it.new.path for it in self._walk.whole_lists if wanted.issuperset(_keys(it, of))}
-        return tuple(
-            self._edit(one, shared.get(number, ()))
-            for number, one in enumerate(self._found)
-            if number in shared or any(one.new.path[: length + 1] in whole for length in range(len(one.new.path)))
-        )
+        edits = []
+        for number, one in enumerate(self._found):
+            if any(one.new.path[: length + 1] in whole for length in range(len(one.new.path))):
+                edits.append(self._edit(one, shared.get(number, ())))
+            elif number in shared:
+                edit = self._edit(one, shared[number])
+                # Who wrote one field of an item that the code drops did not add the item.
+                partly = (
+                    of == "before" and one.op == "remove" and not all(is_within(it, wanted) for it in _keys(one, of))
+                )
+                edits.append(replace(edit, op="change", parts=()) if partly else edit)
+        return tuple(edits)
 
     def held(self, change: Change, of: Of) -> Change:
         """Return ``change`` with the edits that each of its holders holds."""

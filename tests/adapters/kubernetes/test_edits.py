@@ -167,6 +167,17 @@ def test_drift_says_all_that_was_done_to_a_list_outside_the_code() -> None:
     assert "mine" not in repr(drift)
 
 
+def test_who_changed_a_field_of_an_item_that_the_code_drops_did_not_add_it() -> None:
+    found = replace(change({}, {}), changed_keys=("env[1].value",))
+    drift = fold.edits_of(LiveObject(HEAD | env("A", "B")), HEAD | env("A")).drift(found, "before")
+    assert said(drift_lines(drift)) == ["changed env[B]"]
+
+
+def test_a_path_of_the_live_object_gets_its_names() -> None:
+    walk = Walk(LiveObject(HEAD | env("A", "B")))
+    assert list(walk.named([("env", 1, "value"), ("env", 2)])) == [("env", "B", "value"), ("env", 2)]
+
+
 @pytest.mark.parametrize("item", [rule, lambda at: at % 2, lambda at: {"name": "twin", "value": at}])
 def test_long_lists_take_no_long_time(item: Any) -> None:
     old, started = [item(at) for at in range(2000)], time.process_time()

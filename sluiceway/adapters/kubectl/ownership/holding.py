@@ -15,6 +15,7 @@ from sluiceway.adapters.kubectl.ownership.managers import LIKE_A_CONTROLLER, is_
 from sluiceway.adapters.kubectl.pairing import Pair
 from sluiceway.adapters.kubectl.string_data import stranded_keys
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
+from sluiceway.adapters.kubernetes.differences import Walk
 from sluiceway.adapters.kubernetes.field_sets import compare
 from sluiceway.adapters.kubernetes.helm_marks import MARKS
 from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, Fields, LeftFields
@@ -112,7 +113,7 @@ def _left(
         if entry.manager in _CONTROLLERS or _migrates(entry, manifest):
             continue
         paths = [path for path in _kept_by(entry, manifest, live, own) if not theirs.cover(path) and path not in MARKS]
-        if paths:
+        if paths := list(Walk(live).named(paths)):
             fields, are, stay = ("field", "is", "stays") if len(paths) == 1 else ("fields", "are", "stay")
             yield (
                 f"{len(paths)} {fields} that no manifest states {are} held by {_holder(entry)} and {stay}: "
