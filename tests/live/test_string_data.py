@@ -16,6 +16,12 @@ def test_only_a_key_that_stays_is_told(repo: Repo) -> None:
         )
 
     repo.only()
+    state(stringData={"kept": "one-value", "along": "two-value"}, data={"goes": "aGk="})
+    repo.put_out()
+    state(stringData={"kept": "one-value"})
+    assert repo.put_out().notes == ""
+    assert repo.live("Secret", "s")["data"].keys() == {"kept"}  # all of data went with its last held key
+
     state(stringData={"kept": "one-value", "c4n4ry": "two-value"}, data={"goes": "aGk="})
     assert repo.put_out().notes == ""
     repo.server.patch("v1", "Secret", repo.namespace, "s", {"data": {"theirs": "aGk="}})

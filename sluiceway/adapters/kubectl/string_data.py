@@ -12,6 +12,8 @@ def stranded_keys(
     manifest: Manifest, live: LiveObject, own: Entry, others: list[Entry], theirs: Fields
 ) -> Iterator[str]:
     """Say how many keys of a Secret are not stated, are nobody else's, and outlast a deploy; never which."""
+    if not manifest.tree.get("data") and own.fields.get("f:data") and not any("f:data" in e.fields for e in others):
+        return  # the deploy takes out the last key that anybody holds, and the whole map goes with it
     holders = (own.fields, *(entry.fields_in(live) for entry in others))
     held = {name for fields in holders for name in mapping(fields.get("f:data"))}
     unstated = mapping(live.tree.get("data")).keys() - with_string_data(manifest.tree)["data"].keys()
