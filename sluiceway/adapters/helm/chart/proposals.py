@@ -17,7 +17,7 @@ from sluiceway.model.stacks import Stack
 
 _EXPLAINED = (
     "release, namespace: guessed. If the chart is installed already, write what `helm list -A` shows.",
-    "valuesFiles: list files with all values of an installed release (`helm get values`); a deploy keeps no others.",
+    "valuesFiles: they must hold all values of an installed release (`helm get values`); a deploy keeps no others.",
     "createNamespace: the first deploy makes the namespace.",
 )
 _VALUES = ("*.y*ml", "values/*.y*ml", "env*/*.y*ml", "env*/*/values.y*ml")

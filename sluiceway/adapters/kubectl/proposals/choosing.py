@@ -102,6 +102,6 @@ def _explained(one: ObjectSet) -> Iterator[str]:
     if one.form is Form.TREE:
         yield "recursive: the subdirectories belong to the stack too."
     if one.environment:
-        yield "Stacks go to the cluster of your current context. For one on another cluster, add `context: NAME`."
+        yield "context: add it to a kubectl stack that belongs on another cluster than your current one."
     if any(is_built_in(held.group) and held.namespaced and not held.namespace for held in one.objects):
-        yield "Some objects name no namespace and go into your context's. In place of `-n shop`, add `namespace: shop`."
+        yield "namespace: add it where you run `kubectl apply -n`; else objects that name none go into your context's."
