@@ -132,6 +132,7 @@ def test_a_file_of_comments_does_not_split_a_directory(tmp_path: Path) -> None:
         ("b.yaml", manifest("Secret", "a") + "data: [\n", "b.yaml can't be read as YAML"),
         ("", "resources: [a.yaml, gone.yaml]", "not in the repo"),
         ("", "secretGenerator: [{name: a, envs: [.env]}]", "not in the repo"),
+        ("", "resources: [..]", "holds no kustomization"),
         ("", "helmCharts: [{name: a}]", "helmCharts"),
         ("", "resources: [", "no objects"),
         ("", "resources: [.]", "parts of"),

@@ -72,6 +72,8 @@ class Kustomizations:
             file = self._skimmer.read(place)
             # Whatever else is wrong with a file, an overlay may mend it.
             return replace(file, left_out=f"{place} {RETIRED}" if file.left_out == RETIRED else "")
+        if not kustomization_in(self._root / place):
+            return ObjectSet(place, Form.DIRECTORY, left_out=f"it lists {place}, which holds no kustomization")
         place = os.path.relpath((self._root / place).resolve(), self._root.resolve())
         if not _are_stages(path, place):
             self._parts.add(place)
