@@ -96,6 +96,11 @@ def drift_lines(change: Change) -> list[FieldLine]:
     return [*lines, *_done(edits, _unexplained(rest, change.edits))]
 
 
+def paths_of(change: Change) -> list[str]:
+    """Return the changed keys as a sentence names them: by the paths of their lines."""
+    return _paths(change.changed_keys, change.edits)
+
+
 def count(lines: Iterable[FieldLine]) -> int:
     """Return how many fields ``lines`` name."""
     return sum(count(line.below) or 1 for line in lines)
@@ -124,9 +129,13 @@ def _holders(change: Change) -> dict[str, list[Holder]]:
     found: dict[str, list[Holder]] = defaultdict(list)
     if change.tracking != "import" or len({held.manager for held in change.holders}) > 1:
         for held in change.holders:
-            for path in (*(edit.path for edit in held.edits), *_unexplained(held.keys, held.edits)):
+            for path in _paths(held.keys, held.edits):
                 found[path].append(held)
     return found
+
+
+def _paths(keys: Iterable[str], edits: Sequence[Edit]) -> list[str]:
+    return [*dict.fromkeys(edit.path for edit in edits), *_unexplained(keys, edits)]
 
 
 def _unexplained(keys: Iterable[str], edits: Iterable[Edit]) -> list[str]:

@@ -17,6 +17,7 @@ def without_secrets(row: Row, holds_secret: Callable[[str], bool]) -> Row:
         row,
         changes=tuple(_change(it, holds_secret) for it in row.changes),
         drift=row.drift and tuple(_change(it, holds_secret) for it in row.drift),
+        reason=row.reason and replace(row.reason, what=_hidden(row.reason.what, "", holds_secret)),
         notes=tuple(_hidden(note, note.partition(": ")[0].partition("[")[0], holds_secret) for note in row.notes),
     )
 

@@ -8,6 +8,7 @@ from pathlib import Path
 from sluiceway.adapters.base import LooksAgain, Plan
 from sluiceway.model.changes import Diff
 from sluiceway.model.hashing import diff_hash
+from sluiceway.model.item_names import without_secrets
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.model.rows import Outcome, Row
@@ -80,7 +81,7 @@ def deploy_stack(
         row = _deployed(job, stack, terms, started)
     except Exception as error:  # noqa: BLE001 - a bug in one adapter is that stack's failure
         row = _broken(job, stack, error, UNKNOWN_END, drift=repair_drift)
-    return replace(row, seconds=job.clock() - started)
+    return replace(without_secrets(row, job.holds_secret), seconds=job.clock() - started)
 
 
 def deploy_stacks(

@@ -4,12 +4,14 @@ from dataclasses import replace
 
 import pytest
 
+from sluiceway.adapters.kubernetes.conflicts import told
 from sluiceway.dashboard import draw
 from sluiceway.gaps import Setting
 from sluiceway.model.changes import Change, Diff, Edit, Holder, ShownValue
 from sluiceway.model.field_lines import as_markdown, change_lines
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.item_names import without_secrets
+from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from sluiceway.relay import Concealed
 from sluiceway.reports.html import rows_html
@@ -62,6 +64,10 @@ def test_that_an_object_is_unchecked_is_hashed_and_its_lines_are_not() -> None:
     assert whole == bare != unchecked
 
 
+def test_a_sentence_names_fields_as_the_lines_do() -> None:
+    assert told([CHANGE]) == "env[LOG_LEVEL] of Pod/shop/postgres (kubectl-edit)"
+
+
 def test_a_long_start_is_said_once() -> None:
     start = "spec.versions[v1.1].schema.openAPIV3Schema.properties"
     change = Change("a", "A", "a", "update", edits=tuple(Edit("add", f'{start}.a["b.{end}"]') for end in "cd"))
@@ -74,6 +80,9 @@ def test_a_name_that_holds_a_secret_is_hidden() -> None:
     path = 'a[postgres].b[LOG_LEVEL].c[is-CANARY].d[name="] CANARY"]'
     edits = (Edit("add", path, values=(ShownValue(path, None, "1"),)),)
     change = replace(CHANGE, edits=edits, holders=(replace(HELD, edits=edits),))
-    row = without_secrets(replace(pending("web", HASH, change), drift=(change,), notes=(path,)), concealed.holds_secret)
+    row = without_secrets(
+        replace(pending("web", HASH, change), drift=(change,), notes=(path,), reason=Reason("tool-error", path)),
+        concealed.holds_secret,
+    )
     assert row.changes[0].edits[0].path == "a[postgres].b[LOG_LEVEL].c[***].d[***]"
     assert "CANARY" not in repr(row)

@@ -21,6 +21,7 @@ from sluiceway.adapters.kubectl.rendered import Rendered, digest, write_private
 from sluiceway.adapters.kubectl.session import Session, refused
 from sluiceway.adapters.kubernetes import fold
 from sluiceway.adapters.kubernetes.clusters import cluster_of
+from sluiceway.adapters.kubernetes.managed_fields import with_entries
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.sealing import Stated, seal
 from sluiceway.model.changes import Change, Diff, repeated_address
@@ -256,7 +257,7 @@ def _change(diff: ObjectDiff, hidden: "Hidden | None", shows: Callable[[str], bo
     sides = hidden.after.get(diff.live.address) if hidden else None
     before, after = sides or (diff.live.tree, diff.merged.tree)
     more = hidden.more.get(diff.live.address, ()) if hidden else ()
-    live = LiveObject(before)
+    live = with_entries(LiveObject(before), diff.live.metadata.get("managedFields"))
     paths = [*fold.differing(live, after), *more]
     return fold.update(live, after, paths, shows) if paths else None
 

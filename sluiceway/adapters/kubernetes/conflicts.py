@@ -6,6 +6,7 @@ from dataclasses import dataclass
 
 from sluiceway.adapters.kubernetes.patterns import KEYS, NAME, listed
 from sluiceway.model.changes import Change
+from sluiceway.model.field_lines import paths_of
 from sluiceway.model.order import sorted_unique
 
 _FIELD = re.compile(r"\.[A-Za-z0-9_.\[\]/=-]{1,200}\Z")
@@ -76,7 +77,7 @@ def plain_field(written: str, *, secret: bool) -> str | None:
 
 def told(changes: Iterable[Change]) -> str:
     """Name some fields of some objects, and who holds them."""
-    return listed([f"{listed(it.changed_keys)} of {it.address}{by_whom(it)}" for it in changes])
+    return listed([f"{listed(paths_of(it))} of {it.address}{by_whom(it)}" for it in changes])
 
 
 def by_whom(change: Change) -> str:
