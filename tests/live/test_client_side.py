@@ -325,7 +325,7 @@ def states(repo: Repo, trees: list[Any]) -> dict[str, Any]:
 
 @pytest.mark.parametrize(
     "options",
-    [{}, {"fieldManager": "mine", "forceConflicts": True}],
+    [{}, {"fieldManager": "mine"}],
     ids=["kubectl", "another manager"],
 )
 @pytest.mark.parametrize("tracked", [True, False], ids=["with managed fields", "without"])
@@ -341,7 +341,6 @@ def test_the_row_is_what_the_deploy_then_changes(repo: Repo, options: dict[str, 
             "--for=jsonpath={.metadata.annotations.deployment\\.kubernetes\\.io/revision}=1",
         )
     if not tracked:
-        repo.only(**{**options, "forceConflicts": True})
         repo.server.patch("v1", "ConfigMap", repo.namespace, "same", {"data": {"by-hand": "1"}})
         repo.server.patch("apps/v1", "Deployment", repo.namespace, "small", {"spec": {"replicas": 2}})
         untrack(repo, trees)

@@ -99,7 +99,7 @@ def test_every_hand_is_told_and_taken_back(repo: Repo) -> None:
     assert later.drift == {}
 
 
-def test_without_force_a_taken_field_is_a_conflict(repo: Repo) -> None:
+def test_without_force_a_taken_field_needs_a_repair(repo: Repo) -> None:
     repo.only(prune=True)
     repo.write("app/all.yaml", documents(deployment(replicas=1), config_map("gone"), secret("s", p=f"{SECRET}-1")))
     repo.put_out()
@@ -112,12 +112,17 @@ def test_without_force_a_taken_field_is_a_conflict(repo: Repo) -> None:
     assert seen.changes == {f"ConfigMap/{repo.namespace}/gone": "create", f"Secret/{repo.namespace}/s": ["data"]}
     repo.by_hand("scale", "deployment", "web", "--replicas=3")
 
-    for failed in (repo.preview(), repo.drift(), repo.deploy("0" * 16)):
-        assert (failed.code, failed.row["state"]) == (1, "preview-failed")
-        reason = failed.row["reason"]
-        assert (reason["detail"], reason["exitCode"]) == ("conflict", 2)
-        assert (reason["names"]["manager"], reason["names"]["field"]) == ("kubectl", "spec.replicas")
-        assert "hash" not in failed.row
+    for held in (repo.preview(), repo.deploy("0" * 16)):
+        assert (held.code, held.row["state"], len(held.changes)) == (1, "pending", 3)
+        assert held.row["reason"]["detail"] == "conflict"
+        assert held.row["reason"]["names"] == {
+            "manager": "kubectl",
+            "field": "spec.replicas",
+            "object": "Deployment web",
+        }
+        assert "hash" not in held.row
+    assert repo.deploy(repo.drift().row["hash"], "--repair-drift").row["outcome"] == "deployed"
+    assert repo.live("Deployment", "web", "apps/v1")["spec"]["replicas"] == 1
 
 
 def test_a_field_manager_of_its_own(repo: Repo) -> None:
@@ -125,14 +130,9 @@ def test_a_field_manager_of_its_own(repo: Repo) -> None:
     repo.only(fieldManager="shop.deployer", prune=True)
     repo.write("app/all.yaml", documents(config_map("c", data={"k": f"{CANARY}-2"}), config_map("d")))
 
-    failed = repo.preview()
-    assert failed.row["reason"]["detail"] == "conflict"
-    assert (failed.row["reason"]["names"]["manager"], failed.row["reason"]["names"]["field"]) == ("kubectl", "data.k")
-
-    repo.only(fieldManager="shop.deployer", prune=True, forceConflicts=True)
     done = repo.put_out()
     for verb in ("diff", "apply"):
-        assert {"--force-conflicts", "--field-manager=shop.deployer"} <= set(done.argv(verb)[0])
+        assert {"--force-conflicts", "--field-manager=shop.deployer"} <= set(done.argv(verb)[-1])
     applied = repo.live("ConfigMap", "c")["metadata"]["managedFields"]
     assert ("shop.deployer", "Apply") in {(entry["manager"], entry["operation"]) for entry in applied}
 
@@ -165,7 +165,7 @@ def test_beside_an_item_that_we_take_out_another_is_no_drift(repo: Repo) -> None
     assert seen.row["state"] == "pending"
     assert seen.row["drift"] == []
     assert seen.row["driftChecked"] is True
-    assert "without prune there is no inventory" in seen.notes
+    assert "without prune there is no inventory" not in seen.notes
     repo.deploy(seen.row["hash"], "--repair-drift")
     names = [
         item["name"]
@@ -201,7 +201,7 @@ def json_patch(repo: Repo, name: str, operations: list[dict[str, Any]]) -> None:
     repo.by_hand("patch", "configmap", name, "--type=json", f"-p={json.dumps(operations)}")
 
 
-def test_a_stack_that_can_not_be_checked_is_not_called_undrifted(repo: Repo) -> None:
+def test_without_prune_a_delete_can_not_be_told(repo: Repo) -> None:
     repo.only()
     repo.write("app/c.yaml", documents(config_map("c")))
     repo.put_out()
@@ -209,26 +209,27 @@ def test_a_stack_that_can_not_be_checked_is_not_called_undrifted(repo: Repo) -> 
 
     seen = repo.drift()
 
-    assert (seen.code, seen.row["driftChecked"], seen.row["drift"]) == (0, False, [])
-    assert "with prune or forceConflicts only" in seen.notes
+    assert (seen.code, seen.row["driftChecked"], seen.row["drift"]) == (0, True, [])
+    assert "without prune there is no inventory" in seen.notes
     assert seen.changes == {f"ConfigMap/{repo.namespace}/c": "create"}
     assert len(seen.argv("diff")) == 1
 
 
-def test_a_set_that_changes_under_the_check_is_no_answer(repo: Repo) -> None:
-    repo.only(prune=True)
+def test_a_change_between_the_get_and_the_diff_is_not_the_codes(repo: Repo) -> None:
+    repo.only(forceConflicts=True)
     repo.write("app/c.yaml", documents(config_map("c")))
     repo.put_out()
-    repo.write("app/c.yaml", documents(config_map("c", data={"k": f"{CANARY}-2"})))
-    other = repo.write("other.yaml", documents(config_map("c", data={"k": f"{CANARY}-3"})))
-    repo.hook(f'if [ "$1" = diff ]; then cp {other} {repo.root}/app/c.yaml; fi')
+    read = repo.root / "read"
+    patch = f"""kubectl patch configmap c --namespace={repo.namespace} -p '{{"data": {{"k": "hand"}}}}' >/dev/null"""
+    repo.hook(
+        f'if [ "$1" = get ] && mkdir {read} 2>/dev/null; then kubectl "$@"; {patch}; touch {read}/done; exit; fi\n'
+        f'if [ "$1" = diff ]; then for _ in $(seq 200); do [ -e {read}/done ] && break; sleep 0.1; done; fi'
+    )
 
     seen = repo.drift()
 
-    assert seen.code == 1
-    assert seen.row["driftReason"]["detail"] == "set-changed"
-    assert seen.row["driftChecked"] is False
-    assert "hash" not in seen.row
+    assert seen.drift == {f"ConfigMap/{repo.namespace}/c": ["data.k"]}
+    assert len(seen.argv("diff")) == 2
 
 
 def autoscaler(version: str, replicas: int) -> Any:

@@ -58,14 +58,14 @@ spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
     "made", [("create",), ("apply", "--server-side", "--field-manager=old")], ids=["create", "apply"]
 )
 def test_one_deploy_takes_over_all_and_leaves_no_note(repo: Repo, made: tuple[str, ...]) -> None:
-    repo.only(forceConflicts=True)
+    repo.only()
     repo.write("app/all.yaml", f"{BEFORE}---{ODD}")
     repo.by_hand(*made, "-f", "app")
 
     seen = repo.preview()
 
     assert seen.row["state"] == "in-sync"
-    assert "the stack does not hold it yet" in seen.notes
+    assert ("unchanged objects from kubectl-create" if made == ("create",) else "does not hold it yet") in seen.notes
     assert repo.deploy(None).row["outcome"] == "deployed"
     assert repo.preview().row["notes"] == []
     assert repo.deploy(None).row["outcome"] == "in-sync"
@@ -90,7 +90,7 @@ def test_a_new_field_manager_prunes_and_tells_what_the_old_one_keeps(repo: Repo)
     repo.only(prune=True)
     repo.write("app/a.yaml", documents(config_map("a", data={"level": "1", "flag": "1"}), config_map("old")))
     repo.put_out()
-    repo.only(prune=True, forceConflicts=True, fieldManager="team-a")
+    repo.only(prune=True, fieldManager="team-a")
     assert repo.deploy(None).row["outcome"] == "deployed"
 
     repo.write("app/a.yaml", documents(config_map("a", data={"level": "2"})))

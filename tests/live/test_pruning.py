@@ -274,14 +274,9 @@ def test_an_inventory_that_someone_edited_is_never_read_as_empty(repo: Repo) -> 
     assert repo.preview().changes == {f"ConfigMap/{repo.namespace}/b": "delete"}
     repo.only(prune=True)
 
-    # Put right by hand it is somebody's by now: said with the way out.
+    # Put right by hand, the inventory is still the stack's own: the deploy takes it back.
     holds_now(repo, config_map("c"))
-    conflict = repo.preview().row["reason"]
-    assert (conflict["detail"], conflict["names"]["manager"]) == ("conflict", "kubectl-edit")
-    assert "Someone edited the stack's inventory" in conflict["text"]
-    repo.only(prune=True, forceConflicts=True)
     repo.put_out()
-    repo.only(prune=True)
     assert repo.preview().row["state"] == "in-sync"
     assert repo.config_maps() == {"c"}
 

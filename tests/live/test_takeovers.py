@@ -1,0 +1,83 @@
+"""What people deployed before is taken over by a plain deploy, and a forced apply takes only what its row showed."""
+
+from typing import Any
+
+import pytest
+
+from tests.live.repo import Repo, config_map, deployment, documents
+
+pytestmark = pytest.mark.live
+
+IMAGE = "spec.template.spec.containers[0].image"
+
+
+def write(repo: Repo, image: str, key: str = "1", *more: Any) -> None:
+    """Write a set with values that the server spells otherwise: they conflict although nothing differs."""
+    env = [{"name": "POD", "valueFrom": {"fieldRef": {"fieldPath": "metadata.name"}}}]
+    web = deployment(container={"image": image, "env": env, "resources": {"limits": {"cpu": "1000m"}}})
+    repo.write("app/all.yaml", documents(web, config_map("c", data={"k": key}), *more))
+
+
+def values(repo: Repo) -> tuple[str, str]:
+    (container,) = repo.live("Deployment", "web", "apps/v1")["spec"]["template"]["spec"]["containers"]
+    return container["image"], repo.live("ConfigMap", "c")["data"]["k"]
+
+
+@pytest.mark.parametrize(
+    ("former", "made", "options"),
+    [
+        ("kubectl-client-side-apply", ("apply",), {}),
+        ("kubectl-create", ("create",), {"prune": True, "concurrency": 2}),
+        ("kubectl", ("apply", "--server-side"), {"fieldManager": "mine"}),
+    ],
+)
+def test_two_plain_deploys(repo: Repo, former: str, made: tuple[str, ...], options: dict[str, Any]) -> None:
+    repo.only(**options)
+    write(repo, "web:1")
+    repo.by_hand(*made, "-f", "app")
+    write(repo, "web:2")
+
+    seen = repo.drift()
+
+    web = seen.row["changes"][-1]
+    assert (web["tracking"], [(it["manager"], it["keys"]) for it in web["holders"]]) == ("import", [(former, [IMAGE])])
+    assert seen.drift == {}
+    assert "app |" not in seen.err
+    assert "+        image: web:2" in repo.run("diff", "app").out
+    assert repo.deploy(seen.row["hash"]).row["outcome"] == "deployed"
+    write(repo, "web:2", "2")
+    assert repo.put_out().row["counts"]["tracking"] == 0
+    assert values(repo) == ("web:2", "2")
+
+
+def test_a_takeover_does_not_take_along_what_a_controller_holds(repo: Repo) -> None:
+    repo.only()
+    write(repo, "web:1")
+    repo.by_hand("apply", "-f", "app")
+    repo.server.patch("v1", "ConfigMap", repo.namespace, "c", {"data": {"k": "theirs"}}, manager="operator")
+
+    refused = repo.deploy(None)
+
+    assert refused.row["reason"]["names"] == {"manager": "operator", "field": "data.k", "object": "ConfigMap c"}
+    assert values(repo) == ("web:1", "theirs")
+
+
+@pytest.mark.parametrize(
+    ("meanwhile", "outcome", "left"),
+    [
+        ("""patch configmap c -p '{"data": {"k": "hand"}}'""", "moved", ("web:1", "hand")),
+        ("create configmap new --from-literal=k=hand", "moved", ("web:1", "1")),
+        ("scale deployment web --replicas=2", "deployed", ("web:2", "1")),
+    ],
+    ids=["a stated field", "a new object", "an unstated field"],
+)
+def test_a_write_after_the_preview(repo: Repo, meanwhile: str, outcome: str, left: tuple[str, str]) -> None:
+    repo.only()
+    write(repo, "web:1")
+    repo.by_hand("create", "-f", "app")
+    write(repo, "web:2", "1", config_map("new"))
+    approved = repo.preview().row["hash"]
+    repo.hook(f'case "$*" in *alone.yaml) kubectl {meanwhile} --namespace={repo.namespace} >/dev/null;; esac')
+
+    assert repo.deploy(approved).row["outcome"] == outcome
+    assert values(repo) == left
