@@ -76,18 +76,12 @@ class Answer:
     @property
     def changes(self) -> dict[str, Any]:
         """What the row shows: keys by address, or the op where it lists no keys."""
-        return {
-            change["address"]: change["changedKeys"] if change["op"] == "update" else change["op"]
-            for change in self.row["changes"]
-        }
+        return {change["address"]: change["changedKeys"] or change["op"] for change in self.row["changes"]}
 
     @property
     def drift(self) -> dict[str, Any]:
         """What the row shows as drift, as :attr:`changes`."""
-        return {
-            change["address"]: change["changedKeys"] if change["op"] == "update" else change["op"]
-            for change in self.row["drift"]
-        }
+        return {change["address"]: change["changedKeys"] or change["op"] for change in self.row["drift"]}
 
     def argv(self, verb: str) -> list[tuple[str, ...]]:
         """Return the command lines of one of kubectl's verbs."""

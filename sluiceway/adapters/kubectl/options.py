@@ -55,7 +55,7 @@ class KubectlOptions(Options):
     )
     force_conflicts: bool = Field(
         default=False,
-        description="Take over fields that another field manager holds (`--force-conflicts`) instead of failing.",
+        description="Let every deploy take fields that another field manager holds, without `--repair-drift`.",
     )
     allow_empty: bool = Field(
         default=False,
