@@ -1,5 +1,6 @@
 description: >-
-  An object of a new release is there already and is not of this release. The deploy fails, and leaves it as it is.
+  Two objects of a new release are there already and are not of this release. The reason hands both over. The deploy
+  fails, and leaves them as they are.
 example: helm-basic
 repository: octo-org/shop
 stacks:
@@ -8,5 +9,6 @@ stacks:
     options: {release: web, namespace: shop, chart: ./, valuesFiles: [values-shop.yaml]}
 steps:
   - outside: [kubectl, create, configmap, web-settings, --namespace=shop, --from-literal=log-level=CANARY-by-hand]
+  - outside: [kubectl, create, secret, generic, web-credentials, --namespace=shop]
   - preview: recorded
   - deploy: recorded

@@ -30,6 +30,7 @@ class Command:
     nothing more is. ``tried`` says that another command stands in where this one fails: none of its stderr is relayed.
     ``newer`` are the last words of ``argv`` that older recordings of the command lack: a replay of one goes without.
     Where it is all of them those lack the command, which then ends well and says nothing.
+    ``formerly`` is the ``argv`` by which older recordings have the command, where a word of it was another.
     ``sieve`` makes, for each run, what finds the values that no fixed text announces.
     ``tuning`` are variables that change only the speed: those of the person go first, and no recording holds them.
     ``originals`` say, by the path of a private copy, what it is a copy of: the job log and recordings name that.
@@ -52,6 +53,7 @@ class Command:
     tuning: Mapping[str, str] = field(default_factory=dict)
     originals: Mapping[str, str] = field(default_factory=dict)
     chatter: tuple[str, ...] = ()
+    formerly: tuple[str, ...] = ()
 
 
 def with_originals(text: str, originals: Mapping[str, str]) -> str:

@@ -79,14 +79,16 @@ class Replay:
             if number not in self._used
         )
 
-    def take(self, asked: Asked, stack_id: str = "", *, newer: int = 0) -> RecordedCommand:
+    def take(
+        self, asked: Asked, stack_id: str = "", *, newer: int = 0, formerly: tuple[str, ...] = ()
+    ) -> RecordedCommand:
         """Return the first unused recorded command that equals ``asked``; raise :class:`RecordingError` if none.
 
-        An older recording may lack the last ``newer`` words of the command, or all of it.
+        An older recording may lack the last ``newer`` words of the command, or all of it, or have it as ``formerly``.
         """
         older = replace(asked, argv=asked.argv[:-newer]) if newer else asked
         with self._lock:
-            for wanted in dict.fromkeys((asked.argv, older.argv)):
+            for wanted in dict.fromkeys((asked.argv, older.argv, formerly)):
                 for number, command in enumerate(self.step.commands, 1):
                     if number not in self._used and command.asked == replace(asked, argv=wanted):
                         self._used.add(number)
@@ -119,7 +121,9 @@ class _Replayer:
 
     def start(self, command: Command) -> "_Replayed":
         places = Places(self.replay.root, self.private, command.placeholders, command.originals)
-        recorded = self.replay.take(Asked.of(command, places), self.stack_id, newer=len(command.newer))
+        recorded = self.replay.take(
+            Asked.of(command, places), self.stack_id, newer=len(command.newer), formerly=command.formerly
+        )
         return _Replayed(self, command, recorded, places)
 
     def run(self, command: Command) -> Outcome:

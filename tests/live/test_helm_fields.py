@@ -52,6 +52,23 @@ def test_an_object_that_is_there_is_refused_until_handed_over_and_then_taken_ove
     assert shop.live("ConfigMap", "rates")["data"] == {"vat": "21", "mine": "x"}
 
 
+@pytest.mark.parametrize("has_release", [False, True])
+def test_all_that_kubectl_made_is_handed_over_at_once_and_changes_without_a_repair(
+    shop: HelmRepo, has_release: bool
+) -> None:
+    if has_release:
+        installed(shop, config_map("first"))
+    for verb in ("apply", "create"):
+        shop.by_hand(verb, "-f", "-", content=documents(config_map(verb, data={"a": "1"})))
+    shop.chart(*(config_map(name, data={"a": "1"}) for name in ("apply", "create")))
+    follow(shop, shop.preview().row["reason"]["text"])
+    holders = [it["manager"] for change in shop.put_out().row["changes"] for it in change.get("holders", ())]
+    assert holders == ["kubectl-client-side-apply", "kubectl-create"]
+    shop.chart(*(config_map(name, data={"a": "2"}) for name in ("apply", "create")))
+    shop.put_out()
+    assert [shop.live("ConfigMap", name)["data"] for name in ("apply", "create")] == [{"a": "2"}] * 2
+
+
 def test_a_kept_object_that_comes_back_shows_what_is_written_and_what_goes(shop: HelmRepo) -> None:
     installed(shop, annotated(config_map("settings", data={"level": "a", "old": "b"}), KEEP))
     patch(shop, "configmap/settings", data={"level": "c", "mine": "x"})
@@ -123,7 +140,7 @@ def test_a_port_that_helm_3_loses_is_told_before_after_and_as_drift(shop: HelmRe
     installed(shop, service("UDP"))
     shop.chart(service("UDP", "TCP"))
     notes = shop.put_out().notes
-    assert ("may lose either" in notes, "not so in the cluster: spec.ports[1]" in notes) == (shop.major == 3,) * 2
+    assert ("may lose either" in notes, "not so in the cluster: spec.ports[53/" in notes) == (shop.major == 3,) * 2
     if shop.major == 3:
         seen = shop.drift()
         assert (named(seen.row["drift"]), seen.row.get("hash")) == ({"dns": "update spec.ports[1]"}, None)

@@ -33,12 +33,14 @@ _WHOLE_DOCUMENT = ("Can't unmarshal ",)
 _FOLLOWS_A_LINK = ("found symbolic link in path",)
 """What helm says of each link in a chart, and a private copy is made of them."""
 
-RELEASE_TEMPLATE = (
-    "{{with .Release}}{{.Info.Status}} {{.Version}}\n---\n"
-    "{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n"
+_STATE = "{{with .Release}}{{.Info.Status}} {{.Version}}"
+_OBJECTS = "\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n"
+_KEYS = (
+    ' {{block "keys" .Config}}{ {{range $key, $it := .}}? {{printf "%+q" $key}}: '
+    '{{if eq (printf "%.4T" $it) "map["}}{{template "keys" $it}}{{end}}, {{end}} }{{end}}'
 )
-"""Makes helm print what it stored for a release: a line with status and revision, then manifest and hooks."""
-
+RELEASE_TEMPLATE = _STATE + _KEYS + _OBJECTS
+"""Makes helm print a line with a release's status, revision and the keys of its values, then manifest and hooks."""
 
 _LESS_COLLECTING = {"GOGC": "400"}
 """Helm and its plugin live for a moment, and spend a good part of it collecting garbage."""
@@ -210,6 +212,7 @@ class Commands:
         flags = () if revision is None else (f"--revision={revision}",)
         argv = ("helm", "get", "all", self.target.release, self.target.namespace_flag(), *flags)
         command = replace(self._run((*argv, f"--template={RELEASE_TEMPLATE}")), answers=frozenset({NOT_INSTALLED}))
+        command = replace(command, formerly=(*argv, f"--template={_STATE}{_OBJECTS}"))
         return command if revision is None else _newer(command)
 
     def history(self) -> Command:

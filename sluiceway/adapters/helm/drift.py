@@ -5,17 +5,18 @@ from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm import outlook
-from sluiceway.adapters.helm.live.forecast import Forecast, forecast, joined
+from sluiceway.adapters.helm.joining import beyond, beyond_lines, joined, with_holders
+from sluiceway.adapters.helm.live.forecast import Forecast, forecast
 from sluiceway.adapters.helm.plugin import three_way
 from sluiceway.adapters.helm.preview import HelmPreview
 from sluiceway.adapters.helm.readings import Readings, with_live
 from sluiceway.adapters.helm.sealing import seals
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.kubernetes.conflicts import told
+from sluiceway.adapters.kubernetes.edits import as_drift
 from sluiceway.adapters.kubernetes.helm_marks import MANAGER
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.model.changes import Change, sort_changes
-from sluiceway.model.paths import is_within
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure
 
@@ -46,15 +47,15 @@ def drift(place: Workplace, preview: HelmPreview) -> DriftFound | Failure:
 def _with_ours(
     session: Session, readings: Readings, ours: Forecast, found: DriftFound, changes: Sequence[Change]
 ) -> DriftFound | Failure:
-    found = replace(found, drift=tuple(_beyond(found.drift, ours.spared)))
-    unseen = list(_beyond(ours.unseen, joined(changes, found.drift)))
-    lasting = list(_beyond(unseen, joined(ours.outside, ours.conflicts)))
-    drifted = joined(found.drift, unseen, _beyond(ours.conflicts, found.drift))
+    found = replace(found, drift=tuple(beyond_lines(beyond(found.drift, ours.spared), changes)))
+    unseen = list(beyond(ours.unseen, joined(changes, found.drift)))
+    lasting = list(beyond(unseen, joined(ours.outside, ours.conflicts)))
+    drifted = joined(found.drift, unseen, beyond(ours.conflicts, found.drift), _shifted(ours.outside, changes))
     notes = (*found.notes, *_not_repaired(session, readings, lasting))
-    found = DriftFound(sort_changes(list(_with_holders(drifted, ours))), notes)
+    found = DriftFound(sort_changes([as_drift(it) for it in with_holders(drifted, ours.held)]), notes)
     if changes or not drifted:
         return found
-    if not any(_beyond(drifted, lasting)):
+    if not any(beyond(drifted, lasting)):
         return replace(found, repairable=False)
     # Nothing but drift calls for a deploy, and a repair is an upgrade like any other.
     hooked = readings.hooks.foresee(session, readings.live, ())
@@ -65,24 +66,9 @@ def _with_ours(
     return replace(found, changes=hooked.changes, notes=notes)
 
 
-def _beyond(changes: Sequence[Change], known: Sequence[Change]) -> Iterator[Change]:
-    """Yield the changes with only those paths that the ``known`` ones do not cover."""
-    covered = {change.address: set(change.changed_keys) for change in known}
-    for change in changes:
-        keys = tuple(key for key in change.changed_keys if not is_within(key, covered.get(change.address, ())))
-        if keys or change.op != "update":
-            yield replace(change, changed_keys=keys)
-
-
-def _with_holders(drifted: Sequence[Change], ours: Forecast) -> Iterator[Change]:
-    held = {change.address: change.holders for change in joined(ours.outside, ours.unseen, ours.conflicts)}
-    for change in drifted:
-        keys = set(change.changed_keys)
-        holders = (
-            replace(it, keys=tuple(key for key in it.keys if is_within(key, keys)))
-            for it in held.get(change.address, ())
-        )
-        yield replace(change, holders=tuple(it for it in holders if it.keys))
+def _shifted(outside: Sequence[Change], changes: Sequence[Change]) -> Iterator[Change]:
+    """Yield the drift whose paths the code changes only because it puts another item at that index."""
+    return beyond_lines(beyond(outside, list(beyond(outside, changes))), changes)
 
 
 def _maybe_why(ours: Forecast) -> Iterator[str]:

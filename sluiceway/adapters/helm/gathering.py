@@ -10,6 +10,7 @@ from sluiceway.adapters.helm.commands import Way
 from sluiceway.adapters.helm.comparison import compare, stands_twice
 from sluiceway.adapters.helm.hooks.hooks import skipped
 from sluiceway.adapters.helm.kinds import custom_kinds
+from sluiceway.adapters.helm.live import unmarked
 from sluiceway.adapters.helm.live.lookup import Live
 from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.plugin import structured
@@ -53,7 +54,7 @@ def take(session: Session) -> Readings | Failure:
     # The plugin can't render for kinds that are not served yet.
     entries = () if ours.way.ahead else _entries(session, diff, has_twice=has_twice)
     if isinstance(entries, Reason):
-        return Failure(_unnamed(entries, ours.items))
+        return Failure(unmarked.of_an_upgrade(session, _unnamed(entries, ours.items), ours.compared, ours.live))
     readings = replace(ours, entries=entries)
     return readings if readings.same_start else as_upgrade(session, readings)
 
@@ -81,7 +82,7 @@ def _ours(session: Session, version: Outcome, chart: Running | None, revisions: 
     outcome, way, brought = rendered
     render = _rendered(session, outcome)
     if isinstance(render, Reason):
-        return custom_kinds.explained(session, render, way)
+        return unmarked.of_an_install(session, custom_kinds.explained(session, render, way), way)
     items = references.other_version(session, chart) or _items(session, render)
     if isinstance(items, Reason):
         return items

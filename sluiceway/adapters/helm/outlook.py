@@ -10,6 +10,7 @@ from sluiceway.adapters.helm.live.lookup import Named
 from sluiceway.adapters.helm.plan import plan_of
 from sluiceway.adapters.helm.readings import Readings
 from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.helm.stored import given_values
 from sluiceway.adapters.helm.stored.release import DEPLOYED, SUPERSEDED, Release
 from sluiceway.adapters.kubernetes.helm_marks import is_applied
 from sluiceway.adapters.kubernetes.patterns import listed
@@ -24,6 +25,8 @@ def notes(session: Session, readings: Readings, ahead: Forecast) -> Iterator[str
     elif not readings.same_start:
         yield _state(session, readings.release, readings.start)
         yield from _loose_ends(readings, readings.release)
+    if readings.start is not None:
+        yield from given_values.notes(session, readings.start, helm_3=readings.way.validate)
     yield from rollback.notes(session.target, plan_of(readings, ahead).objection(session.target.left))
 
 

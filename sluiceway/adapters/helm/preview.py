@@ -8,8 +8,9 @@ from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.helm import outlook
 from sluiceway.adapters.helm.chart import size
 from sluiceway.adapters.helm.gathering import as_upgrade, take
+from sluiceway.adapters.helm.joining import from_live, joined, with_holders
 from sluiceway.adapters.helm.kinds.custom_kinds import CustomKinds
-from sluiceway.adapters.helm.live.forecast import Forecast, forecast, joined
+from sluiceway.adapters.helm.live.forecast import Forecast, forecast
 from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.plan import plan_of
 from sluiceway.adapters.helm.plugin.merge import Merged, merge
@@ -21,7 +22,7 @@ from sluiceway.adapters.helm.stored import stored_versions
 from sluiceway.adapters.helm.stored.release import RELEASE, Release
 from sluiceway.adapters.kubernetes import fold
 from sluiceway.adapters.kubernetes.clusters import cluster_of
-from sluiceway.model.changes import Change, Diff
+from sluiceway.model.changes import Change, Diff, Edit
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.sealing import Seals
@@ -72,7 +73,7 @@ def _row(session: Session, readings: Readings, merged: Merged, *, keep: bool) ->
             return hooked
         drawn = readings.drawn.notes(readings.event, readings.stored, readings.live, session.target.left)
         changes, notes = (
-            hooked.changes,
+            kinds.marked(with_holders(from_live(hooked.changes, ahead.held), ahead.held)),
             [*hooked.notes, *drawn, *ahead.notes(), *outlook.notes(session, readings, ahead), *notes],
         )
     return HelmPreview(
@@ -109,7 +110,7 @@ def _merged(session: Session, readings: Readings) -> Merged:
     # From another start the plugin shows something else than the deploy will do.
     entries = readings.entries if readings.same_start else ()
     entries = readings.drawn.entries(entries, {it.address for it in readings.compared}, readings.stored)
-    merged = merge(entries, readings.compared, session.place.shows)
+    merged = merge(entries, readings.compared, session.place.shows, readings.live)
     merged = replace(merged, unseen=tuple({*merged.unseen} - readings.drawn.renamed))
     return merged if readings.same_start and not readings.way.ahead else replace(merged, unseen=())
 
@@ -118,7 +119,9 @@ def _of_the_release(session: Session, release: Release | None) -> Iterator[Chang
     """Yield the change of a release that is not as a good deploy leaves it: such a stack is never in sync."""
     if release is not None and release.state not in ("deployed", "uninstalled"):
         name = f"{session.target.namespace}/{session.target.release}"
-        yield Change(f"{RELEASE}/{name}", RELEASE, name, "update", changed_keys=("status",))
+        yield Change(
+            f"{RELEASE}/{name}", RELEASE, name, "update", ("status",), edits=(Edit("change", "status", ("status",)),)
+        )
 
 
 def _notes(session: Session, readings: Readings, merged: Merged) -> Iterator[str]:

@@ -77,10 +77,10 @@ def plain_field(written: str, *, secret: bool) -> str | None:
 
 def told(changes: Iterable[Change]) -> str:
     """Name some fields of some objects, and who holds them."""
-    return listed([f"{listed(paths_of(it))} of {it.address}{by_whom(it)}" for it in changes])
+    return listed([f"{listed(paths_of(it))} of {it.address}{_by_whom(it)}" for it in changes])
 
 
-def by_whom(change: Change) -> str:
+def _by_whom(change: Change) -> str:
     """Name the holders of a change in brackets; nothing where it has none."""
     return f" ({listed(sorted_unique(it.manager for it in change.holders))})" if change.holders else ""
 

@@ -62,13 +62,8 @@ class Edits:
         return replace(change, holders=tuple(replace(it, edits=self.at(it.keys, of)) for it in change.holders))
 
     def drift(self, change: Change, of: Of) -> Change:
-        """Return drift with what was done outside the code: the opposite of what the deploy does, without values."""
-
-        def undone(keys: Sequence[str]) -> tuple[Edit, ...]:
-            return tuple(replace(it, op=_UNDONE.get(it.op, it.op), values=()) for it in self.at(keys, of))
-
-        holders = tuple(replace(it, edits=undone(it.keys)) for it in change.holders)
-        return replace(change, edits=undone(change.changed_keys), holders=holders)
+        """Return drift with the edits that were made outside the code."""
+        return as_drift(self.held(replace(change, edits=self.at(change.changed_keys, of)), of))
 
     def shown_by_name(self) -> Iterator[ShownValue]:
         """Yield the values that only a glob with the name of an item lets out, at their paths by index."""
@@ -122,6 +117,16 @@ class Edits:
 
 def _keys(one: Difference, of: Of) -> Iterator[str]:
     return map(write_path, changed_paths(one.old.node, one.new.node, (one.old if of == "before" else one.new).path))
+
+
+def as_drift(change: Change) -> Change:
+    """Return what was done outside the code: the opposite of what the deploy does, without values."""
+
+    def undone(edits: Sequence[Edit]) -> tuple[Edit, ...]:
+        return tuple(replace(it, op=_UNDONE.get(it.op, it.op), values=()) for it in edits)
+
+    holders = tuple(replace(it, edits=undone(it.edits)) for it in change.holders)
+    return replace(change, values=(), edits=undone(change.edits), holders=holders)
 
 
 def _spellings(side: Side) -> Iterator[str]:

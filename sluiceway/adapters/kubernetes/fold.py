@@ -57,6 +57,11 @@ def cut(live: LiveObject, paths: Iterable[Path]) -> list[Path]:
     return list(dict.fromkeys(path[:1] if path[0] in SECRET_PARTS else path for path in paths))
 
 
+def keys_of(live: LiveObject, paths: Iterable[Path]) -> tuple[str, ...]:
+    """Write paths of an object; those of a Secret stop at its data."""
+    return sorted_unique(map(write_path, cut(live, paths)))
+
+
 def comparable(tree: Any) -> dict[str, Any]:
     """Return an object without what the server keeps for itself."""
     rest = {key: node for key, node in mapping(tree).items() if key != "status"}

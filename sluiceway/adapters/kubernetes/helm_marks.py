@@ -1,7 +1,7 @@
 """The marks by which helm knows the objects of a release, and the commands with which a person sets them."""
 
 import shlex
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from sluiceway.adapters.kubernetes.managed_fields import entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, text
@@ -32,11 +32,14 @@ def annotations(release: str, namespace: str) -> str:
     return f"{RELEASE[-1]}={release} {NAMESPACE[-1]}={namespace}"
 
 
-def hand_over(found: LiveObject, release: str, namespace: str) -> str:
-    """Return the next step for an object that the chart has too, and that is of no release."""
-    label = by_hand("label", [found], "--overwrite", f"{LABEL[-1]}=Helm")
-    annotate = by_hand("annotate", [found], "--overwrite", annotations(release, namespace))
-    return f"Give the chart's object another name, or hand this one over to the release: {label} and {annotate}."
+HAND_OVER = "Use other names in the chart, or hand over to the release what is there"
+
+
+def hand_over(found: Sequence[LiveObject], release: str, namespace: str) -> str:
+    """Return the next step for objects that the chart has too, and that are of no release."""
+    label = by_hand("label", found, "--overwrite", f"{LABEL[-1]}=Helm")
+    annotate = by_hand("annotate", found, "--overwrite", annotations(release, namespace))
+    return f"{HAND_OVER}: {label} and {annotate}."
 
 
 OF_ANOTHER = "Give the chart's object another name, or take it out of one of the two charts."

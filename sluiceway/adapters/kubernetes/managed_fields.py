@@ -7,6 +7,7 @@ from typing import Any
 
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping, text
+from sluiceway.model.changes import Holder
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, at_path, same
 
@@ -52,6 +53,10 @@ class Entry:
     def applied_by(self, manager: str) -> bool:
         """Tell whether this is the ``Apply`` entry of ``manager``: the stack's own (record 0070)."""
         return self.operation == "Apply" and self.manager == manager and self.subresource is None
+
+    def holder(self, keys: tuple[str, ...] = ()) -> Holder:
+        """Return the entry as a row names it."""
+        return Holder(self.manager, self.operation, self.subresource, self.time, keys)
 
     def fields_in(self, live: LiveObject) -> dict[str, Any]:
         """Return the fields as they stand in the object: ``stringData`` of a Secret holds its ``data``."""

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.helm.commands import PLUGIN_VARIABLES
-from sluiceway.model.changes import Change
+from sluiceway.model.changes import Change, Edit
 from sluiceway.model.reasons import Kind
 from sluiceway.model.results import DriftFound
 from sluiceway.processes import Outcome
@@ -35,6 +35,10 @@ GONE = [Change("ConfigMap/shop/a", "ConfigMap", "shop/a", "delete")]
 def updated(*keys: str, address: str = "ConfigMap/shop/a", op: Any = "update") -> Change:
     kind, _, place = address.partition("/")
     return Change(address, kind.partition(".")[0], place, op, changed_keys=keys)
+
+
+def with_line(key: str, **named: str) -> Change:
+    return replace(updated(key, **named), edits=(Edit("change", key, (key,)),))
 
 
 @pytest.fixture
@@ -88,7 +92,7 @@ def test_an_object_that_only_our_reading_knows_to_be_new_is_no_drift(scene: Drif
 
 def test_a_path_that_only_the_three_way_diff_changes_is_drift(scene: DriftScene) -> None:
     scene.moves(config("a", k="hand"), OLD, "data.k")
-    assert scene.drift() == [updated("data.k")]
+    assert scene.drift() == [with_line("data.k")]
 
 
 def test_a_path_that_only_the_plain_diff_changes_is_none(scene: DriftScene) -> None:
@@ -100,7 +104,7 @@ def test_a_path_that_only_the_plain_diff_changes_is_none(scene: DriftScene) -> N
 def test_a_path_that_both_change_is_the_codes(scene: DriftScene) -> None:
     scene.plain, scene.code = [said("MODIFY", OLD, "data.k")], [updated("data.k")]
     scene.moves(config("a", k="hand", l="hand"), config("a", k="code", l="code"), "data.k", "data.l")
-    assert scene.drift() == [updated("data.l")]
+    assert scene.drift() == [with_line("data.l")]
 
 
 def test_a_path_that_only_our_reading_knows_the_code_to_change_is_the_codes(scene: DriftScene) -> None:
@@ -281,7 +285,7 @@ def test_a_secret_stops_at_its_data(scene: DriftScene) -> None:
     before, after = (masked(**{CANARY: f"{mark * 8} # (12 bytes)"}) for mark in "-+")
     scene.moves(before, after, f"data.{CANARY}")
     found = scene.found()
-    assert found.drift == (updated("data", address="Secret/shop/a"),)
+    assert found.drift == (with_line("data", address="Secret/shop/a"),)
     assert CANARY not in repr(found)
     assert "12" not in repr(found)
 

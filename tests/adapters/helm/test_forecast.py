@@ -236,3 +236,39 @@ def test_the_lookup_gives_any_text_back_and_refuses_other_lines(session: Session
     here = world(Path(mkdtemp(dir=session.place.root)), {LOOKUP: printed(f"    {line}\n")})
     found = lookup.read(Session.at(here.place), [named])
     assert found.get(named).tree["data"] == {"a": text} if other is None else isinstance(found, Reason)
+
+
+@pytest.mark.parametrize(
+    ("by", "stored", "taken"),
+    [
+        ("kubectl-create", {"a": "live"}, True),
+        ("kubectl-create", {}, True),
+        ("kubectl-replace", {"a": "written over since"}, False),
+        (HAND, {"a": "live"}, False),
+    ],
+)
+def test_what_a_former_deployer_left_takes_no_repair(session: Session, by: str, stored: Tree, taken: bool) -> None:
+    live = there(config(a="live"), hand="data.a")
+    (one,) = filter(None, live.objects.values())
+    one.metadata["managedFields"][-1]["manager"] = by
+    found = seen(session, config(**stored), config(a="code"), live)
+    assert (bool(found.taken), found.hindrance is None, found.outside) == (taken, taken, ())
+
+
+def test_a_takeover_says_from_whom_although_nothing_changes(session: Session) -> None:
+    (change,) = seen(session, None, config(a="b"), there(config(a="b"), hand="data.a")).changes
+    assert (change.op, [(it.manager, it.keys) for it in change.holders]) == ("none", [(HAND, ())])
+
+
+def test_a_takeover_names_items_wherever_the_live_object_has_them(session: Session) -> None:
+    def env(**values: str) -> Tree:
+        return workload(env=[{"name": name, "value": value} for name, value in values.items()])
+
+    live = there(env(THEIRS="x", A="hand"), hand='spec.env.k:{"name":"A"}.value')
+    (change,) = seen(session, None, env(A="code", B="x", C="x"), live).changes
+    assert [(it.op, it.path, *it.keys) for it in change.edits] == [
+        ("change", "spec.env[A].value", "spec.env[0].value"),
+        ("add", "spec.env[B]", "spec.env[1]"),
+        ("add", "spec.env[C]", "spec.env[2]"),
+    ]
+    assert [it.edits for it in change.holders] == [change.edits[:1]]

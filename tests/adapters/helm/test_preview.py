@@ -7,7 +7,7 @@ import pytest
 from sluiceway.adapters.base import Preview
 from sluiceway.adapters.helm.commands import RELEASE_TEMPLATE
 from sluiceway.adapters.helm.plan import HelmPlan
-from sluiceway.model.changes import Change
+from sluiceway.model.changes import Change, Edit
 from tests.adapters.helm.answering import exited, printed
 from tests.adapters.helm.made import (
     MISSING,
@@ -24,7 +24,9 @@ from tests.adapters.helm.made import (
 )
 from tests.adapters.helm.scenes import CANARY, NEW, OLD, PreviewScene, cluster
 
-STATUS = Change("Release/shop/web", "Release", "shop/web", "update", changed_keys=("status",))
+STATUS = Change(
+    "Release/shop/web", "Release", "shop/web", "update", ("status",), edits=(Edit("change", "status", ("status",)),)
+)
 
 
 @pytest.fixture
@@ -63,7 +65,14 @@ def test_a_failed_release_is_compared_with_the_deployed_revision(scene: PreviewS
     scene.render = printed(manifest(NEW))
     found = scene.row()
     assert found.diff.changes == (
-        Change("ConfigMap/shop/a", "ConfigMap", "shop/a", "update", changed_keys=("data.k",)),
+        Change(
+            "ConfigMap/shop/a",
+            "ConfigMap",
+            "shop/a",
+            "update",
+            ("data.k",),
+            edits=(Edit("change", "data.k", ("data.k",)),),
+        ),
         STATUS,
     )
     (note,) = found.notes

@@ -87,7 +87,7 @@ def _reason(outcome: Outcome, doing: str, said: Said, release: str, namespace: s
     step = replacing.next_step(match) if match else "Mend what it was."
     if step == OF_ANOTHER and "owner" not in names:
         found = LiveObject({"kind": names["kind"], "metadata": {**names, "name": names["object"]}})
-        step = hand_over(found, "<release>", "<namespace>")
+        step = hand_over([found], "<release>", "<namespace>")
     return Reason(
         "tool-error",
         f"{doing} exited with code {outcome.exit_code}: {_where(said)}{cause}{_ENDS[said.state] if said.state else ''}",

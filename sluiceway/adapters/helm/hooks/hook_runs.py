@@ -3,6 +3,7 @@
 from dataclasses import dataclass, replace
 
 from sluiceway.adapters.helm.live.applying import Applying
+from sluiceway.adapters.helm.live.field_changes import setting, taken_over
 from sluiceway.adapters.helm.manifests import BEFORE, SUCCEEDED, Event, Item
 from sluiceway.adapters.kubernetes import fold
 from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping
@@ -71,7 +72,7 @@ class Run:
         applying = self._applying(there)
         if self.is_work and any(it.path[:2] == ("spec", "template") for it in applying.differing):
             return "the chart changes its pod template, which the cluster refuses"
-        return "another field manager holds a field that the hook sets" if applying.conflicts else None
+        return "another field manager holds a field that the hook sets" if applying.contested else None
 
     def change(self, of_the_code: Change | None) -> Change | None:
         """Return what stands on the row for the object, given what the chart changes of the hook."""
@@ -84,10 +85,10 @@ class Run:
             return replace(of_the_code or made, op="replace", tracking=None)
         if of_the_code is not None and of_the_code.op == "update":
             return of_the_code
-        paths = [it.path for it in self._applying(self.left_over).differing]
-        if paths:
-            return fold.update(self.left_over, {}, paths, lambda _path: False)
-        return of_the_code and replace(made, op="none", tracking="import")
+        applying = self._applying(self.left_over)
+        if applying.differing:
+            return setting(applying, applying.differing)
+        return of_the_code and taken_over(applying, made)
 
     @property
     def _expires(self) -> bool:

@@ -16,6 +16,7 @@ from sluiceway.adapters.kubernetes import definitions
 from sluiceway.adapters.kubernetes.objects import LiveObject, group_of
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.adapters.kubernetes.scopes import is_built_in
+from sluiceway.model.changes import Change
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.reasons import Reason
 
@@ -94,14 +95,17 @@ class CustomKinds:
         """Return why the cluster would not take an object as the chart renders it, or None."""
         return next(self._unserved(), None) or self._newer() or next(self._unknown(), None) or self._taken_along()
 
+    def marked(self, changes: Iterable[Change]) -> tuple[Change, ...]:
+        """Return the changes, those as unchecked whose kinds the cluster does not serve yet."""
+        new = {item.address for item in self._put_out() if Named.of(item.object) in self.live.unserved}
+        return tuple(replace(it, unchecked=it.address in new) for it in changes)
+
     def notes(self) -> Iterator[str]:
         """Say what the row can't."""
         if self.way.ahead and any(self._put_out()):
-            new = [item.address for item in self._put_out() if Named.of(item.object) in self.live.unserved]
-            unchecked = f". The cluster could not check {listed(new, 3)}" if new else ""
             yield (
                 "the kinds of the chart's crds are made first, and the release only if the chart then renders what was "
-                f"previewed{unchecked}"
+                "previewed"
             )
         yield from self._left_alone()
         for it in self._misfits():

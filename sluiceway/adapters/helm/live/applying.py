@@ -16,6 +16,7 @@ from sluiceway.adapters.kubernetes import field_sets
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.helm_marks import MANAGER, MARKS
 from sluiceway.adapters.kubernetes.managed_fields import Entry, Held, entries_of
+from sluiceway.adapters.kubernetes.managers import deploys
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
 from sluiceway.adapters.kubernetes.scopes import is_built_in
 from sluiceway.model.paths import Path
@@ -79,17 +80,44 @@ class Applying:
         found = (
             it for it in self.differing if (_shape(it) in lacking if it.live is MISSING else it.there not in stored)
         )
+        found = (it for it in found if not self._is_left_over(it))
         return [it for it in found if others(it.holders) or not it.holders or self.is_left_by_helm(it)]
 
     @property
     def put_back(self) -> list[Field]:
         """The fields that somebody else changed and any deploy puts back."""
-        conflicts = {it.path for it in self.conflicts}
+        conflicts = {it.path for it in self.contested}
         found = [it for it in self.outside if it.path not in conflicts and it.stated is not None]
         return [it for it in found if (self.built_in and not self.is_of_twins(it)) or self.server_side()]
 
-    @cached_property
+    @property
     def conflicts(self) -> list[Field]:
+        """The contested fields that only a repair takes."""
+        taken = {it.path for it in self.taken}
+        return [it for it in self.contested if it.path not in taken]
+
+    @cached_property
+    def taken(self) -> list[Field]:
+        """The contested fields that any deploy takes: all of a take-over, and later what a former deployer left."""
+        return [it for it in self.contested if self.before is None or self._is_left_over(it)]
+
+    def _is_left_over(self, one: Field) -> bool:
+        """Tell whether only former deployers hold a field, and none of them changed what the release put there."""
+        holders = others(one.holders)
+        return bool(holders) and all(map(deploys, holders)) and one.there not in self._overwritten
+
+    @cached_property
+    def _overwritten(self) -> set[Path]:
+        return {it.there for it in self._stored if not it.alike}
+
+    @property
+    def authors(self) -> list[Entry]:
+        """Who else deployed the object, or holds a field that the chart states."""
+        holding = {entry.manager for it in self._fields for entry in it.holders}
+        return [entry for entry in self._others if entry.manager in holding or deploys(entry)]
+
+    @cached_property
+    def contested(self) -> list[Field]:
         """The fields on which a deploy fails unless it is forced."""
         held = [it for it in self.unequal if not it.has_parts and not self._as_string_data(self.after, it)]
         found = [it for it in held if others(it.holders) or (self.before is None and _by_a_patch(it.holders))]
@@ -121,13 +149,17 @@ class Applying:
         ]
 
     @cached_property
-    def written(self) -> list[Path]:
-        """The paths that the deploy changes although the chart is as it was there, or was not there at all."""
-        if self.before is None:
-            found = [*(it.path for it in self.differing), *self._once_ours()]
-        else:
-            found = [it.path for it in self.differing if it.stated is None and others(it.holders) and not it.has_parts]
-        return [*([] if found and self.is_patched_blindly else found), *self.wiped]
+    def written(self) -> list[Field]:
+        """The fields that the deploy sets although the chart is as it was there, or was not there at all."""
+        found = self.differing
+        if self.before is not None:
+            found = [it for it in found if it.stated is None and others(it.holders) and not it.has_parts]
+        return [] if found and self.is_patched_blindly else found
+
+    @cached_property
+    def removed(self) -> list[Path]:
+        """The paths of the live object that the deploy takes away although the stored release lacks them."""
+        return [*(self._once_ours() if self.before is None else ()), *self.wiped]
 
     @cached_property
     def wiped(self) -> list[Path]:
@@ -164,8 +196,8 @@ class Applying:
 
     @property
     def shared(self) -> list[Field]:
-        """The fields that others go on holding beside an apply, since they have the chart's value."""
-        found = [it for it in self._fields if it.equal and others(it.holders)]
+        """The fields with the chart's value that others go on holding, of whom only a repair takes them."""
+        found = [it for it in self._fields if it.equal and not all(map(deploys, others(it.holders)))]
         return found if found and self.server_side() else []
 
     @property
@@ -177,7 +209,7 @@ class Applying:
         if stated is not MISSING:
             return stated is None and not self.leaves(REPLICAS)
         dropped = {it.path for it in self._stored} - {it.path for it in self.staying}
-        return REPLICAS in dropped or REPLICAS in self.written
+        return REPLICAS in dropped or REPLICAS in self.removed
 
     @cached_property
     def twins(self) -> set[Path]:

@@ -1,12 +1,13 @@
 """What a deploy does to the live objects, where that is not what the chart and the stored release suggest."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from sluiceway.adapters.helm.comparison import Compared
 from sluiceway.adapters.helm.errors.failures import TAKE_BACK
 from sluiceway.adapters.helm.live import claims, ownership
-from sluiceway.adapters.helm.live.applying import REPLICAS, Applying, others
+from sluiceway.adapters.helm.live.applying import REPLICAS, Applying
+from sluiceway.adapters.helm.live.field_changes import setting, taken_over
 from sluiceway.adapters.helm.live.fields import Field
 from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import POLICY
@@ -15,13 +16,10 @@ from sluiceway.adapters.helm.render.drawn import MARK
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored.method import Method
 from sluiceway.adapters.kubernetes import fold
-from sluiceway.adapters.kubernetes.conflicts import by_whom, names_of, told
+from sluiceway.adapters.kubernetes.conflicts import names_of, told
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
-from sluiceway.adapters.kubernetes.objects import mapping
 from sluiceway.adapters.kubernetes.patterns import listed
-from sluiceway.model.changes import Change, Holder
-from sluiceway.model.order import by_code_unit, sorted_unique
-from sluiceway.model.paths import Path, write_path
+from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.trees import MISSING
 
@@ -37,9 +35,9 @@ class Forecast:
     gone: tuple[Change, ...] = ()
     """The objects of the release that the cluster lacks, as creates."""
     taken: tuple[Change, ...] = ()
-    """What other managers hold of the objects that are taken over: the row names it, so the deploy takes it."""
+    """What the deploy takes from other managers: in the objects that it takes over, and from former deployers."""
     conflicts: tuple[Change, ...] = ()
-    """What they hold of the release's own objects: only a repair takes it."""
+    """What else they hold of the release's own objects: only a repair takes it."""
     outside: tuple[Change, ...] = ()
     """What else was changed outside the code, and a deploy puts back."""
     unseen: tuple[Change, ...] = ()
@@ -58,6 +56,11 @@ class Forecast:
             yield f"this deploy also writes over what was changed outside the code: {told(self.outside)}"
 
     @property
+    def held(self) -> tuple[Change, ...]:
+        """What the cluster holds otherwise than the release put it there, and who holds that."""
+        return *self.outside, *self.unseen, *self.conflicts, *self.changes
+
+    @property
     def hindrance(self) -> Reason | None:
         """Why a deploy that repairs nothing would fail, and its rollback too."""
         if not self.conflicts:
@@ -74,9 +77,9 @@ class Forecast:
 def forecast(session: Session, compared: Sequence[Compared], live: Live, method: Method) -> Forecast | Reason:
     """Hold what the code changes against the cluster. Returns a reason where helm must not start."""
     plain = [it for it in compared if not it.either.hook]
-    settled = ownership.settled(plain, live, session.target)
-    if isinstance(settled, Reason):
-        return settled
+    if refusal := ownership.refusal(plain, live, session.target):
+        return refusal
+    settled = [ownership.settled(it, live) for it in plain]
     shows, objects = session.place.shows, list(_objects(session, plain, live, method))
     own = [it for it in objects if it.before]
     turned = [changed(new, (), shows) for old, new in zip(plain, settled, strict=True) if new.op != old.op]
@@ -90,10 +93,10 @@ def forecast(session: Session, compared: Sequence[Compared], live: Live, method:
                 for it in plain
                 if it.before and it.after and live.lacks(Named.of(it.after.object))
             ),
-            taken=_each((it for it in objects if not it.before), lambda it: it.conflicts),
-            conflicts=_each(own, lambda it: it.conflicts),
-            outside=_each(own, lambda it: it.put_back),
-            unseen=_each(own, lambda it: [one for one in it.outside if it.is_unseen(one)]),
+            taken=_each(objects, lambda it: it.taken),
+            conflicts=_each(own, lambda it: it.conflicts, shows),
+            outside=_each(own, lambda it: it.put_back, shows),
+            unseen=_each(own, lambda it: [one for one in it.outside if it.is_unseen(one)], shows),
             spared=_each(own, lambda it: it.spared),
             lost_by_rollback=tuple(it.after.address for it in own if (back := it.undone) and back.wiped),
         )
@@ -115,26 +118,6 @@ def _is_lost(one: Applying, field: Field) -> bool:
     return field.stated != MARK and (field.live is MISSING or one.is_of_twins(field) or one.is_left_by_helm(field))
 
 
-def joined(*sides: Iterable[Change]) -> list[Change]:
-    """Return one change for each object: two updates become one, else the later one counts."""
-    found: dict[str, Change] = {}
-    for change in (change for side in sides for change in side):
-        first = found.get(change.address, change)
-        found[change.address] = _both(first, change) if first.op == change.op == "update" else change
-    return list(found.values())
-
-
-def _both(first: Change, second: Change) -> Change:
-    values = {value.path: value for value in (*first.values, *second.values)}
-    return replace(
-        second,
-        changed_keys=sorted_unique((*first.changed_keys, *second.changed_keys)),
-        values=tuple(values[path] for path in by_code_unit(values)),
-        edits=tuple(dict.fromkeys((*first.edits, *second.edits))),
-        holders=tuple(dict.fromkeys((*first.holders, *second.holders))),
-    )
-
-
 def _objects(session: Session, compared: Sequence[Compared], live: Live, method: Method) -> Iterator[Applying]:
     def server_side() -> bool:
         return method.ask(session) is True
@@ -146,36 +129,18 @@ def _objects(session: Session, compared: Sequence[Compared], live: Live, method:
 
 def _change(one: Applying, shows: Callable[[str], bool]) -> Change | None:
     """Return what the deploy changes of an object beyond what the code changed."""
-    after, paths = one.after.tree, one.written
-    if one.falls_to_one:
-        after, paths = {**after, "spec": {**mapping(after.get("spec")), "replicas": 1}}, [*paths, REPLICAS]
-    named = one.after.object
-    change = replace(fold.update(one.live, after, paths, shows), address=named.address, name=named.place)
+    more = dict.fromkeys(one.removed) | ({REPLICAS: 1} if one.falls_to_one else {})
     if one.before is None:
-        return replace(change, op="update" if paths else "none", tracking="import")
-    return change if paths else None
+        return taken_over(one, setting(one, one.written, more, shows))
+    return setting(one, one.written, more, shows) if one.written or more else None
 
 
-def _each(objects: Iterable[Applying], fields: Callable[[Applying], Sequence[Field]]) -> tuple[Change, ...]:
-    return tuple(_held(one, found) for one in objects if (found := fields(one)))
-
-
-def _held(one: Applying, fields: Sequence[Field]) -> Change:
-    """Return some fields of an object as an update, with who holds them."""
-    named = one.after.object
-    paths: dict[Holder, list[Path]] = {}
-    for field in fields:
-        for entry in others(field.holders):
-            paths.setdefault(Holder(entry.manager, entry.operation, entry.subresource, entry.time, ()), []).append(
-                field.path
-            )
-    holders = (replace(holder, keys=_keys(one, held)) for holder, held in paths.items())
-    keys = _keys(one, (field.path for field in fields))
-    return Change(named.address, named.kind, named.place, "update", keys, holders=tuple(holders))
-
-
-def _keys(one: Applying, paths: Iterable[Path]) -> tuple[str, ...]:
-    return sorted_unique(map(write_path, fold.cut(one.live, paths)))
+def _each(
+    objects: Iterable[Applying],
+    fields: Callable[[Applying], Sequence[Field]],
+    shows: Callable[[str], bool] = lambda _path: False,
+) -> tuple[Change, ...]:
+    return tuple(setting(one, found, shows=shows) for one in objects if (found := fields(one)))
 
 
 def _of_objects(settled: Sequence[Compared], live: Live) -> Iterator[str]:
@@ -197,27 +162,28 @@ def _of_fields(one: Applying) -> Iterator[str]:
             "To leave it to an autoscaler, name it in options.ignoreDifferences"
         )
     if one.staying:
-        stays = _held(one, one.staying)
+        stays = setting(one, one.staying)
         why = "another manager holds it" if stays.holders else "a key of stringData is never taken out"
         yield f"no longer in the chart, and stays in the cluster, since {why}: {told([stays])}"
     if one.is_done_by_hand:
         yield f"{address} is in the cluster as the chart has it now: somebody has made this change there already"
     if one.wiped:
         yield (
-            f"{listed(_keys(one, one.wiped))} of {address} was put there by others, and GOES: the chart drops the map "
-            "or list around it, or has a null there. An empty one in the chart keeps it"
+            f"{listed(fold.keys_of(one.live, one.wiped))} of {address} was put there by others, and GOES: the chart "
+            "drops the map or list around it, or has a null there. An empty one in the chart keeps it"
         )
     if one.before is None and one.shared:
-        yield (
-            f"whoever wrote {address}{by_whom(_held(one, one.shared))} goes on holding the fields that stay as they "
-            "are: the first change of one takes --repair-drift"
-        )
+        yield f"others go on holding {told([setting(one, one.shared)])}: its first change takes --repair-drift"
     if one.mixed_up:
         yield (
-            f"two items of {listed(_keys(one, one.mixed_up))} of {address} have, or had, one name or port: helm "
-            "patches this release client-side, takes them for one, and may lose either"
+            f"two items of {listed(fold.keys_of(one.live, one.mixed_up))} of {address} have, or had, one name or "
+            "port: helm patches this release client-side, takes them for one, and may lose either"
         )
     if one.before is None and one.differing and one.is_patched_blindly:
-        yield f"helm takes a custom resource over as it is, and does not set {told([_held(one, one.differing)])}"
-    elif one.before is None and one.live.is_secret and "data" in _keys(one, one.written):
+        yield f"helm takes a custom resource over as it is, and does not set {told([setting(one, one.differing)])}"
+    elif (
+        one.before is None
+        and one.live.is_secret
+        and "data" in fold.keys_of(one.live, [*(it.path for it in one.written), *one.removed])
+    ):
         yield f"{address} is there already and holds other values than the chart: the deploy writes over them"

@@ -13,44 +13,65 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.patterns import NAME
 from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import at_path
+from sluiceway.model.words import number
 
 
-def settled(compared: Sequence[Compared], live: Live, target: Target) -> list[Compared] | Reason:
-    """Return the comparison as the cluster decides it, or why helm must not start.
+def refusal(
+    compared: Sequence[Compared], live: Live, target: Target, hooks: Sequence[LiveObject] = ()
+) -> Reason | None:
+    """Return why helm must not start: an object is another release's, or the chart adds some that are nobody's.
 
-    What the chart adds, and is there, has to be marked for the release. What it drops is kept or deleted as the live
-    object says.
+    The objects of ``hooks`` are handed over along with those.
     """
-    found = []
+    unmarked = []
     for one in compared:
         there = live.get(Named.of(one.either.object))
-        decided = _decided(one, there, target) if there else one
-        if isinstance(decided, Reason):
-            return decided
-        found.append(decided)
-    return found
+        if there is None or one.either.hook:
+            continue
+        owner = _other_release(there, target)
+        if owner and one.after is not None:
+            return _of_another(there, owner)
+        if owner and not _is_kept(one, there):
+            return _would_go(there, owner)
+        marked = release_of(there) == (target.release, target.namespace) and at_path(there.tree, LABEL) == "Helm"
+        if one.op == "create" and not marked:
+            unmarked.append(there)
+    return _unmarked([*unmarked, *hooks], target) if unmarked else None
 
 
-def _decided(one: Compared, there: LiveObject, target: Target) -> Compared | Reason:
+def settled(one: Compared, live: Live) -> Compared:
+    """Return a comparison as the cluster decides it: what the chart drops is kept or deleted as the live one says."""
+    there = live.get(Named.of(one.either.object))
+    return replace(one, op="forget" if _is_kept(one, there) else "delete") if there and one.after is None else one
+
+
+def _is_kept(one: Compared, there: LiveObject) -> bool:
+    return at_path(there.tree, ("metadata", "annotations", POLICY)) == "keep" and not one.for_a_hook
+
+
+def _other_release(there: LiveObject, target: Target) -> str:
     release, namespace = release_of(there)
     ours = (release, namespace) == (target.release, target.namespace)
-    owner = f"{namespace}/{release}" if not ours and all(re.fullmatch(NAME, it) for it in (release, namespace)) else ""
-    if one.op == "create":
-        return one if ours and at_path(there.tree, LABEL) == "Helm" else _not_ours(there, owner, target)
-    if one.after is not None:
-        return _not_ours(there, owner, target) if owner else one
-    if at_path(there.tree, ("metadata", "annotations", POLICY)) == "keep" and not one.for_a_hook:
-        return replace(one, op="forget")
-    return _would_go(there, owner) if owner else replace(one, op="delete")
+    return f"{namespace}/{release}" if not ours and all(re.fullmatch(NAME, it) for it in (release, namespace)) else ""
 
 
-def _not_ours(there: LiveObject, owner: str, target: Target) -> Reason:
-    whose = f"it belongs to the release {owner}" if owner else "it is not marked as helm's"
+def _of_another(there: LiveObject, owner: str) -> Reason:
     return Reason(
         "tool-error",
-        f"{there.kind} {there.name} is there already, and is not this release's: {whose}",
-        OF_ANOTHER if owner else hand_over(there, target.release, target.namespace),
+        f"{there.kind} {there.name} is there already, and is not this release's: it belongs to the release {owner}",
+        OF_ANOTHER,
         names=_names(there, owner),
+    )
+
+
+def _unmarked(objects: Sequence[LiveObject], target: Target) -> Reason:
+    first, *rest = objects
+    more = f". The same goes for {number(len(rest), 'other object')} of the chart" if rest else ""
+    return Reason(
+        "tool-error",
+        f"{first.kind} {first.name} is there already, and is not this release's: it is not marked as helm's{more}",
+        hand_over(objects, target.release, target.namespace),
+        names=_names(first, ""),
     )
 
 

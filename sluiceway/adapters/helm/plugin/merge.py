@@ -4,11 +4,13 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 
 from sluiceway.adapters.helm.comparison import Compared, comparable
+from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.plugin.naming import placed
 from sluiceway.adapters.helm.plugin.paths import covers, resolve
 from sluiceway.adapters.helm.plugin.structured import Entry
 from sluiceway.adapters.kubernetes import fold
+from sluiceway.adapters.kubernetes.managed_fields import with_entries
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change
 from sluiceway.model.paths import Path
@@ -32,7 +34,9 @@ class Merged:
         return not self.unseen and not self.unknown
 
 
-def merge(entries: Sequence[Entry], compared: Iterable[Compared], shows: Callable[[str], bool]) -> Merged:
+def merge(
+    entries: Sequence[Entry], compared: Iterable[Compared], shows: Callable[[str], bool], live: Live | None = None
+) -> Merged:
     """Merge what the plugin printed with what we compared.
 
     A field that is the same on both of our sides is no change, whatever the plugin shows (a null, the release's
@@ -53,7 +57,8 @@ def merge(entries: Sequence[Entry], compared: Iterable[Compared], shows: Callabl
             unseen.append(address)
         elif len(paths) < len(entry.fields):
             unknown.append(address)
-        changes.append(changed(item, [*paths, *missing], shows))
+        there = live.get(Named.of(item.either.object)) if live else None
+        changes.append(changed(item, [*paths, *missing], shows, there))
     changes.extend(only_printed(entry) for address, entry in printed.items() if address not in ours)
     return Merged(tuple(changes), tuple(unseen), tuple(dict.fromkeys(unknown)))
 
@@ -83,8 +88,10 @@ def printed_paths(entry: Entry, item: Compared) -> list[Path]:
     return [path for path in paths if not same(at_path(before, path), at_path(after, path))]
 
 
-def changed(item: Compared, paths: Iterable[Path], shows: Callable[[str], bool]) -> Change:
-    """Return the change of an object in our reading."""
+def changed(
+    item: Compared, paths: Iterable[Path], shows: Callable[[str], bool], there: LiveObject | None = None
+) -> Change:
+    """Return the change of an object in our reading. The managed fields of the one ``there`` name its list items."""
     live = item.either.object
     if item.op == "create":
         return fold.create(live)
@@ -92,7 +99,8 @@ def changed(item: Compared, paths: Iterable[Path], shows: Callable[[str], bool])
         return fold.delete(live)
     if item.op == "forget":
         return Change(live.address, live.kind, live.place, "none", tracking="forget")
-    return fold.update(_whole(item.before), comparable(_present(item.after)), paths, shows)
+    before = with_entries(LiveObject(comparable(_present(item.before))), there and there.metadata.get("managedFields"))
+    return fold.update(before, comparable(_present(item.after)), paths, shows)
 
 
 def only_printed(entry: Entry) -> Change:
@@ -104,10 +112,6 @@ def only_printed(entry: Entry) -> Change:
         return fold.delete(live)
     paths = [resolve(field.path, field.field, {}, {}) for field in entry.fields]
     return fold.update(live, {}, paths, lambda _path: False)
-
-
-def _whole(item: Item | None) -> LiveObject:
-    return LiveObject(comparable(_present(item)))
 
 
 def _present(item: Item | None) -> Item:

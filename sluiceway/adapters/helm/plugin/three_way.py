@@ -6,6 +6,7 @@ from typing import Any
 
 from sluiceway.adapters.helm.comparison import comparable, stated
 from sluiceway.adapters.helm.left.post_rendering import set_up
+from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import HOOK, Item
 from sluiceway.adapters.helm.plugin import diff_output, structured
 from sluiceway.adapters.helm.plugin.diff_output import ObjectSides
@@ -15,6 +16,7 @@ from sluiceway.adapters.helm.plugin.structured import Entry
 from sluiceway.adapters.helm.readings import Readings
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.kubernetes import fold
+from sluiceway.adapters.kubernetes.edits import Edits
 from sluiceway.adapters.kubernetes.ends import answered
 from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, LeftFields
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
@@ -38,6 +40,7 @@ class Checked:
     sides: Mapping[str, ObjectSides]
     stored: Sequence[Item] = field(repr=False)
     left: LeftFields = NONE_LEFT
+    cluster: Live = field(default_factory=Live, repr=False)
 
 
 def start(session: Session, readings: Readings) -> Sequence[Running] | Reason:
@@ -60,7 +63,7 @@ def finish(
     if isinstance(sides, Reason):
         return Failure(sides)
     plain, stored = {it.address: it for it in readings.entries}, readings.release.items if readings.release else ()
-    return judge(Checked(plain, live, sides, stored, session.target.left), changes)
+    return judge(Checked(plain, live, sides, stored, session.target.left, readings.live), changes)
 
 
 def judge(checked: Checked, changes: Sequence[Change]) -> DriftFound | Failure:
@@ -139,7 +142,15 @@ def _drifted(checked: Checked, address: str, of_the_code: Change | None) -> Chan
         for path in _paths(live, sides, tree)
         if not left.cover(path) and not _explained(path, seen, plain, sides, of_the_code)
     ]
-    return fold.update(seen, {}, paths, lambda _path: False) if paths else None
+    there = checked.cluster.get(Named.of(stored[-1].object)) if stored else None
+    return _with_lines(fold.update(seen, {}, paths, lambda _path: False), there or seen, sides) if paths else None
+
+
+def _with_lines(change: Change, live: LiveObject, sides: ObjectSides | None) -> Change:
+    """Return drift with the edits that a deploy makes at its keys."""
+    if sides is None or sides.before is None or sides.after is None:
+        return change
+    return replace(change, edits=Edits(live, stated(sides.before), stated(sides.after)).at(change.changed_keys, "both"))
 
 
 def _paths(live: Entry | None, sides: ObjectSides | None, stored: Mapping[str, Any]) -> list[Path]:

@@ -8,7 +8,9 @@ from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.commands import NOT_INSTALLED
 from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.objects import Tree, mapping
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.processes import Outcome
 
@@ -16,7 +18,7 @@ DEPLOYED, FAILED, SUPERSEDED, UNINSTALLED = "deployed", "failed", "superseded", 
 RELEASE = "Release"
 """The type of the release itself on a row: it is there only while helm's own state of it has to change."""
 
-_HEAD = re.compile(r"([a-z]{1,20}(?:-[a-z]{1,20}){0,2}) ([0-9]{1,9})\n")
+_HEAD = re.compile(r"([a-z]{1,20}(?:-[a-z]{1,20}){0,2}) ([0-9]{1,9})(?: (\{.*\}))?\n")
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,6 +28,8 @@ class Release:
     state: str
     revision: int
     items: Sequence[Item] = field(repr=False)
+    given: Tree = field(default_factory=dict, repr=False)
+    """The keys of the values that it was given, without the values."""
 
 
 def is_missing(outcome: Outcome) -> bool:
@@ -41,9 +45,12 @@ def read_release(outcome: Outcome, namespace: str) -> Release | Reason:
         return unreadable("helm get all", "a status and a revision")
     try:
         items = manifests.read(printed[head.end() :], namespace)
+        given = goyaml.load(head[3]) if head[3] else {}
+    except goyaml.UnreadableYAML:
+        return unreadable("helm get all", "the keys of the values")
     except manifests.UnreadableManifest as error:
         return unreadable(f"the release's manifest: {error.place}", error.expected)
-    return Release(head[1], int(head[2]), items)
+    return Release(head[1], int(head[2]), items, mapping(given))
 
 
 def ask(session: Session, revision: int | None = None) -> Release | Reason | None:

@@ -5,8 +5,8 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff
-from sluiceway.adapters.kubectl.ownership import managers
-from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, cut, differing
+from sluiceway.adapters.kubernetes import managers
+from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, differing, keys_of
 from sluiceway.adapters.kubernetes.managed_fields import (
     Entry,
     Held,
@@ -18,7 +18,7 @@ from sluiceway.adapters.kubernetes.managed_fields import (
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Holder
 from sluiceway.model.order import by_code_unit, sorted_unique
-from sluiceway.model.paths import Path, write_path
+from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, at_path, same
 
 _UNTOLD = "so who changed it can't be told"
@@ -50,15 +50,8 @@ class Claims:
 
     def holders(self, held: Iterable[tuple[Entry, Iterable[Path]]]) -> tuple[Holder, ...]:
         """Return some entries, each with some paths, as a row names them."""
-        found = (
-            Holder(it.manager, it.operation, it.subresource, it.time, keys_of(self.before, paths)) for it, paths in held
-        )
+        found = (it.holder(keys_of(self.before, paths)) for it, paths in held)
         return tuple(by_code_unit(found, key=lambda it: f"{it.manager}\0{it.subresource}\0{it.keys}"))
-
-
-def keys_of(live: LiveObject, paths: Iterable[Path]) -> tuple[str, ...]:
-    """Write paths of an object; those of a Secret stop at its data."""
-    return sorted_unique(map(write_path, cut(live, paths)))
 
 
 def losing(diff: ObjectDiff | None) -> list[Entry]:

@@ -10,16 +10,16 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 
 from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.ownership.claims import keys_of
-from sluiceway.adapters.kubectl.ownership.managers import LIKE_A_CONTROLLER, is_client_side, is_taken_over
 from sluiceway.adapters.kubectl.pairing import Pair
 from sluiceway.adapters.kubectl.string_data import stranded_keys
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.differences import Walk
 from sluiceway.adapters.kubernetes.field_sets import compare
+from sluiceway.adapters.kubernetes.fold import keys_of
 from sluiceway.adapters.kubernetes.helm_marks import MARKS
 from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, Fields, LeftFields
 from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, Entry, UnreadableFields, entries_of, with_string_data
+from sluiceway.adapters.kubernetes.managers import LIKE_A_CONTROLLER, is_client_side, is_taken_over
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.adapters.kubernetes.scopes import is_built_in

@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from sluiceway.adapters.kubectl.ownership import managers
 from sluiceway.adapters.kubectl.ownership.claims import Claims
+from sluiceway.adapters.kubernetes import managers
 from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, edits_of
 from sluiceway.adapters.kubernetes.helm_marks import release_of
 from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, Entry, entries_of

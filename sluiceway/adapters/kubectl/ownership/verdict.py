@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING, Any
 
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.inventory import is_inventory
-from sluiceway.adapters.kubectl.ownership import drift, managers, takeover
+from sluiceway.adapters.kubectl.ownership import drift, takeover
 from sluiceway.adapters.kubectl.ownership.claims import Claims, claims_on, is_unchecked, losing
 from sluiceway.adapters.kubectl.ownership.holding import told
 from sluiceway.adapters.kubectl.pairing import Pairing
 from sluiceway.adapters.kubectl.session import Session
-from sluiceway.adapters.kubernetes import conflicts
+from sluiceway.adapters.kubernetes import conflicts, managers
 from sluiceway.adapters.kubernetes.managed_fields import entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change, sort_changes

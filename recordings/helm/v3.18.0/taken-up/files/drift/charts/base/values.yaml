@@ -1,0 +1,1 @@
+owner: CANARY-base-owner

@@ -1,0 +1,2 @@
+length: 100
+address: CANARY-queue-address

@@ -1,0 +1,9 @@
+stacks:
+- path: charts/web
+  tool: helm
+  options:
+    release: web
+    namespace: shop
+    chart: ./
+    valuesFiles:
+    - values-shop.yaml

@@ -1,0 +1,158 @@
+format: 1
+scenario: taken-up
+description: A release that somebody installed with --set, and whose variables were changed by hand since. The code puts a
+  new variable before all others. The row names the value that would be lost, and tells the code's line from the drift.
+repository: octo-org/shop
+cluster: local
+versions:
+  helm: v4.3.0
+  helm-diff: v3.15.11
+  server: v1.37.2
+steps:
+- name: drift
+  does: drift
+  commands:
+  - argv:
+    - helm
+    - version
+    - --template={{.Version}}
+    cwd: <root>
+    exit: 0
+    stdout: drift/1-version.stdout
+  - argv:
+    - helm
+    - diff
+    - version
+    cwd: <root>
+    exit: 0
+    stdout: drift/2-diff.stdout
+  - argv:
+    - helm
+    - diff
+    - upgrade
+    - web
+    - ./
+    - --namespace=shop
+    - --install
+    - --reset-values
+    - --dry-run=server
+    - --output=structured
+    - --no-color
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/3-diff.stdout
+  - argv:
+    - helm
+    - version
+    - --short
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/4-version.stdout
+  - argv:
+    - helm
+    - get
+    - all
+    - web
+    - --namespace=shop
+    - '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block "keys" .Config}}{ {{range $key, $it := .}}? {{printf
+      "%+q" $key}}: {{if eq (printf "%.4T" $it) "map["}}{{template "keys" $it}}{{end}}, {{end}} }{{end}}
+
+      ---
+
+      {{.Manifest}}{{range .Hooks}}
+
+      ---
+
+      {{.Manifest}}{{end}}{{end}}
+
+      '
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/5-get.stdout
+  - argv:
+    - helm
+    - template
+    - web
+    - ./
+    - --namespace=shop
+    - --is-upgrade
+    - --disable-openapi-validation
+    - --dry-run=server
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/6-template.stdout
+  - argv:
+    - helm
+    - install
+    - sluiceway-live
+    - <tmp>/live
+    - --namespace=shop
+    - --dry-run=server
+    - --disable-openapi-validation
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/7-install.stdout
+  - argv:
+    - helm
+    - get
+    - metadata
+    - web
+    - --namespace=shop
+    - --output=json
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/8-get.stdout
+  - argv:
+    - helm
+    - diff
+    - upgrade
+    - web
+    - ./
+    - --namespace=shop
+    - --install
+    - --reset-values
+    - --dry-run=server
+    - --three-way-merge
+    - --no-hooks
+    - --output=structured
+    - --no-color
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/9-diff.stdout
+  - argv:
+    - helm
+    - diff
+    - upgrade
+    - web
+    - ./
+    - --namespace=shop
+    - --install
+    - --reset-values
+    - --dry-run=server
+    - --three-way-merge
+    - --no-hooks
+    - --output=diff
+    - --no-color
+    - --values=values-shop.yaml
+    cwd: <root>/charts/web
+    env:
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: drift/10-diff.stdout

@@ -1,0 +1,49 @@
+"""Objects of the chart that are there without a release's marks. Helm names the first; a person needs them all."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm.commands import Capabilities, Way
+from sluiceway.adapters.helm.comparison import Compared, compare
+from sluiceway.adapters.helm.hooks import hook_owners
+from sluiceway.adapters.helm.live import lookup, ownership
+from sluiceway.adapters.helm.live.lookup import Live, Named
+from sluiceway.adapters.helm.render import unchecked
+from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.helm_marks import HAND_OVER, release_of
+from sluiceway.model.reasons import Reason
+
+
+def of_an_install(session: Session, reason: Reason, way: Way) -> Reason:
+    """Return why a render failed. Where such an object is why, render without the cluster to find the others."""
+    told = unchecked.capabilities(session, way) if reason.next_step.startswith(HAND_OVER) else None
+    if not isinstance(told, Capabilities):
+        return reason
+    outcome = session.place.runner.run(session.commands.unchecked(way, told=told))
+    if not answered(outcome):
+        return reason
+    session.conceal_secrets(outcome.stdout)
+    try:
+        rendered = manifests.read(manifests.decoded(outcome.stdout), session.target.namespace)
+    except manifests.UnreadableManifest:
+        return reason
+    items = [item for item in rendered if item.made_by("install")]
+    session.spare_names(items)
+    live = lookup.read(session, (Named.of(item.object) for item in items))
+    if isinstance(live, Reason):
+        return reason
+    hooks = hook_owners.foreign(session, (item for item in items if item.hook), live, None)
+    free = [found for found in hooks if not any(release_of(found))]
+    return _in_place_of(reason, ownership.refusal(compare((), items), live, session.target, free))
+
+
+def of_an_upgrade(session: Session, reason: Reason, compared: Sequence[Compared], live: Live) -> Reason:
+    """Return why the plugin's diff failed. Where such an object is why, the others have been read already."""
+    whole = ownership.refusal(compared, live, session.target) if reason.next_step.startswith(HAND_OVER) else None
+    return _in_place_of(reason, whole)
+
+
+def _in_place_of(reason: Reason, whole: Reason | None) -> Reason:
+    return replace(whole, exit_code=reason.exit_code) if whole else reason

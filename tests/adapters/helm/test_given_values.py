@@ -1,0 +1,36 @@
+"""Values that a release was given and the stack lacks."""
+
+from pathlib import Path
+
+import pytest
+
+from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.helm.stored import given_values
+from sluiceway.adapters.helm.stored.release import Release, read_release
+from tests.adapters.helm.answering import printed, world
+from tests.adapters.helm.made import made, manifest
+
+IMAGE = '{ ? "image": { ? "tag": ,  },  }'
+
+
+@pytest.mark.parametrize(
+    ("given", "file", "helm_3", "lost"),
+    [
+        ("{  }", "", False, ""),
+        ('{ ? "empty": {  },  }', "", False, ""),
+        (IMAGE, "image: {name: x}", False, "image.tag"),
+        (IMAGE, "image: {tag: null}", False, ""),
+        (IMAGE, "# ours\n---\nimage: {tag: x}", True, ""),
+        (IMAGE, "a: b\n---\nimage: {tag: x}", False, ""),
+        (IMAGE, "a: b\n---\nimage: {tag: x}", True, "image.tag"),
+        ('{ ? "tcp": { ? "8080": ,  },  }', "tcp: {8080: x}", False, ""),
+        ('{ ? "secrets": { ? "HIDDEN": ,  },  }', "", False, "secrets"),
+    ],
+)
+def test_what_no_values_file_sets_is_named(tmp_path: Path, given: str, file: str, helm_3: bool, lost: str) -> None:
+    place = world(tmp_path, {}, valuesFiles=["ours.yaml"]).place
+    (place.directory / "ours.yaml").write_text(file)
+    start = read_release(printed(f"deployed 3 {given}\n{manifest(made('Secret', stringData={'HIDDEN': 'x'}))}"), "shop")
+    assert isinstance(start, Release)
+    said = "".join(given_values.notes(Session.at(place), start, helm_3=helm_3))
+    assert said.partition("lacks: ")[2].partition(". To keep")[0] == lost

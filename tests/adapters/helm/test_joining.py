@@ -1,0 +1,42 @@
+"""Readings of one object meet by the names of list items: each counts them in another list."""
+
+from dataclasses import replace
+
+from sluiceway.adapters.helm.joining import beyond_lines, from_live, joined, with_holders
+from sluiceway.model.changes import Change, Edit, Holder, ShownValue
+
+OF_THE_CODE = Edit("change", "env[A].value", ("env[0].value",), (ShownValue("env[A].value", "1", "2"),))
+LIVE = Edit("change", "env[A].value", ("env[1].value",), (ShownValue("env[A].value", "5", "2"),))
+OTHER = Edit("change", "env[B].value", ("env[0].value",))
+
+
+def change(*edits: Edit, by: str = "") -> Change:
+    keys = tuple(key for it in edits for key in it.keys)
+    return Change(
+        "a",
+        "a",
+        "a",
+        "update",
+        keys,
+        edits=edits,
+        holders=(Holder(by, "Update", None, None, keys, edits),) if by else (),
+    )
+
+
+def test_a_line_has_the_holders_of_its_item_and_not_those_of_its_index() -> None:
+    (found,) = with_holders([change(OF_THE_CODE)], [change(LIVE, by="ada"), change(OTHER, by="bob")])
+    assert found == change(OF_THE_CODE, by="ada")
+
+
+def test_a_line_starts_from_what_the_cluster_holds() -> None:
+    assert list(from_live([change(OF_THE_CODE)], [change(LIVE)])) == [change(replace(LIVE, keys=OF_THE_CODE.keys))]
+
+
+def test_the_codes_line_is_no_drift_at_another_index_and_an_order_explains_no_item() -> None:
+    code = change(OF_THE_CODE, Edit("reorder", "env"))
+    assert list(beyond_lines([change(LIVE, OTHER)], [code])) == [change(OTHER)]
+
+
+def test_what_two_readings_find_is_one_line() -> None:
+    (found,) = joined([change(OF_THE_CODE)], [change(LIVE)])
+    assert found.edits == (replace(LIVE, keys=("env[0].value", "env[1].value")),)
