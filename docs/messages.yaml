@@ -393,6 +393,8 @@ reasons:
   output-too-large:
     - "kubectl diff printed more than 128 MiB. Split the stack into smaller ones."
   preparation-failed:
+    - "Now that the cluster can check Gear.example.com/shop/first, it would change more than the row showed: spec.colour. Preview again: the row has all of it now."
+    - "app/gear.yaml:1: Gear first has the field spec.sise, which its CustomResourceDefinition in this stack does not declare. Take the field out, or correct its name."
     - "someone wrote to Deployment.apps/shop/web after the preview, and this deploy would overwrite that. Preview again."
     - "PersistentVolumeClaim/shop/data: applied client-side and without managed fields, so a deploy would take out what can't be changed. Take the annotation off, and nothing is lost: `kubectl annotate KIND NAME kubectl.kubernetes.io/last-applied-configuration-`."
     - "vendor/app has no manifests here, but Git may hold some: its submodule is not checked out. Run `git submodule update --init`; until then nothing is deleted."

@@ -1,4 +1,4 @@
-description: A Namespace and what goes into it in one new stack, which the dry run can't see yet.
+description: A Namespace and what goes into it in one new stack, which goes out in two applies.
 example: kubernetes-basic
 repository: octo-org/shop
 stacks:
@@ -20,3 +20,4 @@ steps:
       data:
         value: CANARY-unseen
   - preview: recorded
+  - deploy: recorded

@@ -38,17 +38,3 @@ def test_a_status_is_on_the_row_where_an_apply_writes_it(
         repo.deploy(seen.row["hash"])
         assert repo.live("Widget", "w", api_version).get("status") == (None if subresource else status.get("status"))
         assert repo.preview().row["state"] == "in-sync"
-
-
-def test_a_field_that_the_set_itself_defines_needs_an_earlier_stack(repo: Repo, widgets: dict[str, Any]) -> None:
-    (version,) = widgets["spec"]["versions"]
-    spec = {"type": "object", "properties": {"a": {"type": "string"}}}
-    version["schema"]["openAPIV3Schema"]["properties"]["spec"] = spec
-    defined(repo, widgets)
-    repo.only(forceConflicts=True)
-    spec["properties"]["b"] = {"type": "string"}
-
-    for field, detail in (("b", "needs-earlier-object"), ("c", None)):
-        repo.write("app/all.yaml", documents(widgets, widget(widgets, spec={field: CANARY})))
-        reason = repo.preview().row["reason"]
-        assert (reason.get("detail"), reason["names"]["field"]) == (detail, f"spec.{field}")

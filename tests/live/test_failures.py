@@ -22,24 +22,10 @@ def reason(repo: Repo, name: str = "app") -> Any:
     return seen.row["reason"]
 
 
-def test_what_the_dry_run_can_not_see_yet(repo: Repo) -> None:
-    names = ("kind", "brought", "account")
+def test_what_neither_the_cluster_nor_the_set_has(repo: Repo) -> None:
+    names = ("kind", "account")
     repo.configure(*(repo.stack(name) for name in names))
     part = {"apiVersion": f"{repo.namespace}.example.com/v1", "kind": "Part", "metadata": {"name": "x"}}
-    definition = {
-        "apiVersion": "apiextensions.k8s.io/v1",
-        "kind": "CustomResourceDefinition",
-        "metadata": {"name": f"parts.{repo.namespace}.example.com"},
-        "spec": {
-            "group": f"{repo.namespace}.example.com",
-            "scope": "Namespaced",
-            "names": {"kind": "Part", "plural": "parts"},
-            "versions": [
-                {"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": {"type": "object"}}}
-            ],
-        },
-    }
-    account = {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "robot"}}
     containers = [{"name": "web", "image": "nginx"}]
     pod = {
         "apiVersion": "v1",
@@ -48,8 +34,7 @@ def test_what_the_dry_run_can_not_see_yet(repo: Repo) -> None:
         "spec": {"serviceAccountName": "robot", "containers": containers},
     }
     repo.write("kind/x.yaml", documents(part))
-    repo.write("brought/x.yaml", documents(definition, part))
-    repo.write("account/x.yaml", documents(account, pod))
+    repo.write("account/x.yaml", documents(pod))
 
     seen = repo.preview()
 
@@ -57,13 +42,12 @@ def test_what_the_dry_run_can_not_see_yet(repo: Repo) -> None:
     why = {name: row["reason"] for name, row in seen.rows.items()}
     assert {name: each["detail"] for name, each in why.items()} == {
         "kind": "kind-unknown",
-        "brought": "needs-earlier-object",
         "account": "needs-earlier-object",
     }
     where = {"file": "kind/x.yaml", "line": "1"}
     assert why["kind"]["names"] == {"kind": "Part", "version": part["apiVersion"], **where}
     assert why["account"]["names"]["object"] == "robot"
-    for name in ("brought", "account"):
+    for name in names:
         assert "dependsOn" in why[name]["text"]
 
 

@@ -18,6 +18,7 @@ PRUNE = "prune.yaml"
 PROBE = "probe.yaml"
 ALONE = "alone.yaml"
 KEY = "key.yaml"
+PART = "part.yaml"
 PARTS = "parts"
 NOT_SERVED = "Error from server (NotFound): the server could not find the requested resource"
 """The answer about a part of the API that the cluster does not have."""
@@ -52,17 +53,20 @@ def version(root: Path) -> Command:
 class Commands:
     """The commands of one stack, each run in its directory.
 
-    ``private`` is where the rendered set and kubectl's own temporary files are.
+    ``private`` is where the rendered set and kubectl's own temporary files are. ``file`` is the set there, or a part
+    of it. Lines of stderr with one of ``expected`` in them stay out of the job log.
     """
 
     target: Target
     directory: Path
     private: Path
+    file: str = MANIFESTS
+    expected: tuple[str, ...] = ()
 
     @property
     def manifests(self) -> Path:
         """The rendered set."""
-        return self.private / MANIFESTS
+        return self.private / self.file
 
     @property
     def prune(self) -> Path:
@@ -89,6 +93,11 @@ class Commands:
         """The directory of the rendered set in parts (see ``parts.py``)."""
         return self.private / PARTS
 
+    def remove_files(self) -> None:
+        """Remove the set, and the files that were made from it."""
+        for name in (MANIFESTS, PART, PRUNE, PROBE):
+            (self.private / name).unlink(missing_ok=True)
+
     def kustomize(self) -> Command:
         """Render a kustomization; reads files and reaches no cluster."""
         return replace(self._command("kustomize", "."), cut_all=_KUSTOMIZE_QUOTES)
@@ -104,7 +113,7 @@ class Commands:
             self._asked_about(),
             env={"KUBECTL_EXTERNAL_DIFF": DIFF_PROGRAM},
         )
-        return replace(command, answers=_CONFLICT, chatter=_RETRIED)
+        return replace(command, answers=_CONFLICT, chatter=(*_RETRIED, *self.expected))
 
     def diff_for_a_person(self) -> Command:
         """Show the same diff with the job's own diff program and kuberc (record 0048)."""
@@ -116,7 +125,7 @@ class Commands:
             placeholders=self._placeholders(),
             shown=True,
             answers=_CONFLICT,
-            chatter=_RETRIED,
+            chatter=(*_RETRIED, *self.expected),
             cut=QUOTES,
             sieve=Quoted,
         )
@@ -195,10 +204,18 @@ class Commands:
         )
 
     def apply_dry(self) -> Command:
-        """Ask which objects of the set the cluster takes, where a diff failed and named none; a dry run."""
+        """Ask which objects of the set the cluster takes: unlike a diff, this dry run goes on behind an error."""
         command = self._command(
             "apply", "--server-side", "--dry-run=server", *self.target.apply_flags(), "-f", str(self.manifests)
         )
+        return replace(command, tried=True, newer=command.argv)
+
+    def place_alone(self) -> Command:
+        """Print the named objects with the namespace that kubectl gives them; sends none of them."""
+        command = self._command(
+            "create", "--dry-run=client", "--validate=false", *self.target.cluster_flags(), "--output=json", "-f",
+            str(self.alone),
+        )  # fmt: skip
         return replace(command, tried=True, newer=command.argv)
 
     def delete(self, *, namespaced: bool) -> Command:
@@ -243,9 +260,10 @@ class Commands:
             placeholders=self._placeholders(),
             writes=writes,
             tuning=_LESS_COLLECTING,
+            chatter=self.expected,
             cut=QUOTES,
             sieve=Quoted,
         )
 
     def _placeholders(self) -> dict[str, str]:
-        return {"<set>": str(self.manifests), "<prune>": str(self.prune)}
+        return {"<set>": str(self.private / MANIFESTS), "<prune>": str(self.prune)}

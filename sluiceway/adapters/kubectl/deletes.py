@@ -25,7 +25,8 @@ def settled(
     going = _without_the_set((*stock.judgement.deletes, *due.deletes), pairing)
     notes = [*stock.notes, *due.notes, *going.notes]
     if going.deletes:
-        if Shares.of(rendered.manifests, session.target.concurrency or 1).listed:
+        unchecked = any(diff.unchecked for diff in pairing.readings.diffs)
+        if unchecked or Shares.of(rendered.manifests, session.target.concurrency or 1).listed:
             differs = agreement.in_the_file(session, rendered.manifests, stock.inventory.name)
             if differs is not None:
                 return Failure(differs)

@@ -11,6 +11,7 @@ from sluiceway.adapters.kubectl.failures import failed
 from sluiceway.adapters.kubectl.inventory import Listed, objects_text
 from sluiceway.adapters.kubectl.kinds import look_again_for, read_alone
 from sluiceway.adapters.kubectl.leaving import write_set
+from sluiceway.adapters.kubectl.order.stages import stages
 from sluiceway.adapters.kubectl.ownership.guard import written_since
 from sluiceway.adapters.kubectl.plan import Applied, KubectlPlan, word_of
 from sluiceway.adapters.kubectl.pruning import Candidate, Surroundings
@@ -84,14 +85,19 @@ def deploy(session: Session, plan: KubectlPlan) -> Deployed | Failure:
 
 
 def _put_out(session: Session, plan: KubectlPlan) -> Deployed | Failure:
-    outcome = session.place.runner.run(plan.commands.apply())
-    said = _said(outcome.stdout, plan)
-    if not answered(outcome):
-        return _half_applied(of_apply(session, outcome, plan.manifests), plan, said)
-    left = _left_over(outcome.stderr)
+    stdout, stderr = b"", ""
+    for stage in stages(session, plan):
+        if isinstance(stage, Reason):
+            return _half_applied(stage, plan, _said(stdout, plan))
+        outcome = session.place.runner.run(stage.apply)
+        stdout, stderr = stdout + outcome.stdout, stderr + outcome.stderr
+        if not answered(outcome):
+            return _half_applied(of_apply(session, outcome, stage.manifests), plan, _said(stdout, plan))
+    said = _said(stdout, plan)
+    left = _left_over(stderr)
     if left is not None:
         return _nothing_deleted(left, said.done)
-    applied = _applied_after_all(outcome.stdout, plan)
+    applied = _applied_after_all(stdout, plan)
     if applied is not None:
         return _nothing_deleted(applied, said.done)
     return _prune(session, plan, said.done) if plan.deletes else Deployed(said.done)

@@ -42,6 +42,8 @@ class ObjectDiff:
     live: LiveObject | None
     merged: LiveObject | None
     hunk: Hunk | None = field(default=None, repr=False)
+    unchecked: bool = False
+    """The cluster can't dry-run the object yet: ``merged`` is our own forecast."""
     forced: bool = False
     """Whether it is of the second look after a conflict, which has the managed fields on both sides."""
 

@@ -4,7 +4,7 @@ Whether a document holds an object is the parser's to say, never a look at its l
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any
@@ -163,6 +163,17 @@ def split(file: str, content: str) -> Iterator[Document]:
             body = body.lstrip(_MARK)
         yield Document(file, line + 1, body, _separator(file, line, separator))
         line += chunk.count("\n")
+
+
+def of_set(content: bytes) -> Iterator[tuple[Manifest, str]]:
+    """Yield each object of a rendered set with its text. A document there holds one at most: lists are written out."""
+    for document in split("the set", content.decode()):
+        yield from ((manifest, document.text) for manifest in read(document).manifests)
+
+
+def as_set(texts: Iterable[str]) -> bytes:
+    """Return a set of such texts."""
+    return "".join(f"{SEPARATOR}\n{text}" for text in texts).encode()
 
 
 def _separator(file: str, line: int, written: str) -> str:

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Mapping
 from dataclasses import replace
+from itertools import pairwise
 
 from sluiceway.adapters.kubectl.misbuilt import MISBUILT
 from sluiceway.adapters.kubernetes import replacing
@@ -29,6 +30,8 @@ _TYPES = "string|numeric|boolean|list|map"
 _WRONG_TYPE = (
     "Put text in quotes where it looks like a number, `true` or `yes`, and leave them out for a number or boolean."
 )
+
+OTHER_NAMESPACE = "Leave options.namespace out where manifests write their own, or make them agree."
 
 _PARTS = {
     "<refused>": r"<server>failed to (?:create typed patch|convert new) object \((?:<name>)?/(?P<object><name>); "
@@ -134,7 +137,7 @@ _PATTERNS = (
         r'error: the namespace from the provided object "(?P<found><name>)" does not match the namespace '
         r'"(?P<namespace><name>)"',
         "an object names the namespace {found}, and the stack's option is {namespace}",
-        "Leave options.namespace out where manifests write their own, or make them agree.",
+        OTHER_NAMESPACE,
     ),
     Pattern(
         None,
@@ -175,6 +178,12 @@ def failed(outcome: Outcome, doing: str, about: Mapping[str, str] | None = None)
     ``about`` names the kind and the object that the error is about, where kubectl does not.
     """
     return not_exited(outcome, doing, "kubectl") or _exited(outcome, doing, about or {})
+
+
+def each_error(outcome: Outcome) -> list[Outcome]:
+    """Return the outcome of a command that went on behind its errors, once for each of them."""
+    starts = [head.start() for head in _HEAD.finditer(outcome.stderr)] or [0]
+    return [replace(outcome, stderr=outcome.stderr[start:end]) for start, end in pairwise([*starts, None])]
 
 
 def _exited(outcome: Outcome, doing: str, about: Mapping[str, str]) -> Reason:

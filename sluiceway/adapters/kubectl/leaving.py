@@ -4,7 +4,9 @@ from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.kubectl import documents
 from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.live_set import names_file, read_live_outcome
+from sluiceway.adapters.kubectl.live_set import read_named
+from sluiceway.adapters.kubectl.order.lacking import Lacking
+from sluiceway.adapters.kubectl.order.needs import expecting
 from sluiceway.adapters.kubectl.pairing import Pair, pair
 from sluiceway.adapters.kubectl.readings import Readings
 from sluiceway.adapters.kubectl.rendered import SIZE_LIMIT, write_private
@@ -30,13 +32,10 @@ def write_set(session: Session, content: bytes, manifests: tuple[Manifest, ...])
         return pairs
     anew = {found.identity: found for each in pairs if (found := _restated(session, each))}
     if anew:
-        texts = []
-        for document in documents.split("the set", content.decode()):
-            # A document of the set holds one object at most: lists are written out.
-            found = next((anew.get(it.identity) for it in documents.read(document).manifests), None)
-            text = gojson.written(found.tree, SIZE_LIMIT) if found else document.text
-            texts.append(f"{documents.SEPARATOR}\n{text}" if text else "")
-        content = "".join(texts).encode()
+        content = documents.as_set(
+            gojson.written(anew[each.identity].tree, SIZE_LIMIT) if each.identity in anew else text
+            for each, text in documents.of_set(content)
+        )
         manifests = tuple(anew.get(manifest.identity, manifest) for manifest in manifests)
     return Written(manifests, write_private(session.commands.manifests, content))
 
@@ -45,11 +44,11 @@ def _read(session: Session, manifests: tuple[Manifest, ...]) -> tuple[Pair, ...]
     wanted = tuple(manifest for manifest in manifests if session.target.left.may_name(manifest.kind, manifest.name))
     if not wanted:
         return ()
-    write_private(session.commands.alone, names_file(wanted))
-    live = read_live_outcome(session.place.runner.run(session.commands.live_alone(named=True, key=False)), manifests)
+    live = read_named(expecting(session, manifests), wanted)
+    if isinstance(live, Failure) and (lacking := Lacking.read(session, manifests)):
+        live = read_named(session, lacking.readable(wanted))
     if isinstance(live, Failure):
         return live
-    session.conceal_live(live)
     return pair(wanted, Readings(live=tuple(live)), session.target.namespace).pairs
 
 

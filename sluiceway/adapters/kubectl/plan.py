@@ -9,6 +9,7 @@ from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.rendered import still_holds
 
 if TYPE_CHECKING:
+    from sluiceway.adapters.kubectl.order.split import Split
     from sluiceway.adapters.kubectl.pairing import Pair
     from sluiceway.adapters.kubectl.pruning import Candidate
 
@@ -46,6 +47,8 @@ class KubectlPlan:
     """The set as the code has it, where fields are left to others: they may write until the apply."""
     watched: "tuple[Pair, ...]" = field(default=(), repr=False)
     """The objects as the preview saw them, where the apply is forced without ``forceConflicts``."""
+    split: "Split | None" = field(default=None, repr=False)
+    """Where the set brings what its own objects need: it then goes out in several applies."""
 
     def __enter__(self) -> Self:
         return self
@@ -57,8 +60,7 @@ class KubectlPlan:
 
     def remove(self) -> None:
         """Remove what the plan has on disk."""
-        for path in (self.commands.manifests, self.commands.prune, self.commands.probe):
-            path.unlink(missing_ok=True)
+        self.commands.remove_files()
 
     @property
     def namespaced(self) -> bool:

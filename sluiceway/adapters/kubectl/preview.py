@@ -8,9 +8,10 @@ from typing import TYPE_CHECKING
 from sluiceway.adapters.base import Preview
 from sluiceway.adapters.kubectl import agreement, inventory
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff, UnreadableDiff
-from sluiceway.adapters.kubectl.documents import stands_twice
+from sluiceway.adapters.kubectl.documents import Manifest, stands_twice
 from sluiceway.adapters.kubectl.inventory import is_inventory
 from sluiceway.adapters.kubectl.leaving import Written, write_set
+from sluiceway.adapters.kubectl.order.needs import expecting
 from sluiceway.adapters.kubectl.ownership import guard, takeover
 from sluiceway.adapters.kubectl.ownership.holding import Holding, holding, told
 from sluiceway.adapters.kubectl.ownership.verdict import judge
@@ -35,6 +36,7 @@ from sluiceway.model.sharing import Footprint
 if TYPE_CHECKING:
     from sluiceway.adapters.kubectl.candidates import Stocktaking
     from sluiceway.adapters.kubectl.hidden import Hidden
+    from sluiceway.adapters.kubectl.order.split import Split
     from sluiceway.adapters.kubectl.pruning import Candidate
 
 
@@ -99,20 +101,20 @@ def preview(session: Session, *, keep: bool) -> Preview | Failure:
     try:
         result = _previewed(session, saved, keep=keep)
     except BaseException:
-        session.commands.manifests.unlink(missing_ok=True)
+        session.commands.remove_files()
         raise
     if not keep or isinstance(result, Failure):
-        for path in (session.commands.manifests, session.commands.prune, session.commands.probe):
-            path.unlink(missing_ok=True)
+        session.commands.remove_files()
     return result
 
 
 def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Failure:
     if not saved.rendered.manifests and saved.stock is None:
         return Preview(Diff(session.place.stack.id), notes=saved.notes, fingerprint=saved.digest)
-    taken = _agreed(session, saved)
-    if isinstance(taken, Failure):
-        return taken
+    read = _read(session, saved)
+    if isinstance(read, Failure):
+        return read
+    taken, split = read
     readings, name = taken.readings, saved.inventory
     pairing = pair(saved.written.manifests, readings, _home(session, saved, readings, name))
     doubled = pairing.doubled()
@@ -121,7 +123,7 @@ def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Fa
     twice = readings.shown_twice()
     if twice is not None:
         return Failure(unreadable("the diff", f"{twice} once"))
-    hidden = _hidden(session.forcing() if readings.forced else session, pairing)
+    hidden = _hidden(split.session if split else session, pairing)
     if isinstance(hidden, Failure):
         return hidden
     changes = _changes(session, readings, hidden, name)
@@ -146,7 +148,7 @@ def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Fa
         Diff(session.place.stack.id, verdict.changes),
         notes=tuple(dict.fromkeys(notes)),
         fingerprint=saved.digest,
-        plan=_plan(session, saved, pairing, force=verdict.force) if keep else None,
+        plan=_plan(session, saved, pairing, split, force=verdict.force) if keep else None,
         upkeep=bool(held.unheld or held.taken_over) or (stale if keep else behind),
         shape=_shape(saved),
         footprint=Footprint(
@@ -159,16 +161,33 @@ def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Fa
     )
 
 
-def _agreed(session: Session, saved: SavedSet) -> Taken | Failure:
+def _read(session: Session, saved: SavedSet) -> "tuple[Taken, Split | None] | Failure":
+    """Read the cluster for the whole set; where that fails for what the set itself brings, for the rest of it."""
+    manifests = saved.written.manifests
+    taken = _agreed(expecting(session, manifests), manifests, saved.inventory)
+    if not isinstance(taken, Failure):
+        return taken, None
+    from sluiceway.adapters.kubectl.order.split import split_set  # noqa: PLC0415 - rare, and it needs a lot
+
+    split = split_set(session, manifests, taken)
+    if isinstance(split, Failure):
+        return split
+    taken = _agreed(split.session, split.checked, saved.inventory)
+    if isinstance(taken, Failure):
+        return taken
+    return Taken(split.completed(taken.readings), (split.note, *taken.notes)), split
+
+
+def _agreed(session: Session, manifests: tuple[Manifest, ...], name: str) -> Taken | Failure:
     """Read the cluster, and fail where kubectl finds other objects in the set than we do.
 
     An object that is made or deleted between the diff and the read beside it is in neither, so that is tried again.
     """
     for _attempt in range(RETAKES):
-        taken = take(session, saved.rendered.manifests)
+        taken = take(session, manifests)
         if isinstance(taken, Failure):
             return taken
-        differs = agreement.in_answers(saved.rendered.manifests, taken.readings, saved.inventory)
+        differs = agreement.in_answers(manifests, taken.readings, name)
         if differs is None:
             return taken
         failure = Failure(differs)
@@ -207,8 +226,10 @@ def _hidden(session: Session, pairing: Pairing) -> "Hidden | Failure | None":
         return None
     from sluiceway.adapters.kubectl.hidden import find_hidden  # noqa: PLC0415 - rare, and it needs a lot
 
+    forecast = {diff.either.address for diff in pairing.readings.diffs if diff.unchecked}
+    pairs = tuple(pair for number, pair in enumerate(pairing.pairs) if pairing.address(number) not in forecast)
     try:
-        return find_hidden(session, pairing)
+        return find_hidden(session.forcing() if pairing.readings.forced else session, replace(pairing, pairs=pairs))
     except UnreadableDiff as error:
         return Failure(unreadable(error.place, error.expected))
 
@@ -235,7 +256,11 @@ def _home(session: Session, saved: SavedSet, readings: Readings, name: str) -> s
 def _changes(session: Session, readings: Readings, hidden: "Hidden | None", name: str) -> list[Change]:
     shows = session.place.shows
     shown = [diff for diff in readings.with_managed_fields() if not is_inventory(diff.either, name)]
-    found = [change for diff in shown if (change := _change(diff, hidden, shows)) is not None]
+    found = [
+        replace(change, unchecked=diff.unchecked)
+        for diff in shown
+        if (change := _change(diff, hidden, shows)) is not None
+    ]
     changes = {change.address: change for change in found}
     for live in readings.live:
         change = changes.get(live.address) or (_hidden_change(live, hidden, shows) if hidden else None)
@@ -308,7 +333,7 @@ def _deletion_note(live: LiveObject) -> str:
     )
 
 
-def _plan(session: Session, saved: SavedSet, pairing: Pairing, *, force: bool) -> KubectlPlan:
+def _plan(session: Session, saved: SavedSet, pairing: Pairing, split: "Split | None", *, force: bool) -> KubectlPlan:
     deletes = saved.stock.judgement.deletes if saved.stock else ()
     session.commands.prune.unlink(missing_ok=True)
     prune_digest = _write_prune_file(session, deletes) if deletes else None
@@ -330,6 +355,7 @@ def _plan(session: Session, saved: SavedSet, pairing: Pairing, *, force: bool) -
         deletes,
         prune_digest,
         saved.content if session.target.left else None,
+        split=split,
         watched=guard.watched(pairing) if force and not session.target.force_conflicts else (),
     )
 

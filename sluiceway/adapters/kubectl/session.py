@@ -3,7 +3,6 @@
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
-from typing import Any
 
 from sluiceway.adapters.base import Workplace, working_directory
 from sluiceway.adapters.kubectl import rendered
@@ -15,14 +14,12 @@ from sluiceway.adapters.kubectl.files import kustomization_in
 from sluiceway.adapters.kubectl.rendered import Rendered
 from sluiceway.adapters.kubectl.target import Target
 from sluiceway.adapters.kubernetes.ends import answered
-from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, mapping
 from sluiceway.adapters.kubernetes.patterns import NAME, UNUSUAL
-from sluiceway.adapters.kubernetes.refusals import DEFINED_FIRST, EXPORTED, ODD_KIND, ODD_NAME, ODD_NAMESPACE
+from sluiceway.adapters.kubernetes.refusals import EXPORTED, ODD_KIND, ODD_NAME, ODD_NAMESPACE
 from sluiceway.adapters.kubernetes.secrets import values_of_secret
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
-
-_CRD = "CustomResourceDefinition"
 
 
 @dataclass(frozen=True, slots=True)
@@ -125,27 +122,11 @@ def unreadable_directory(path: str, error: OSError) -> Reason:
 
 
 def with_set(reason: Reason, manifests: tuple[Manifest, ...]) -> Reason:
-    """Sharpen a reason with the set: it may bring what is not there yet, and knows where an object stands."""
+    """Sharpen a reason with the set, which knows where an object stands."""
     names = reason.names
     if reason.detail is None and names.keys() == {"object"}:
         return _exported(reason, manifests)
-    if reason.detail == "namespace-missing" and any(
-        m.kind == "Namespace" and not m.group and m.name == names["namespace"] for m in manifests
-    ):
-        return _brought(reason)
-    if {"kind", "version"} <= names.keys() and any(
-        _brings(m, names["kind"], names["version"], names.get("field", "")) for m in manifests
-    ):
-        return _brought(replace(reason, next_step=DEFINED_FIRST))
     return placed(reason, manifests)
-
-
-def _brought(reason: Reason) -> Reason:
-    return replace(
-        reason,
-        detail="needs-earlier-object",
-        what=f"{reason.what} yet: the stack itself brings it, and a dry run can't see what isn't there",
-    )
 
 
 def _exported(reason: Reason, manifests: tuple[Manifest, ...]) -> Reason:
@@ -215,24 +196,3 @@ def placed(reason: Reason, manifests: Sequence[Manifest]) -> Reason:
         names["object"] = meant[0].name
         what = what.replace(UNUSUAL, repr(meant[0].name[:300]))  # with escapes for what can't be seen
     return replace(reason, what=f"{ended}{colon}{meant[0].place}: {what}", names=names)
-
-
-def _brings(manifest: Manifest, kind: str, version: str, field: str = "") -> bool:
-    """Tell whether a manifest defines a version of a kind, and a field (``spec.parts[].size``) where one is named."""
-    if manifest.kind != _CRD:
-        return False
-    spec = mapping(manifest.tree.get("spec"))
-    group, _, name = version.partition("/")
-    if mapping(spec.get("names")).get("kind") != kind or spec.get("group") != group:
-        return False
-    versions = [each for each in map(mapping, items(spec.get("versions"))) if each.get("name") == name]
-    schemas = (mapping(each.get("schema")).get("openAPIV3Schema") for each in versions)
-    return any(_declares(schema, field) for schema in schemas) if field else bool(versions)
-
-
-def _declares(schema: Any, field: str) -> bool:
-    for step in field.replace("[]", ".[]").split("."):
-        known = mapping(schema)
-        below = known.get("items") if step == "[]" else mapping(known.get("properties")).get(step)
-        schema = below or known.get("additionalProperties")
-    return bool(schema)

@@ -2,11 +2,15 @@
 
 from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.failures import failed
+from sluiceway.adapters.kubectl.inventory import is_inventory
 from sluiceway.adapters.kubectl.live_set import read_live_outcome
+from sluiceway.adapters.kubectl.order.needs import expecting
+from sluiceway.adapters.kubectl.order.split import Split, split_set
 from sluiceway.adapters.kubectl.parts import in_parts
 from sluiceway.adapters.kubectl.preview import SavedSet, save_set
 from sluiceway.adapters.kubectl.refused import of_diff
 from sluiceway.adapters.kubectl.session import Session, with_set
+from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.model.results import Failure, ToolDiff
 
 
@@ -18,15 +22,25 @@ def tool_diff(session: Session) -> ToolDiff | Failure:
     try:
         return _shown(session, saved)
     finally:
-        for path in (session.commands.manifests, session.commands.prune):
-            path.unlink(missing_ok=True)
+        session.commands.remove_files()
 
 
 def _shown(session: Session, saved: SavedSet) -> ToolDiff | Failure:
     manifests = saved.rendered.manifests
     if not manifests and saved.stock is None:
         return ToolDiff(differs=False)
-    concealed = _conceal_live_secrets(session, saved)
+    result = _of_set(expecting(session, manifests), manifests)
+    split = split_set(session, manifests, result) if isinstance(result, Failure) else result
+    if not isinstance(split, Split):
+        return split
+    names = listed([at for at, diff in split.unchecked.items() if not is_inventory(diff.either, saved.inventory)])
+    if names:
+        session.place.warn(f"left out, because the cluster can't check it before a part of the set is there: {names}")
+    return _of_set(split.session, split.checked)
+
+
+def _of_set(session: Session, manifests: tuple[Manifest, ...]) -> ToolDiff | Failure:
+    concealed = _conceal_live_secrets(session, manifests)
     if isinstance(concealed, Failure):
         return concealed
     result = _diffed(session, manifests)
@@ -43,9 +57,8 @@ def _diffed(session: Session, manifests: tuple[Manifest, ...]) -> ToolDiff | Fai
     return Failure(of_diff(session, with_set(failed(outcome, "kubectl diff"), manifests), manifests))
 
 
-def _conceal_live_secrets(session: Session, saved: SavedSet) -> Failure | None:
+def _conceal_live_secrets(session: Session, manifests: tuple[Manifest, ...]) -> Failure | None:
     """Learn what the live Secrets of the set hold before a diff is shown that could print an old value of one."""
-    manifests = saved.rendered.manifests
     if not any(manifest.is_secret for manifest in manifests):
         return None
     objects = read_live_outcome(session.place.runner.run(session.commands.live_set()), manifests)

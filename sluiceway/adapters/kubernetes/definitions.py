@@ -34,6 +34,18 @@ def schemas(definition: LiveObject) -> dict[str, Tree]:
     }
 
 
+def is_of_the_cluster(definition: LiveObject) -> bool:
+    """Tell whether objects of the kind have no namespace."""
+    return bool(_spec(definition).get("scope") == "Cluster")
+
+
+def has_own_status(definition: LiveObject, api_version: str) -> bool:
+    """Tell whether the status is a subresource at that version, so that an apply does not write it."""
+    versions = map(mapping, items(_spec(definition).get("versions")))
+    name = api_version.rpartition("/")[2]
+    return any(each.get("name") == name and "status" in mapping(each.get("subresources")) for each in versions)
+
+
 def likely_names(group: str, kind: str) -> list[str]:
     """Return what the definition of a kind is called, if its plural is a regular one: helm tells no plurals."""
     word = kind.lower()

@@ -8,10 +8,13 @@ policy refuses, ``<unmapped>`` before a kind that is not served, and ``<end>`` b
 from sluiceway.adapters.kubernetes.patterns import KEYS, ODD, Pattern
 
 NO_SUCH_KIND = "the cluster serves no kind {kind} in {version}"
-DEFINED_FIRST = (
-    "Put its CustomResourceDefinition into a stack of its own that is deployed before, and name it in dependsOn."
+KIND_FIRST = (
+    "Correct its apiVersion, or put its CustomResourceDefinition into a stack of its own that is deployed before, and "
+    "name it in dependsOn."
 )
-KIND_FIRST = f"Correct its apiVersion, or p{DEFINED_FIRST[1:]}"
+NAMESPACE_FIRST = (
+    "Add the Namespace to the manifests, or put it into a stack of its own that is deployed before (dependsOn)."
+)
 EXPORTED = (
     "Take uid, resourceVersion and managedFields out of it: of an object that was read from a cluster they are its own."
 )
@@ -20,6 +23,7 @@ FILLED_IN = (
     "the field with all its present values (`kubectl get -o yaml`) and deploy once; then make the change and take the "
     "field out."
 )
+WEBHOOK_DOWN = "See that what answers for it runs; why the call failed stands in the job log."
 ODD_KIND = "Look for a space, a slash too many or a character that can't be seen in its kind and apiVersion."
 ODD_NAME = "Correct metadata.name: most kinds take lower-case letters, digits, `-` and `.`."
 ODD_NAMESPACE = "Correct metadata.namespace: it takes lower-case letters, digits and `-`."
@@ -69,8 +73,7 @@ REFUSALS = (
         "namespace-missing",
         r'<server>namespaces "(?P<namespace><name>)" not found<end>',
         "the namespace {namespace} is not there",
-        "A Namespace belongs in a stack of its own that is deployed before (dependsOn): a dry run can't place an "
-        "object in a namespace that is not there.",
+        NAMESPACE_FIRST,
     ),
     Pattern(
         None,
@@ -150,13 +153,13 @@ REFUSALS = (
         None,
         r'<server>Internal error occurred: failed calling webhook "(?P<webhook><name>)": ',
         "the admission webhook {webhook} can't be asked",
-        "See that what answers for it runs; why the call failed stands in the job log.",
+        WEBHOOK_DOWN,
     ),
     Pattern(
         None,
         r'<server>(?:[^"\n]{1,1000}?: )?conversion webhook for (?P<group><name>)/<name>, Kind=(?P<kind><name>) failed',
         "the conversion webhook of {kind} ({group}) can't be asked",
-        "See that what answers for it runs; why the call failed stands in the job log.",
+        WEBHOOK_DOWN,
     ),
     Pattern(
         None,

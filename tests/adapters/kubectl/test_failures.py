@@ -239,7 +239,7 @@ def test_what_is_not_known_is_left_to_the_log(name: str) -> None:
     ("name", "words"),
     [
         ("conflict-managers.diff", "another field manager (kubectl, team-a) holds spec.replicas, "),
-        ("get-notfound.get", "the namespace nowhere is not there. A Namespace belongs in a stack of its own"),
+        ("get-notfound.get", "the namespace nowhere is not there. Add the Namespace to the manifests"),
         ("serviceaccount.apply", "it needs the ServiceAccount mysa"),
         ("kind.apply", "the cluster serves no kind Widget in example.com/v1"),
         ("login-missing.diff", "no-such-login-tool is not installed"),

@@ -18,8 +18,6 @@ from tests.adapters.kubectl.test_diff_output import HEAD, hunk
 
 CANARY = "c4n4ry-v4lue"
 
-EARLIER = "needs-earlier-object"
-
 
 @dataclass
 class Answers:
@@ -108,67 +106,6 @@ def test_anything_else_is_a_failure_and_never_in_sync(outcome: Outcome, kind: st
     assert isinstance(result, Failure)
     assert result.reason.kind == kind
     assert CANARY not in f"{result!r} {result.reason.text}"
-
-
-def test_a_namespace_that_the_set_itself_brings_needs_an_earlier_stack() -> None:
-    missing = Outcome("exited", 2, b"", 'Error from server (NotFound): namespaces "shop" not found\n')
-    alone, brought = (
-        readings.read_diff_outcome(missing, manifests)
-        for manifests in ((manifest(),), (manifest(), manifest("Namespace", "shop")))
-    )
-    assert isinstance(alone, Failure)
-    assert isinstance(brought, Failure)
-    assert (alone.reason.detail, brought.reason.detail) == ("namespace-missing", "needs-earlier-object")
-    assert "the stack itself brings it" in brought.reason.text
-
-
-@pytest.mark.parametrize(
-    ("version", "detail", "step"),
-    [("v1", EARLIER, "Put its CustomResourceDefinition"), ("v2", "kind-unknown", "Correct its apiVersion")],
-)
-def test_a_kind_needs_an_earlier_stack_where_the_set_defines_that_version(version: str, detail: str, step: str) -> None:
-    said = f'error: unable to recognize "set.yaml": no matches for kind "Widget" in version "example.com/{version}"\n'
-    spec = {"group": "example.com", "names": {"kind": "Widget"}, "versions": [{"name": "v1"}]}
-    definition = manifest("CustomResourceDefinition", "widgets.example.com", spec=spec)
-
-    result = readings.read_diff_outcome(Outcome("exited", 1, b"", said), (definition,))
-
-    assert isinstance(result, Failure)
-    assert result.reason.detail == detail
-    assert result.reason.next_step.startswith(step)
-
-
-@pytest.mark.parametrize(
-    ("field", "detail", "step"),
-    [
-        ("spec.size", EARLIER, "into a stack of its own"),
-        ('spec.parts[name="a"].size', EARLIER, "into a stack of its own"),
-        ("spec.any.size", EARLIER, "into a stack of its own"),
-        ("spec.sise", None, "correct its name"),
-        ('spec.parts[name="a"].sise', None, "correct its name"),
-    ],
-)
-def test_a_field_that_the_set_itself_defines_needs_an_earlier_stack(field: str, detail: str, step: str) -> None:
-    said = (
-        "Error from server: failed to create typed patch object (t/w; example.com/v1, Kind=Widget): "
-        f".{field}: field not declared in schema\n"
-    )
-    size = {"type": "object", "properties": {"size": {"type": "string"}}}
-    parts = {"type": "array", "items": size}
-    declared = {**size["properties"], "parts": parts, "any": {"additionalProperties": {"type": "string"}}}
-    schema = {"properties": {"spec": {"properties": declared}}}
-    spec = {
-        "group": "example.com",
-        "names": {"kind": "Widget"},
-        "versions": [{"name": "v1beta1"}, {"name": "v1", "schema": {"openAPIV3Schema": schema}}],
-    }
-    definition = manifest("CustomResourceDefinition", "widgets.example.com", spec=spec)
-
-    result = readings.read_diff_outcome(Outcome("exited", 2, b"", said), (manifest("Widget"), definition))
-
-    assert isinstance(result, Failure)
-    assert result.reason.detail == detail
-    assert step in result.reason.next_step
 
 
 def test_an_exported_manifest_is_no_race() -> None:

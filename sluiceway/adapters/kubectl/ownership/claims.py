@@ -151,4 +151,4 @@ class _Judge:
 
 def is_unchecked(diff: ObjectDiff | None) -> bool:
     """Tell whether a diff is not the server's, which therefore could not say whether there is a conflict."""
-    return diff is not None and diff.hunk is None
+    return diff is not None and diff.unchecked

@@ -110,7 +110,7 @@ def _left(
     if live.is_secret and own:
         yield from stranded_keys(manifest, live, own, others, theirs)
     for entry in others:
-        if entry.manager in _CONTROLLERS or _migrates(entry, manifest):
+        if entry.manager in _CONTROLLERS or migrates(entry, manifest):
             continue
         paths = [path for path in _kept_by(entry, manifest, live, own) if not theirs.cover(path) and path not in MARKS]
         if paths := list(Walk(live).named(paths)):
@@ -121,7 +121,7 @@ def _left(
             )
 
 
-def _migrates(entry: Entry, manifest: Manifest) -> bool:
+def migrates(entry: Entry, manifest: Manifest) -> bool:
     """Tell whether the deploy takes out what an entry holds beyond the manifest: the row has that as a change."""
     return is_client_side(entry) and entry.api_version == manifest.api_version
 

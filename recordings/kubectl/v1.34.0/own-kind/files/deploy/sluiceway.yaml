@@ -1,0 +1,5 @@
+stacks:
+- path: platform
+  tool: kubectl
+  options:
+    namespace: shop

@@ -1,0 +1,3 @@
+stacks:
+- path: platform
+  tool: kubectl

@@ -1,0 +1,103 @@
+"""A set whose diff failed, split into what the cluster can check now and what waits for an earlier apply."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+
+from sluiceway.adapters.kubectl.answers import read_stream
+from sluiceway.adapters.kubectl.diff_output import ObjectDiff
+from sluiceway.adapters.kubectl.documents import Manifest
+from sluiceway.adapters.kubectl.live_set import read_named
+from sluiceway.adapters.kubectl.order import forecast
+from sluiceway.adapters.kubectl.order.lacking import Lacking
+from sluiceway.adapters.kubectl.order.needs import is_namespace
+from sluiceway.adapters.kubectl.order.pieces import Pieces
+from sluiceway.adapters.kubectl.order.waiting import waiting
+from sluiceway.adapters.kubectl.readings import Readings
+from sluiceway.adapters.kubectl.session import Session
+from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
+from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
+from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.adapters.kubernetes.sealing import KEY_OBJECT
+from sluiceway.model.reasons import unreadable
+from sluiceway.model.results import Failure
+
+
+@dataclass(frozen=True, slots=True)
+class Split:
+    """``session`` has the ``checked`` objects as its set. ``unchecked`` are our own diffs of the others, by address."""
+
+    session: Session
+    checked: tuple[Manifest, ...]
+    unchecked: dict[str, ObjectDiff]
+    lacking: Lacking
+    pieces: Pieces
+
+    @property
+    def stages(self) -> list[list[Manifest]]:
+        """The objects of each apply: what others need, as early as it can go, and then the rest."""
+        address, left = self.lacking.needs.address, self._first()
+        stages = []
+        while ready := {at: it for at, it in left.items() if self.lacking.of(it).keys().isdisjoint(left.keys())}:
+            stages.append(list(ready.values()))
+            left = {at: it for at, it in left.items() if at not in ready}
+        first = self._first()
+        return [*stages, [each for each in self.pieces.manifests if address(each) not in first]]
+
+    @property
+    def note(self) -> str:
+        """Why some objects are not checked yet."""
+        first = listed([f"{each.kind} {each.name}" for stage in self.stages[:-1] for each in stage])
+        return (
+            f"the cluster can't check all objects before it has {first}: the deploy applies that first, and has the "
+            "rest checked before it goes on"
+        )
+
+    def completed(self, readings: Readings) -> Readings:
+        """Return the readings of the whole set, given those of the checked objects."""
+        diffs = self.unchecked.values()
+        live = (*readings.live, *(diff.live for diff in diffs if diff.live))
+        return Readings((*readings.diffs, *diffs), live, self._key() or readings.key)
+
+    def _first(self) -> dict[str, Manifest]:
+        late = (each for each in self.pieces.manifests if self.lacking.needs.address(each) in self.unchecked)
+        return {address: needed for each in late for address, needed in self.lacking.of(each).items()}
+
+    def _key(self) -> str:
+        """Read the key of the seals in `default`: a namespace that the set makes has none yet."""
+        if self.session.place.seal_key or not any(map(is_namespace, self.lacking.objects)):
+            return ""
+        command = replace(self.session.commands.live_candidate("configmap", KEY_OBJECT, "default"), tried=True)
+        return "".join(live.uid for live in read_stream(self.session.place.runner.run(command).stdout))
+
+
+def split_set(session: Session, manifests: tuple[Manifest, ...], failure: Failure) -> Split | Failure:
+    """Split the written set; return ``failure`` itself where no order of applies would help."""
+    lacking = Lacking.read(session, manifests) if failure.reason.kind == "tool-error" else None
+    if lacking is None:
+        return failure
+    pieces = Pieces(session.commands.manifests.read_bytes(), manifests)
+    late = waiting(session, pieces, lacking) or failure
+    if isinstance(late, Failure):
+        return late
+    live = read_named(session, lacking.readable(late))
+    if isinstance(live, Failure):
+        return live
+    try:
+        unchecked = {diff.either.address: diff for diff in _diffs(late, live, lacking, session.target.manager)}
+    except UnreadableFields:
+        return Failure(unreadable("the live objects of the set", "managed fields of a known form"))
+    now = [each for each in pieces.manifests if lacking.needs.address(each) not in unchecked]
+    checked = tuple(each for each in manifests if lacking.needs.address(each) not in unchecked)
+    return Split(pieces.only(session, now), checked, unchecked, lacking, pieces)
+
+
+def _diffs(late: list[Manifest], objects: list[LiveObject], lacking: Lacking, manager: str) -> Iterator[ObjectDiff]:
+    needs, there = lacking.needs, {live.address: live for live in objects}
+    for manifest in late:
+        if live := there.get(needs.address(manifest)):
+            yield ObjectDiff(
+                live, forecast.applied(manifest, live, needs.definition(manifest), manager), unchecked=True
+            )
+        else:
+            metadata = {**mapping(manifest.tree.get("metadata")), "namespace": needs.namespace(manifest)}
+            yield ObjectDiff(None, LiveObject({**manifest.tree, "metadata": metadata}), unchecked=True)

@@ -1,0 +1,85 @@
+"""What objects need of their set, its pieces, and our forecast of an apply. Real servers: ``live/test_order.py``."""
+
+import json
+
+import pytest
+
+from sluiceway.adapters.kubectl import documents
+from sluiceway.adapters.kubectl.order.forecast import applied
+from sluiceway.adapters.kubectl.order.needs import Needs
+from sluiceway.adapters.kubectl.rendered import from_kustomize
+from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.model.trees import same
+
+RBAC = "rbac.authorization.k8s.io"
+DEFINITION = "CustomResourceDefinition.apiextensions.k8s.io/gears.example.com"
+
+
+def manifest(kind, name, version="v1", namespace=None, **content):
+    tree = {"apiVersion": version, "kind": kind, "metadata": {"name": name, "namespace": namespace}, **content}
+    return from_kustomize(json.dumps(tree).encode(), "set").manifests[0]
+
+
+def definition(scope="Namespaced", spec=None):
+    versions = [{"name": "v1", "served": True, "schema": {"openAPIV3Schema": {"properties": {"spec": spec}}}}]
+    spec = {"group": "example.com", "scope": scope, "names": {"kind": "Gear"}, "versions": versions}
+    return manifest("CustomResourceDefinition", "gears.example.com", "apiextensions.k8s.io/v1", "stray", spec=spec)
+
+
+@pytest.mark.parametrize(
+    ("one", "scope", "needed"),
+    [
+        (manifest("ConfigMap", "c"), "Cluster", ["Namespace/shop"]),
+        (manifest("ConfigMap", "c", namespace="other"), "Cluster", []),
+        (manifest("ClusterRole", "c", f"{RBAC}/v1", "shop"), "Cluster", []),
+        (manifest("Gear", "g", "example.com/v1"), "Namespaced", ["Namespace/shop", DEFINITION]),
+        (manifest("Gear", "g", "example.com/v1", "shop"), "Cluster", [DEFINITION]),
+        (manifest("Gear", "g", "example.com/v2", "other"), "Namespaced", []),
+        (manifest("Pod", "p", spec={"serviceAccountName": "a"}), "", ["Namespace/shop", "ServiceAccount/shop/a"]),
+        (manifest("Pod", "p", namespace="other", spec={"serviceAccountName": "a"}), "", []),
+        (
+            manifest("RoleBinding", "b", f"{RBAC}/v1", "x", roleRef={"kind": "Role", "name": "r"}),
+            "",
+            [f"Role.{RBAC}/x/r"],
+        ),
+    ],
+)
+def test_what_an_object_needs_of_its_set(one, scope, needed):
+    others = [manifest("Namespace", "shop"), manifest("ServiceAccount", "a"), manifest("Role", "r", f"{RBAC}/v1", "x")]
+    assert list(Needs([one, definition(scope), *others], "shop").of(one)) == needed
+
+
+def test_the_pieces_of_a_set_keep_their_bytes():
+    texts = [
+        f"apiVersion: v1 # why\nkind: ConfigMap\nmetadata: {{name: {name}}}\ndata:\n  k: |+\n    x\n\n" for name in "ab"
+    ]
+    content = f"# nothing\n---\n{texts[0]}--- # next\n{texts[1]}".encode()
+    assert [text for _, text in documents.of_set(content)] == texts
+    assert [text for _, text in documents.of_set(documents.as_set(texts[::-1]))] == texts[::-1]
+
+
+SET = {"x-kubernetes-list-type": "set"}
+
+
+@pytest.mark.parametrize(
+    ("schema", "live", "held", "stated", "after"),
+    [
+        ({}, {"a": 1, "b": 2}, ({"f:a": {}}, {"f:b": {}}), {"c": 3}, {"b": 2, "c": 3}),
+        ({}, {"a": 1}, ({"f:a": {}}, {"f:a": {}}), {"c": 3}, {"a": 1, "c": 3}),
+        ({}, {"a": {"b": 1}}, ({"f:a": {"f:b": {}}}, {".": {}}), {"c": 1.0}, {"c": 1}),
+        ({"properties": {"a": {"default": 5}}}, {"a": 1}, ({"f:a": {}}, {".": {}}), {}, {"a": 5}),
+        ({"x-kubernetes-map-type": "atomic"}, {"a": 1}, ({}, {}), {"c": 3}, {"c": 3}),
+        ({}, [1, 2], ({}, {}), [3], [3]),
+        (SET, [1, 2, 3], ({"v:1": {}, "v:3": {}}, {"v:2": {}}), [1, 4], [1, 2, 4]),
+    ],
+    ids=["theirs stays", "shared stays", "emptied goes", "a default", "an atomic map", "an atomic list", "a set"],
+)
+def test_the_forecast_of_an_apply(schema, live, held, stated, after):
+    entries = [
+        {"manager": manager, "operation": "Apply", "fieldsV1": {"f:spec": fields}}
+        for manager, fields in zip(("kubectl", "operator"), held, strict=True)
+    ]
+    gear = manifest("Gear", "g", "example.com/v1", spec=stated)
+    before = LiveObject({**gear.tree, "metadata": {"name": "g", "managedFields": entries}, "spec": live})
+
+    assert same(applied(gear, before, LiveObject(definition(spec=schema).tree), "kubectl").tree["spec"], after)
