@@ -14,7 +14,7 @@ from sluiceway.model.paths import Path, ancestors, is_within, write_path
 from sluiceway.model.shown import readable_value
 from sluiceway.model.trees import MISSING, changed_paths
 
-Of = Literal["before", "after", "both"]
+Of = Literal["before", "both"]
 """The tree whose lists the indexes in some keys count; ``both`` where the two were compared index by index."""
 
 _MOST_SPELLINGS = 16
@@ -79,7 +79,7 @@ class Edits:
         shifts: dict[str, int] = {}
         for number, one in enumerate(self._found):
             is_item = one.op != "change" and isinstance(one.either.path[-1], int)
-            for side in {"before": [one.old], "after": [one.new], "both": [one.old, one.new]}[of]:
+            for side in [one.old] if of == "before" else [one.old, one.new]:
                 places = list(ancestors(write_path(side.path)))
                 for place in places:
                     around[place].add(number)
