@@ -112,6 +112,14 @@ def test_of_files_that_are_alternatives_one_is_the_stack(tmp_path: Path) -> None
     assert left_out == dict.fromkeys(["m/core.yaml", "m/ha"], "alternatives to m/install.yaml")
 
 
+def test_one_common_workload_makes_no_alternative_and_two_of_four_do(tmp_path: Path) -> None:
+    runs = {"install": ["web", "redis"], "blog": ["blog", "redis"], "full": ["web", "redis", "x", "y"]}
+    files = {f"{path}/a.yaml": "".join(map(app, names)) for path, names in runs.items()}
+    stacks, left_out = found(tmp_path, files | {"blog/b.yaml": manifest("ConfigMap", "blog")})
+    assert stacks["blog"].unsure.startswith("shares objects with install")
+    assert left_out == {"full": "alternatives to install"}
+
+
 def test_manifests_among_other_files_are_stacks_by_themselves(tmp_path: Path) -> None:
     assert list(found(tmp_path, {"compose.yaml": "services: {}", "k8s.yaml": app()})[0]) == ["k8s.yaml"]
 

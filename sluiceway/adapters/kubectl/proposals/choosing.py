@@ -56,11 +56,12 @@ class _Chosen:
         return next((path for path in holders if path != one.path), "")
 
     def alternative_to(self, one: ObjectSet) -> str:
-        """Return the chief holder, where others hold most of its workloads or objects. Other environments are none."""
+        """Return the chief holder, where others hold half of its workloads or objects. Other environments are none."""
         for objects in (one.workloads, [held for held in one.objects if held.kind != "Namespace"]):
             holders = filter(None, (self._holders.get(_placed(held)) for held in objects))
             rivals = Counter(path for path in holders if one.environment in {"", self.sets[path].environment})
-            if 2 * rivals.total() > len(objects):
+            enough = max(len(objects) / 2, min(len(objects), 2))  # one of two may be a common name, such as redis
+            if rivals and rivals.total() >= enough:
                 return rivals.most_common(1)[0][0]
         return ""
 
