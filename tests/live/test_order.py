@@ -118,6 +118,18 @@ def test_objects_that_use_what_their_definition_gets_are_updates(repo, widgets, 
     assert repo.preview().row["state"] == "in-sync"
 
 
+def test_a_version_that_an_object_was_written_in_is_not_dropped(repo, widgets):
+    (stored,) = widgets["spec"]["versions"]
+    repo.only()
+    for version in ("v2", "v3"):
+        widgets["spec"]["versions"] = [stored, {**deepcopy(stored), "name": version, "storage": False}]
+        gear = widget(widgets, apiVersion=f"{widgets['spec']['group']}/{version}", spec={"a": 1})
+        repo.write("app/all.yaml", documents(widgets, gear))
+        seen = repo.put_out() if version == "v2" else repo.preview()
+
+    assert seen.row["reason"]["names"]["version"].endswith("/v2")
+
+
 def test_a_role_goes_before_its_binding_for_who_may_not_bind_any_role(repo):
     rbac = "rbac.authorization.k8s.io"
     rules = [{"apiGroups": ["", rbac], "resources": ["*"], "verbs": ["get", "create", "patch"]}]

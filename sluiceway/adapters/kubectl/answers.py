@@ -1,10 +1,14 @@
-"""What kubectl answers, read: objects as JSON."""
+"""What kubectl answers, read."""
 
+import re
 from typing import Any
 
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping, text
 from sluiceway.model.reasons import Reason, unreadable
+
+# A role's name may hold a space.
+_APPLIED = re.compile(r"^([^\s/]+/.+) serverside-applied(?: \(server dry run\))?\r?$", re.MULTILINE)
 
 
 def read_objects(output: bytes, place: str) -> list[LiveObject] | Reason:
@@ -29,6 +33,11 @@ def _trees(content: str) -> list[Any] | None:
     if not isinstance(tree, dict):
         return None
     return tree["items"] if isinstance(tree.get("items"), list) else [tree]
+
+
+def applied_words(output: bytes) -> list[str]:
+    """Return what an apply, or its dry run, says it took, in order: ``deployment.apps/web``."""
+    return _APPLIED.findall(output.decode("utf-8", "replace"))
 
 
 def read_versions(output: bytes) -> list[str]:

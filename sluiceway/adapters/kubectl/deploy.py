@@ -5,7 +5,7 @@ from collections import Counter
 from dataclasses import dataclass, replace
 
 from sluiceway.adapters.kubectl import pruning
-from sluiceway.adapters.kubectl.answers import read_objects
+from sluiceway.adapters.kubectl.answers import applied_words, read_objects
 from sluiceway.adapters.kubectl.candidates import Inventory, read_inventories
 from sluiceway.adapters.kubectl.failures import failed
 from sluiceway.adapters.kubectl.inventory import Listed, objects_text
@@ -24,8 +24,6 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.patterns import NAME, listed
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
-
-_APPLIED = re.compile(r"^([^\s/]+/.+) serverside-applied\r?$", re.MULTILINE)  # a role's name may hold a space
 
 _LEFT = re.compile(
     r"^Warning: (?:failed to|server rejected) [^\n]{1,200} This is non-fatal and will be retried next time you apply\. "
@@ -108,7 +106,7 @@ def _applied_after_all(stdout: bytes, plan: KubectlPlan) -> Reason | None:
 
     It prints no namespace. So what it names more often than the manifests do may be the very object that goes.
     """
-    said, stated = _words(stdout), Counter(applied.word for applied in plan.applied)
+    said, stated = Counter(applied_words(stdout)), Counter(applied.word for applied in plan.applied)
     words = ((c.live.address, word_of(c.live.group, c.live.kind, c.live.name)) for c in plan.deletes)
     found = ", ".join(address for address, word in words if said[word] > stated[word])
     if not found:
@@ -119,11 +117,6 @@ def _applied_after_all(stdout: bytes, plan: KubectlPlan) -> Reason | None:
         "Please report it, and show how that manifest is written.",
         names={"objects": found},
     )
-
-
-def _words(stdout: bytes) -> Counter[str]:
-    """Count what kubectl says it applied; only lines with an object and a verb are read."""
-    return Counter(_APPLIED.findall(stdout.decode("utf-8", "replace")))
 
 
 def _left_over(stderr: str) -> Reason | None:
@@ -154,7 +147,7 @@ def _set_changed(stack: str, what: str, so: str) -> Reason:
 
 def _said(stdout: bytes, plan: KubectlPlan) -> _Said:
     """Compare what kubectl says it applied with what it was asked to."""
-    said = _words(stdout)
+    said = Counter(applied_words(stdout))
     asked = Counter(applied.word for applied in plan.applied)
     return _Said(
         sure=tuple(applied for applied in plan.applied if said[applied.word] >= asked[applied.word]),

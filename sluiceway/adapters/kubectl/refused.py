@@ -1,9 +1,9 @@
 """Which object the cluster refused where kubectl does not say it, and the way out that the live one shows."""
 
-import re
 from collections.abc import Sequence
 from dataclasses import replace
 
+from sluiceway.adapters.kubectl.answers import applied_words
 from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.failures import CRASHED, failed
 from sluiceway.adapters.kubectl.inventory import inventory_name
@@ -57,7 +57,7 @@ def _named(session: Session, outcome: Outcome, doing: str, manifests: Sequence[M
     asked = [(manifest.group, manifest.kind, manifest.name) for manifest in manifests]
     if session.target.prune:
         asked.append(("", "ConfigMap", inventory_name(session.place.repository, session.place.stack.id)))
-    taken = iter(re.findall(r"(?m)^(.+) serverside-applied", outcome.stdout.decode("utf-8", "replace")))
+    taken = iter(applied_words(outcome.stdout))
     for group, kind, name in asked:
         if next(taken, None) != word_of(group, kind, name):
             return failed(outcome, doing, {"kind": kind, "object": name})

@@ -24,12 +24,17 @@ def defined(definition: LiveObject) -> tuple[str, str]:
     return text(spec.get("group")), text(mapping(spec.get("names")).get("kind"))
 
 
+def versions(definition: LiveObject) -> dict[str, Tree]:
+    """Return what is said of each apiVersion, served or not."""
+    group, _ = defined(definition)
+    return {f"{group}/{text(it.get('name'))}": it for it in map(mapping, items(_spec(definition).get("versions")))}
+
+
 def schemas(definition: LiveObject) -> dict[str, Tree]:
     """Return the schema of each apiVersion that is served."""
-    group, _ = defined(definition)
     return {
-        f"{group}/{text(version.get('name'))}": mapping(mapping(version.get("schema")).get("openAPIV3Schema"))
-        for version in map(mapping, items(_spec(definition).get("versions")))
+        name: mapping(mapping(version.get("schema")).get("openAPIV3Schema"))
+        for name, version in versions(definition).items()
         if version.get("served")
     }
 
@@ -41,9 +46,7 @@ def is_of_the_cluster(definition: LiveObject) -> bool:
 
 def has_own_status(definition: LiveObject, api_version: str) -> bool:
     """Tell whether the status is a subresource at that version, so that an apply does not write it."""
-    versions = map(mapping, items(_spec(definition).get("versions")))
-    name = api_version.rpartition("/")[2]
-    return any(each.get("name") == name and "status" in mapping(each.get("subresources")) for each in versions)
+    return "status" in mapping(versions(definition)[api_version].get("subresources"))
 
 
 def likely_names(group: str, kind: str) -> list[str]:
@@ -59,6 +62,11 @@ def misfits(custom: LiveObject, definition: LiveObject) -> dict[Path, bool]:
     """Return where an object has what a definition does not list: True for a field, False for a word of an enum."""
     schema = schemas(definition).get(custom.api_version)
     return dict(_misfits(dict(custom.tree), schema, ())) if schema else {}
+
+
+def undeclared(custom: LiveObject, definition: LiveObject) -> list[Path]:
+    """Return the fields of an object that a definition does not declare."""
+    return [path for path, is_field in misfits(custom, definition).items() if is_field]
 
 
 def _misfits(node: Any, schema: Tree, path: Path) -> Iterator[tuple[Path, bool]]:

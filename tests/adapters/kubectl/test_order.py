@@ -69,10 +69,26 @@ SET = {"x-kubernetes-list-type": "set"}
         ({}, {"a": {"b": 1}}, ({"f:a": {"f:b": {}}}, {".": {}}), {"c": 1.0}, {"c": 1}),
         ({"properties": {"a": {"default": 5}}}, {"a": 1}, ({"f:a": {}}, {".": {}}), {}, {"a": 5}),
         ({"x-kubernetes-map-type": "atomic"}, {"a": 1}, ({}, {}), {"c": 3}, {"c": 3}),
+        (
+            {"additionalProperties": False, "properties": {"c": {}}},
+            {"a": 1},
+            ({".": {}}, {"f:a": {}}),
+            {"c": 3},
+            {"c": 3},
+        ),
         ({}, [1, 2], ({}, {}), [3], [3]),
         (SET, [1, 2, 3], ({"v:1": {}, "v:3": {}}, {"v:2": {}}), [1, 4], [1, 2, 4]),
     ],
-    ids=["theirs stays", "shared stays", "emptied goes", "a default", "an atomic map", "an atomic list", "a set"],
+    ids=[
+        "theirs stays",
+        "shared stays",
+        "emptied goes",
+        "a default",
+        "an atomic map",
+        "undeclared goes",
+        "an atomic list",
+        "a set",
+    ],
 )
 def test_the_forecast_of_an_apply(schema, live, held, stated, after):
     entries = [
@@ -82,4 +98,9 @@ def test_the_forecast_of_an_apply(schema, live, held, stated, after):
     gear = manifest("Gear", "g", "example.com/v1", spec=stated)
     before = LiveObject({**gear.tree, "metadata": {"name": "g", "managedFields": entries}, "spec": live})
 
-    assert same(applied(gear, before, LiveObject(definition(spec=schema).tree), "kubectl").tree["spec"], after)
+    assert same(
+        applied(
+            gear, before, LiveObject(definition(spec={"additionalProperties": True, **schema}).tree), "kubectl"
+        ).tree["spec"],
+        after,
+    )

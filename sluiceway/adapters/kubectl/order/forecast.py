@@ -30,6 +30,8 @@ def applied(manifest: Manifest, live: LiveObject, definition: LiveObject | None,
     if "status" in manifest.tree and definition and not definitions.has_own_status(definition, manifest.api_version):
         stated["status"] = manifest.tree["status"]
     tree = _merged(_without(live.tree, set(_let_go(manifest, live, manager)), ()), stated, schema)
+    if definition:  # the server drops what the new schema does not declare
+        tree = _without(tree, set(definitions.undeclared(LiveObject(tree), definition)), ())
     if "status" not in stated:
         tree = {key: node for key, node in {**tree, "status": live.tree.get("status")}.items() if node is not None}
     if was_applied(live) and manager == DEFAULT_MANAGER:  # the server writes it anew

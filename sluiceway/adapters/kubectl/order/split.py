@@ -1,6 +1,5 @@
 """A set whose diff failed, split into what the cluster can check now and what waits for an earlier apply."""
 
-from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from sluiceway.adapters.kubectl.answers import read_stream
@@ -11,13 +10,14 @@ from sluiceway.adapters.kubectl.order import forecast
 from sluiceway.adapters.kubectl.order.lacking import Lacking
 from sluiceway.adapters.kubectl.order.needs import is_namespace
 from sluiceway.adapters.kubectl.order.pieces import Pieces
-from sluiceway.adapters.kubectl.order.waiting import waiting
+from sluiceway.adapters.kubectl.order.waiting import stranded, waiting
 from sluiceway.adapters.kubectl.readings import Readings
 from sluiceway.adapters.kubectl.session import Session
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.adapters.kubernetes.sealing import KEY_OBJECT
+from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import Failure
 
@@ -46,11 +46,11 @@ class Split:
     @property
     def note(self) -> str:
         """Why some objects are not checked yet."""
-        first = listed([f"{each.kind} {each.name}" for stage in self.stages[:-1] for each in stage])
-        return (
-            f"the cluster can't check all objects before it has {first}: the deploy applies that first, and has the "
-            "rest checked before it goes on"
-        )
+        kinds: dict[str, list[str]] = {}
+        for each in (each for stage in self.stages[:-1] for each in stage):
+            kinds.setdefault(each.kind, []).append(each.name)
+        first = "; ".join(f"{kind} {listed(sorted_unique(names), most=2)}" for kind, names in kinds.items())
+        return f"the deploy first applies what the cluster needs before it can check the rest: {first}"
 
     def completed(self, readings: Readings) -> Readings:
         """Return the readings of the whole set, given those of the checked objects."""
@@ -82,22 +82,29 @@ def split_set(session: Session, manifests: tuple[Manifest, ...], failure: Failur
     live = read_named(session, lacking.readable(late))
     if isinstance(live, Failure):
         return live
-    try:
-        unchecked = {diff.either.address: diff for diff in _diffs(late, live, lacking, session.target.manager)}
-    except UnreadableFields:
-        return Failure(unreadable("the live objects of the set", "managed fields of a known form"))
+    unchecked = _diffs(late, live, lacking, session.target.manager)
+    if isinstance(unchecked, Failure):
+        return unchecked
     now = [each for each in pieces.manifests if lacking.needs.address(each) not in unchecked]
     checked = tuple(each for each in manifests if lacking.needs.address(each) not in unchecked)
     return Split(pieces.only(session, now), checked, unchecked, lacking, pieces)
 
 
-def _diffs(late: list[Manifest], objects: list[LiveObject], lacking: Lacking, manager: str) -> Iterator[ObjectDiff]:
-    needs, there = lacking.needs, {live.address: live for live in objects}
+def _diffs(
+    late: list[Manifest], objects: list[LiveObject], lacking: Lacking, manager: str
+) -> dict[str, ObjectDiff] | Failure:
+    needs, there, diffs = lacking.needs, {live.address: live for live in objects}, {}
     for manifest in late:
-        if live := there.get(needs.address(manifest)):
-            yield ObjectDiff(
-                live, forecast.applied(manifest, live, needs.definition(manifest), manager), unchecked=True
-            )
-        else:
+        live = there.get(needs.address(manifest))
+        if live is None:
             metadata = {**mapping(manifest.tree.get("metadata")), "namespace": needs.namespace(manifest)}
-            yield ObjectDiff(None, LiveObject({**manifest.tree, "metadata": metadata}), unchecked=True)
+            after = LiveObject({**manifest.tree, "metadata": metadata})
+        elif reason := stranded(manifest, live, lacking):
+            return Failure(reason)
+        else:
+            try:
+                after = forecast.applied(manifest, live, needs.definition(manifest), manager)
+            except UnreadableFields:
+                return Failure(unreadable(live.address, "managed fields of a known form"))
+        diffs[after.address] = ObjectDiff(live, after, unchecked=True)
+    return diffs

@@ -1,10 +1,10 @@
 """Which objects wait for an earlier apply. What is wrong with one of them in any case fails the preview."""
 
-import re
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 
+from sluiceway.adapters.kubectl.answers import applied_words
 from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.failures import OTHER_NAMESPACE, each_error, failed
 from sluiceway.adapters.kubectl.live_set import read_named
@@ -15,13 +15,14 @@ from sluiceway.adapters.kubectl.plan import word_of
 from sluiceway.adapters.kubectl.session import Session, with_set
 from sluiceway.adapters.kubernetes import definitions
 from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.managed_fields import entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.adapters.kubernetes.refusals import NAMESPACE_FIRST
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Detail, Reason
 from sluiceway.model.results import Failure
 
-_TAKEN = re.compile(r"^(.+) serverside-applied", re.MULTILINE)
 _DOING = "kubectl apply --dry-run=server"
 
 
@@ -47,9 +48,10 @@ def _refused(session: Session, manifests: list[Manifest], lacking: Lacking) -> l
         if not _is_for_lack(reason, lacking):
             session.place.runner.run(replace(command, tried=False))  # once more, for its words in the job log
             return Failure(with_set(reason, tuple(manifests)))
-    words = [word_of(each.group, each.kind, each.name) for each in manifests]
-    missed = Counter(words) - Counter(_TAKEN.findall(outcome.stdout.decode("utf-8", "replace")))
-    return [each for each, word in zip(manifests, words, strict=True) if word in missed]
+    # kubectl prints no namespace: where it took only some of one kind and name, all of them wait.
+    words = {each.identity: word_of(each.group, each.kind, each.name) for each in lacking.readable(manifests)}
+    missed = Counter(words.values()) - Counter(applied_words(outcome.stdout))
+    return [each for each in manifests if each.identity not in words or words[each.identity] in missed]
 
 
 def _is_for_lack(reason: Reason, lacking: Lacking) -> bool:
@@ -64,12 +66,22 @@ def _misfit(manifest: Manifest, lacking: Lacking) -> Reason | None:
     definition = lacking.needs.definition(manifest)
     if definition is None or manifest.kind not in lacking.kinds:
         return None
-    for path, is_field in definitions.misfits(LiveObject(manifest.tree), definition).items():
-        if is_field:
-            field = write_path(path)
-            what = f"has the field {field}, which its CustomResourceDefinition in this stack does not declare"
-            return _wrong(manifest, what, "Take the field out, or correct its name.", field=field)
-    return None
+    field = listed([write_path(path) for path in definitions.undeclared(LiveObject(manifest.tree), definition)])
+    what = f"has the field {field}, which its CustomResourceDefinition in this stack does not declare"
+    return _wrong(manifest, what, "Take the field out, or correct its name.", field=field) if field else None
+
+
+def stranded(manifest: Manifest, live: LiveObject, lacking: Lacking) -> Reason | None:
+    """Refuse to drop a version that an object's managed fields name: the server would fail each apply from then on."""
+    definition = lacking.needs.definition(manifest)
+    if definition is None:
+        return None
+    version = listed(
+        sorted({entry.api_version for entry in entries_of(live)} - definitions.versions(definition).keys())
+    )
+    what = f"was last written as {version}, and can't be applied once its CustomResourceDefinition drops that version"
+    step = "Keep the version listed, with served: false, until the object's managed fields no longer name it."
+    return _wrong(manifest, what, step, version=version) if version else None
 
 
 def _misplaced(session: Session, manifests: Sequence[Manifest], lacking: Lacking) -> Reason | None:
