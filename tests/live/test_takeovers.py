@@ -68,11 +68,15 @@ def test_a_takeover_does_not_take_along_what_a_controller_holds(repo: Repo) -> N
         ("""patch configmap c -p '{"data": {"k": "hand"}}'""", "moved", ("web:1", "hand")),
         ("create configmap new --from-literal=k=hand", "moved", ("web:1", "1")),
         ("scale deployment web --replicas=2", "deployed", ("web:2", "1")),
+        ("set image deployment/web '*=web:3'", "deployed", ("web:2", "1")),
     ],
-    ids=["a stated field", "a new object", "an unstated field"],
+    ids=["a stated field", "a new object", "an unstated field", "a field on the row"],
 )
-def test_a_write_after_the_preview(repo: Repo, meanwhile: str, outcome: str, left: tuple[str, str]) -> None:
-    repo.only()
+@pytest.mark.parametrize("force", [False, True])
+def test_a_write_after_the_preview(
+    repo: Repo, meanwhile: str, outcome: str, left: tuple[str, str], force: bool
+) -> None:
+    repo.only(forceConflicts=force)
     write(repo, "web:1")
     repo.by_hand("create", "-f", "app")
     write(repo, "web:2", "1", config_map("new"))

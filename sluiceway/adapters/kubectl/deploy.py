@@ -77,7 +77,7 @@ def deploy(session: Session, plan: KubectlPlan) -> Deployed | Failure:
         if isinstance(written, Failure):
             return replace(written, notes=("nothing was deployed",))
         plan = replace(plan, digest=written.digest)
-    if moved := written_since(session, plan.watched):
+    if plan.watched and (moved := written_since(session, plan.watched)):
         return moved
     return _put_out(session, plan)
 

@@ -127,13 +127,16 @@ def _start_alone(session: Session, shares: Shares) -> Running | None:
     return session.place.runner.start(session.commands.live_alone(named=bool(shares.alone), key=key))
 
 
-def read_named(session: Session, named: Iterable[Manifest], *, tried: bool = False) -> list[LiveObject] | Failure:
-    """Read some objects, and conceal what the Secrets among them hold. With ``tried`` an error is not relayed."""
+def read_named(
+    session: Session, named: Iterable[Manifest], *, tried: bool = False, newer: bool = False
+) -> list[LiveObject] | Failure:
+    """Read some objects, and conceal what the Secrets among them hold. ``tried`` and ``newer``: see ``Command``."""
     manifests = tuple(named)
     if not manifests:
         return []
     write_private(session.commands.alone, names_file(manifests))
-    command = replace(session.commands.live_alone(named=True, key=False), tried=tried)
+    command = session.commands.live_alone(named=True, key=False)
+    command = replace(command, tried=tried, newer=command.argv if newer else ())
     found = read_live_outcome(session.place.runner.run(command), manifests)
     session.conceal_live(() if isinstance(found, Failure) else found)
     return found

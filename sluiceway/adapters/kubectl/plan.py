@@ -10,7 +10,7 @@ from sluiceway.adapters.kubectl.rendered import still_holds
 
 if TYPE_CHECKING:
     from sluiceway.adapters.kubectl.order.split import Split
-    from sluiceway.adapters.kubectl.pairing import Pair
+    from sluiceway.adapters.kubectl.ownership.guard import Watched
     from sluiceway.adapters.kubectl.pruning import Candidate
 
 
@@ -45,8 +45,8 @@ class KubectlPlan:
     prune_digest: str | None = field(default=None, repr=False)
     content: bytes | None = field(default=None, repr=False)
     """The set as the code has it, where fields are left to others: they may write until the apply."""
-    watched: "tuple[Pair, ...]" = field(default=(), repr=False)
-    """The objects as the preview saw them, where the apply is forced without ``forceConflicts``."""
+    watched: "Watched | None" = field(default=None, repr=False)
+    """The objects as the preview saw them, where the apply is forced."""
     split: "Split | None" = field(default=None, repr=False)
     """Where the set brings what its own objects need: it then goes out in several applies."""
 

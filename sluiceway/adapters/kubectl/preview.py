@@ -14,7 +14,7 @@ from sluiceway.adapters.kubectl.leaving import Written, write_set
 from sluiceway.adapters.kubectl.order.needs import expecting
 from sluiceway.adapters.kubectl.ownership import guard, takeover
 from sluiceway.adapters.kubectl.ownership.holding import Holding, holding, told
-from sluiceway.adapters.kubectl.ownership.verdict import judge
+from sluiceway.adapters.kubectl.ownership.verdict import Verdict, judge
 from sluiceway.adapters.kubectl.pairing import Pairing, pair
 from sluiceway.adapters.kubectl.plan import Applied, KubectlPlan, word_of
 from sluiceway.adapters.kubectl.readings import RETAKES, Readings, Taken, take
@@ -148,7 +148,7 @@ def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Fa
         Diff(session.place.stack.id, verdict.changes),
         notes=tuple(dict.fromkeys(notes)),
         fingerprint=saved.digest,
-        plan=_plan(session, saved, pairing, split, force=verdict.force) if keep else None,
+        plan=_plan(session, saved, pairing, split, verdict) if keep else None,
         upkeep=bool(held.unheld or held.taken_over) or (stale if keep else behind),
         shape=_shape(saved),
         footprint=Footprint(
@@ -333,7 +333,7 @@ def _deletion_note(live: LiveObject) -> str:
     )
 
 
-def _plan(session: Session, saved: SavedSet, pairing: Pairing, split: "Split | None", *, force: bool) -> KubectlPlan:
+def _plan(session: Session, saved: SavedSet, pairing: Pairing, split: "Split | None", verdict: Verdict) -> KubectlPlan:
     deletes = saved.stock.judgement.deletes if saved.stock else ()
     session.commands.prune.unlink(missing_ok=True)
     prune_digest = _write_prune_file(session, deletes) if deletes else None
@@ -344,7 +344,7 @@ def _plan(session: Session, saved: SavedSet, pairing: Pairing, split: "Split | N
     if saved.stock is not None:
         applied.append(Applied(word_of("", "ConfigMap", saved.stock.inventory.name), "", created=False))
     return KubectlPlan(
-        (session.forcing() if force else session).commands,
+        (session.forcing() if verdict.force else session).commands,
         saved.written.digest,
         tuple(applied),
         saved.rendered.manifests,
@@ -356,7 +356,7 @@ def _plan(session: Session, saved: SavedSet, pairing: Pairing, split: "Split | N
         prune_digest,
         saved.content if session.target.left else None,
         split=split,
-        watched=guard.watched(pairing) if force and not session.target.force_conflicts else (),
+        watched=guard.watched(pairing, verdict.changes) if verdict.force else None,
     )
 
 

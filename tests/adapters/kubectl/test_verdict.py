@@ -1,5 +1,6 @@
 """Who may lose a field to a plain deploy: the code changes ``data.k`` of a ConfigMap that others hold."""
 
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -25,7 +26,7 @@ EARLY, LATE = "2026-01-01T00:00:00Z", "2026-02-01T00:00:00Z"
 
 def judged(entries: list[dict[str, Any]], **options: Any) -> Verdict:
     now = live(metadata=held_by(*entries), data={"k": "1", "other": "1"})
-    diff = sides(now, data={"k": "2", "other": "1"})
+    diff = replace(sides(now, data={"k": "2", "other": "1"}), unchecked=True)
     change = fold.update(now, diff.either.tree, [("data", "k")], lambda _path: False)
     stack = Stack("app", "app", "kubectl", options=options)
     session = Session.at(Workplace(stack, Path("/repo"), Answers([], NOTHING), Path("/private")))

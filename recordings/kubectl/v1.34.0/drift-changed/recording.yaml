@@ -130,6 +130,21 @@ steps:
     stdout: deploy/4-get.stdout
   - argv:
     - kubectl
+    - get
+    - --namespace=shop
+    - --ignore-not-found
+    - --show-managed-fields
+    - --output=json
+    - -f
+    - <tmp>/alone.yaml
+    cwd: <root>/app
+    env:
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/5-get.stdout
+  - argv:
+    - kubectl
     - apply
     - --server-side
     - --namespace=shop
@@ -142,7 +157,7 @@ steps:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/5-apply.stdout
+    stdout: deploy/6-apply.stdout
 - name: repaired
   does: drift
   commands:

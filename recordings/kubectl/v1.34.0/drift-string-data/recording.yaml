@@ -100,6 +100,21 @@ steps:
     stdout: deploy/3-get.stdout
   - argv:
     - kubectl
+    - get
+    - --namespace=shop
+    - --ignore-not-found
+    - --show-managed-fields
+    - --output=json
+    - -f
+    - <tmp>/alone.yaml
+    cwd: <root>/app
+    env:
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/4-get.stdout
+  - argv:
+    - kubectl
     - apply
     - --server-side
     - --namespace=shop
@@ -111,7 +126,7 @@ steps:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 0
-    stdout: deploy/4-apply.stdout
+    stdout: deploy/5-apply.stdout
 - name: changed
   does: drift
   commands:

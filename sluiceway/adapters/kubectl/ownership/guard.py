@@ -1,7 +1,7 @@
 """The last look before a forced apply: no conflict stops it from overwriting what was written since the preview."""
 
-from collections.abc import Sequence
-from dataclasses import replace
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
 
 from sluiceway.adapters.kubectl.live_set import read_named
 from sluiceway.adapters.kubectl.ownership.claims import is_unchecked
@@ -13,26 +13,38 @@ from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entri
 from sluiceway.adapters.kubernetes.managers import is_client_side
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.model.changes import Change
+from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 
 _NOTHING_DONE = ("nothing was deployed",)
 
 
-def watched(pairing: Pairing) -> tuple[Pair, ...]:
+@dataclass(frozen=True, slots=True)
+class Watched:
+    """The objects as the preview saw them, and by address the fields that its row changes."""
+
+    pairs: Sequence[Pair]
+    shown: Mapping[str, frozenset[str]]
+
+
+def watched(pairing: Pairing, changes: Sequence[Change]) -> Watched:
     """Return the objects to look at again: all but the new ones whose namespace or kind is not there yet."""
     waiting = {diff.either.address for diff in pairing.readings.diffs if is_unchecked(diff)}
-    return tuple(pair for pair in pairing.pairs if not (pair.created and pair.created.address in waiting))
+    pairs = [pair for pair in pairing.pairs if not (pair.created and pair.created.address in waiting)]
+    return Watched(pairs, {change.address: frozenset(change.changed_keys) for change in changes})
 
 
-def written_since(session: Session, pairs: Sequence[Pair]) -> Failure | None:
+def written_since(session: Session, before: Watched) -> Failure | None:
     """Read the objects again, and return why they must not be applied by force any more."""
+    pairs = before.pairs
     seen = {found.address: pair for pair in pairs if (found := pair.live or pair.created)}
     named = (replace(it.manifest, api_version=it.live.api_version) if it.live else it.manifest for it in pairs)
-    objects = read_named(session, named)
+    objects = read_named(session, named, newer=True)
     if isinstance(objects, Failure):
         return replace(objects, notes=_NOTHING_DONE)
-    names = listed([now.address for now in objects if _is_touched(session, seen.get(now.address), now)])
+    names = listed([now.address for now in objects if _is_touched(session, before, seen.get(now.address), now)])
     if not names:
         return None
     reason = Reason(
@@ -44,12 +56,12 @@ def written_since(session: Session, pairs: Sequence[Pair]) -> Failure | None:
     return Failure(reason, notes=_NOTHING_DONE, moved=True)
 
 
-def _is_touched(session: Session, pair: Pair | None, now: LiveObject) -> bool:
-    """Tell whether an object is new, or changed in more than what others keep beside the manifest."""
+def _is_touched(session: Session, before: Watched, pair: Pair | None, now: LiveObject) -> bool:
+    """Tell whether an object is new, or changed in more than the row shows and others keep beside the manifest."""
     if pair is None or pair.live is None:
         return True
-    left = session.target.left.of(now)
-    paths = [path for path in differing(pair.live, now.tree) if not left.cover(path)]
+    left, shown = session.target.left.of(now), before.shown.get(now.address, ())
+    paths = [path for path in differing(pair.live, now.tree) if not left.cover(path) and write_path(path) not in shown]
     stated = with_string_data(pair.manifest.tree) if now.is_secret else pair.manifest.tree
     try:
         theirs = {

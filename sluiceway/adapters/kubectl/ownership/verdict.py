@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class Verdict:
-    """The ``changes`` with their holders, and what follows from those; ``force``: the apply meets a conflict."""
+    """The ``changes`` with their holders, and what follows from those; ``force``: the apply is forced."""
 
     changes: tuple[Change, ...]
     drift: DriftFound
@@ -60,7 +60,7 @@ def judge(
         shown,
         DriftFound(sort_changes((*gone.drift, *changed.drift)), (*gone.notes, *changed.notes)),
         _hindrance(session.place.stack.id, contested) if contested else None,
-        force=pairing.readings.forced or any(it.claims or it.taken_over for it in unchecked),
+        force=target.force_conflicts or pairing.readings.forced or any(it.claims or it.taken_over for it in unchecked),
         notes=tuple(_respelled(pairing, diffs, found, target.manager)),
     )
 
