@@ -1,16 +1,15 @@
 """The preview: what a deploy of the rendered set would change now (records 0060 and 0070)."""
 
 import shlex
-from collections.abc import Callable
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from sluiceway.adapters.base import Preview
-from sluiceway.adapters.kubectl import agreement, inventory
-from sluiceway.adapters.kubectl.diff_output import ObjectDiff, UnreadableDiff
+from sluiceway.adapters.kubectl import agreement
+from sluiceway.adapters.kubectl.changes import changes_of
+from sluiceway.adapters.kubectl.diff_output import UnreadableDiff
 from sluiceway.adapters.kubectl.documents import Manifest, stands_twice
 from sluiceway.adapters.kubectl.inventory import is_inventory
-from sluiceway.adapters.kubectl.leaving import Written, write_set
 from sluiceway.adapters.kubectl.order.needs import expecting
 from sluiceway.adapters.kubectl.ownership import guard, takeover
 from sluiceway.adapters.kubectl.ownership.holding import Holding, holding, told
@@ -18,79 +17,23 @@ from sluiceway.adapters.kubectl.ownership.verdict import Verdict, judge
 from sluiceway.adapters.kubectl.pairing import Pairing, pair
 from sluiceway.adapters.kubectl.plan import Applied, KubectlPlan, word_of
 from sluiceway.adapters.kubectl.readings import RETAKES, Readings, Taken, take
-from sluiceway.adapters.kubectl.rendered import Rendered, digest, write_private
+from sluiceway.adapters.kubectl.rendered import write_private
+from sluiceway.adapters.kubectl.saved_set import SavedSet, save_set, shape_of
 from sluiceway.adapters.kubectl.session import Session, refused
 from sluiceway.adapters.kubernetes import fold
 from sluiceway.adapters.kubernetes.clusters import cluster_of
-from sluiceway.adapters.kubernetes.managed_fields import with_entries
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.sealing import Stated, seal
 from sluiceway.model.changes import Change, Diff, repeated_address
-from sluiceway.model.order import sorted_unique
-from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import Failure
 from sluiceway.model.sealing import Seals
 from sluiceway.model.sharing import Footprint
 
 if TYPE_CHECKING:
-    from sluiceway.adapters.kubectl.candidates import Stocktaking
     from sluiceway.adapters.kubectl.hidden import Hidden
     from sluiceway.adapters.kubectl.order.split import Split
     from sluiceway.adapters.kubectl.pruning import Candidate
-
-
-@dataclass(frozen=True, slots=True)
-class SavedSet:
-    """The rendered set on disk, with the inventory behind it where the stack has one.
-
-    ``content`` is the set as the code has it; ``written`` differs from that in the fields that are left to others.
-    """
-
-    rendered: Rendered
-    content: bytes = field(repr=False)
-    written: Written
-    stock: "Stocktaking | None"
-
-    @property
-    def digest(self) -> str:
-        """The digest of the set as the code has it."""
-        return digest(self.content)
-
-    @property
-    def inventory(self) -> str:
-        """The name of the inventory, empty where there is none."""
-        return self.stock.inventory.name if self.stock else ""
-
-    @property
-    def notes(self) -> tuple[str, ...]:
-        """The notes of rendering and of taking stock."""
-        return (*self.rendered.notes, *(self.stock.notes if self.stock else ()))
-
-
-def save_set(session: Session) -> SavedSet | Failure:
-    """Render the stack, take stock where it prunes, and write the set."""
-    rendered = session.render()
-    if isinstance(rendered, Failure):
-        return rendered
-    stock = _stock(session, rendered) if session.target.prune else None
-    if isinstance(stock, Failure):
-        return stock
-    content = rendered.content
-    if stock is not None:
-        ending = b"" if not content or content.endswith(b"\n") else b"\n"
-        found, stack = stock.inventory, session.place.stack.id
-        content += ending + inventory.document(
-            found.name, stack, stock.objects, found.version, stock.going, metadata=session.target.inventory_metadata
-        )
-    written = write_set(session, content, rendered.manifests)
-    return written if isinstance(written, Failure) else SavedSet(rendered, content, written, stock)
-
-
-def _stock(session: Session, rendered: Rendered) -> "Stocktaking | Failure":
-    from sluiceway.adapters.kubectl.candidates import take_stock  # noqa: PLC0415 - only a stack that prunes needs it
-
-    return take_stock(session, rendered)
 
 
 def preview(session: Session, *, keep: bool) -> Preview | Failure:
@@ -126,7 +69,7 @@ def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Fa
     hidden = _hidden(split.session if split else session, pairing)
     if isinstance(hidden, Failure):
         return hidden
-    changes = _changes(session, readings, hidden, name)
+    changes = changes_of(session, readings, hidden, name)
     settled = _with_deletes(session, saved, pairing, changes=bool(changes))
     if isinstance(settled, Failure):
         return settled
@@ -150,7 +93,7 @@ def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Fa
         fingerprint=saved.digest,
         plan=_plan(session, saved, pairing, split, verdict) if keep else None,
         upkeep=bool(held.unheld or held.taken_over) or (stale if keep else behind),
-        shape=_shape(saved),
+        shape=shape_of(saved),
         footprint=Footprint(
             cluster_of(session.place, session.target.context),
             tuple(map(pairing.address, range(len(pairing.pairs)))),
@@ -253,56 +196,6 @@ def _home(session: Session, saved: SavedSet, readings: Readings, name: str) -> s
     return None
 
 
-def _changes(session: Session, readings: Readings, hidden: "Hidden | None", name: str) -> list[Change]:
-    shows = session.place.shows
-    shown = [diff for diff in readings.with_managed_fields() if not is_inventory(diff.either, name)]
-    found = [
-        replace(change, unchecked=diff.unchecked)
-        for diff in shown
-        if (change := _change(diff, hidden, shows)) is not None
-    ]
-    changes = {change.address: change for change in found}
-    for live in readings.live:
-        change = changes.get(live.address) or (_hidden_change(live, hidden, shows) if hidden else None)
-        if live.deletion_time and not is_inventory(live, name):
-            change = _being_deleted(live, change)
-        if change is not None:
-            changes[live.address] = change
-            if session.target.left.of(live) and change.changed_keys == (write_path(fold.LAST_APPLIED_PATH),):
-                del changes[live.address]  # the server's copy of what is applied follows the fields that are left
-    return list(changes.values())
-
-
-def _change(diff: ObjectDiff, hidden: "Hidden | None", shows: Callable[[str], bool]) -> Change | None:
-    """Fold one object of the diff (the table of record 0060)."""
-    if diff.live is None:
-        return fold.create(diff.either)
-    if diff.merged is None:
-        return fold.delete(diff.live)
-    sides = hidden.after.get(diff.live.address) if hidden else None
-    before, after = sides or (diff.live.tree, diff.merged.tree)
-    more = hidden.more.get(diff.live.address, ()) if hidden else ()
-    live = with_entries(LiveObject(before), diff.live.metadata.get("managedFields"))
-    paths = [*fold.differing(live, after), *more]
-    return fold.update(live, after, paths, shows) if paths else None
-
-
-def _hidden_change(live: LiveObject, hidden: "Hidden", shows: Callable[[str], bool]) -> Change | None:
-    """Return the change of an object that the diff does not show, and that the deploy changes all the same."""
-    after = hidden.alone.get(live.address, live.tree)
-    paths = fold.differing(live, after)
-    return fold.update(live, after, paths, shows) if paths else None
-
-
-def _being_deleted(live: LiveObject, change: Change | None) -> Change:
-    """Return the change of an object that is being deleted: never in sync, although kubectl finds nothing to do."""
-    if change is None:
-        change = Change(live.address, live.kind, live.place, "update")
-    if change.op != "update":
-        return change
-    return replace(change, changed_keys=sorted_unique([*change.changed_keys, "metadata.deletionTimestamp"]))
-
-
 def _deletes(saved: SavedSet) -> list[Change]:
     return [fold.delete(candidate.live) for candidate in saved.stock.judgement.deletes] if saved.stock else []
 
@@ -364,14 +257,3 @@ def _write_prune_file(session: Session, deletes: "tuple[Candidate, ...]") -> str
     from sluiceway.adapters.kubectl.pruning import delete_file  # noqa: PLC0415 - only a stack that prunes needs it
 
     return write_private(session.commands.prune, delete_file(deletes))
-
-
-def _shape(saved: SavedSet) -> tuple[str, ...]:
-    lines = [
-        f"{m.api_version} {m.kind} {m.namespace or '-'} {m.name}" for m in saved.rendered.manifests
-    ]  # fmt: skip
-    if saved.stock is None:
-        return tuple(lines)
-    listed = [f"inventory {line}" for line in saved.stock.objects.splitlines()]
-    deletes = [f"prune {c.live.api_version} {c.live.kind} {c.live.place}" for c in saved.stock.judgement.deletes]
-    return (*lines, *listed, *deletes)

@@ -7,8 +7,8 @@ from sluiceway.adapters.kubectl.live_set import read_live_outcome
 from sluiceway.adapters.kubectl.order.needs import expecting
 from sluiceway.adapters.kubectl.order.split import Split, split_set
 from sluiceway.adapters.kubectl.parts import in_parts
-from sluiceway.adapters.kubectl.preview import SavedSet, save_set
 from sluiceway.adapters.kubectl.refused import of_diff
+from sluiceway.adapters.kubectl.saved_set import SavedSet, save_set
 from sluiceway.adapters.kubectl.session import Session, with_set
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.model.results import Failure, ToolDiff
