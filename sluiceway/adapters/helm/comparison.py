@@ -9,9 +9,9 @@ from dataclasses import dataclass, replace
 from typing import Any, Literal
 
 from sluiceway.adapters.helm.manifests import Item, Key, clusterwide, decoded_secret, placed
-from sluiceway.adapters.helm.plugin.paths import TEXT_MAPS
 from sluiceway.adapters.kubernetes.leaving import leaving
 from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, LeftFields
+from sluiceway.adapters.kubernetes.objects import TEXT_MAPS
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import changed_paths
 

@@ -6,6 +6,12 @@ from typing import Any
 
 Tree = Mapping[str, Any]
 
+TEXT_MAPS = frozenset(
+    {"annotations", "binaryData", "data", "labels", "matchLabels", "nodeSelector", "stringData"}
+)  # fmt: skip
+"""Maps whose keys a person chooses: a field of digits is a key there, and an index in a list elsewhere."""
+
+
 SECRET_PARTS = frozenset({"data", "stringData"})
 """Where the paths of a v1 Secret stop."""
 

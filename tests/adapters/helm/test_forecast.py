@@ -14,7 +14,6 @@ from sluiceway.adapters.helm.comparison import compare
 from sluiceway.adapters.helm.deploying.ending import Standing
 from sluiceway.adapters.helm.deploying.last_look import last_look
 from sluiceway.adapters.helm.live import lookup
-from sluiceway.adapters.helm.live.fields import beside
 from sluiceway.adapters.helm.live.forecast import forecast, told
 from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.plan import HelmPlan
@@ -22,6 +21,7 @@ from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored.history import History
 from sluiceway.adapters.helm.stored.method import Method
 from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.stated_fields import beside
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason
 from tests.adapters.helm.answering import LOOKUP, printed, world

@@ -9,7 +9,6 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Any
 
-from sluiceway.adapters.helm.live.fields import Field, beside
 from sluiceway.adapters.helm.manifests import Item, decoded_secret
 from sluiceway.adapters.helm.plugin.paths import covers
 from sluiceway.adapters.kubernetes import field_sets
@@ -19,6 +18,7 @@ from sluiceway.adapters.kubernetes.managed_fields import Entry, Held, entries_of
 from sluiceway.adapters.kubernetes.managers import deploys
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
 from sluiceway.adapters.kubernetes.scopes import is_built_in
+from sluiceway.adapters.kubernetes.stated_fields import Field, beside
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, at_path, leaves, same
 

@@ -6,9 +6,9 @@ from dataclasses import replace
 from typing import Any
 
 from sluiceway.adapters.helm.live.applying import Applying, others
-from sluiceway.adapters.helm.live.fields import Field
 from sluiceway.adapters.kubernetes import fold
 from sluiceway.adapters.kubernetes.objects import items, mapping
+from sluiceway.adapters.kubernetes.stated_fields import Field
 from sluiceway.model.changes import Change, Holder
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path, Segment

@@ -8,7 +8,6 @@ from sluiceway.adapters.helm.errors.failures import TAKE_BACK
 from sluiceway.adapters.helm.live import claims, ownership
 from sluiceway.adapters.helm.live.applying import REPLICAS, Applying
 from sluiceway.adapters.helm.live.field_changes import setting, taken_over
-from sluiceway.adapters.helm.live.fields import Field
 from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import POLICY
 from sluiceway.adapters.helm.plugin.merge import changed
@@ -19,6 +18,7 @@ from sluiceway.adapters.kubernetes import fold
 from sluiceway.adapters.kubernetes.conflicts import names_of, told
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
 from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.adapters.kubernetes.stated_fields import Field
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.trees import MISSING

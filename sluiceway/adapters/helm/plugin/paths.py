@@ -9,6 +9,7 @@ import re
 from collections.abc import Collection, Iterator
 from typing import Any
 
+from sluiceway.adapters.kubernetes.objects import TEXT_MAPS
 from sluiceway.model.paths import Path, Segment
 from sluiceway.model.trees import MISSING, same
 
@@ -19,10 +20,6 @@ _DIGITS = re.compile(r"[0-9]+")
 _INDEX = re.compile(r"\[([0-9]+)\]")
 _MARK = re.compile(r"[.\[]")
 _LONGEST_INDEX = 9
-TEXT_MAPS = frozenset(
-    {"annotations", "binaryData", "data", "labels", "matchLabels", "nodeSelector", "stringData"}
-)  # fmt: skip
-"""Maps whose keys a person chooses: a field of digits is a key there, and an index in a list elsewhere."""
 
 
 def resolve(path_text: str, field: str, before: Any, after: Any) -> Path:

@@ -9,8 +9,8 @@ from sluiceway.adapters.kubectl.live_set import read_named
 from sluiceway.adapters.kubectl.order import forecast
 from sluiceway.adapters.kubectl.order.lacking import Lacking
 from sluiceway.adapters.kubectl.order.needs import is_namespace
-from sluiceway.adapters.kubectl.order.pieces import Pieces
 from sluiceway.adapters.kubectl.order.waiting import stranded, waiting
+from sluiceway.adapters.kubectl.pieces import Pieces
 from sluiceway.adapters.kubectl.readings import Readings
 from sluiceway.adapters.kubectl.session import Session
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields

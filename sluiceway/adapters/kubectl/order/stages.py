@@ -5,9 +5,9 @@ from dataclasses import dataclass, replace
 
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.order.pieces import Pieces
 from sluiceway.adapters.kubectl.order.split import Split
 from sluiceway.adapters.kubectl.parts import in_parts
+from sluiceway.adapters.kubectl.pieces import Pieces
 from sluiceway.adapters.kubectl.plan import KubectlPlan
 from sluiceway.adapters.kubectl.readings import read_diff_outcome
 from sluiceway.adapters.kubectl.refused import of_diff

@@ -10,7 +10,7 @@ from sluiceway.adapters.kubectl.failures import OTHER_NAMESPACE, each_error, fai
 from sluiceway.adapters.kubectl.live_set import read_named
 from sluiceway.adapters.kubectl.order.lacking import Lacking
 from sluiceway.adapters.kubectl.order.needs import expecting, is_namespace, namespace_address
-from sluiceway.adapters.kubectl.order.pieces import Pieces
+from sluiceway.adapters.kubectl.pieces import Pieces
 from sluiceway.adapters.kubectl.plan import word_of
 from sluiceway.adapters.kubectl.session import Session, with_set
 from sluiceway.adapters.kubernetes import definitions
