@@ -30,7 +30,7 @@ class DriftFound:
     changes: tuple[Change, ...] = ()
     """What a repair does besides, to objects that are not on the preview's row."""
     repairable: bool = True
-    """False where a deploy would change nothing at all: the row has no hash, and a note names what does."""
+    """False where a deploy would fail, or change nothing at all: the row has no hash, and a note names what helps."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -83,5 +83,16 @@ def at_path(tree: Any, path: Path) -> Any:
     return tree
 
 
+def without_paths(node: Any, gone: set[Path], at: Path = ()) -> Any:
+    """Return a tree without some of its nodes, and without the maps and lists that this leaves empty."""
+    if at in gone:
+        return MISSING
+    if not node or not isinstance(node, dict | list):
+        return node
+    children = node.items() if isinstance(node, dict) else enumerate(node)
+    rest = {key: new for key, child in children if (new := without_paths(child, gone, (*at, key))) is not MISSING}
+    return (rest if isinstance(node, dict) else list(rest.values())) or MISSING
+
+
 def _item(items: list[Any], index: int) -> Any:
     return items[index] if index < len(items) else MISSING

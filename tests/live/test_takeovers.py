@@ -1,10 +1,11 @@
 """What people deployed before is taken over by a plain deploy, and a forced apply takes only what its row showed."""
 
+import time
 from typing import Any
 
 import pytest
 
-from tests.live.repo import Repo, config_map, deployment, documents
+from tests.live.repo import Repo, config_map, deployment, documents, secret
 
 pytestmark = pytest.mark.live
 
@@ -85,3 +86,47 @@ def test_a_write_after_the_preview(
 
     assert repo.deploy(approved).row["outcome"] == outcome
     assert values(repo) == left
+
+
+@pytest.mark.parametrize("alone", [False, True])
+def test_a_change_by_hand_that_no_apply_can_undo_keeps_the_row(repo, alone):
+    ports = [{"name": "http", "port": 80}]
+    service = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"}, "spec": {"ports": ports}}
+    repo.only(prune=not alone)
+    repo.write("app/service.yaml", documents(service))
+    if not alone:
+        write(repo, "nginx:1")
+    repo.put_out()
+    patch = '--patch=[{"op":"replace","path":"/spec/ports/0/port","value":%d}]'
+    repo.by_hand("patch", "service/web", "--type=json", patch % 81)
+    holders = {"Service": "kubectl-patch"}
+    if not alone:
+        repo.by_hand("set", "env", "deployment/web", "POD=x")
+        write(repo, "nginx:2", "2")
+        holders["Deployment"] = "kubectl-set"
+
+    seen, drift = repo.preview(), repo.drift().row
+
+    assert (seen.code, seen.row["state"], len(seen.changes)) == (1, "pending", 1 if alone else 3)
+    assert {it["type"]: it["holders"][0]["manager"] for it in drift["drift"]} == holders
+    assert "hash" not in {**seen.row, **drift}
+    if alone:
+        repo.by_hand("patch", "service/web", "--type=json", patch % 80)
+        assert repo.preview().row["state"] == "in-sync"
+    else:
+        assert IMAGE in seen.changes[f"Deployment.apps/{repo.namespace}/web"]
+        ports[0]["port"] = 99999
+        repo.write("app/service.yaml", documents(service))
+        assert repo.preview().row["state"] == "preview-failed"
+
+
+def test_who_patched_string_data_is_named_until_the_next_deploy(repo):
+    repo.only()
+    repo.write("app/s.yaml", documents(secret("s", key="first-value")))
+    repo.put_out()
+    time.sleep(1)  # managed fields count in seconds
+    repo.by_hand("patch", "secret/s", '--patch={"stringData":{"key":"by-hand"}}')
+
+    assert repo.put_out().row["changes"][0]["holders"][0]["manager"] == "kubectl-patch"
+    repo.write("app/s.yaml", documents(secret("s", key="second-value")))
+    assert "holders" not in repo.preview().row["changes"][0]

@@ -5,21 +5,20 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from sluiceway.adapters.base import Preview
-from sluiceway.adapters.kubectl import agreement
 from sluiceway.adapters.kubectl.changes import changes_of
 from sluiceway.adapters.kubectl.diff_output import UnreadableDiff
-from sluiceway.adapters.kubectl.documents import Manifest, stands_twice
+from sluiceway.adapters.kubectl.documents import stands_twice
 from sluiceway.adapters.kubectl.inventory import is_inventory
-from sluiceway.adapters.kubectl.order.needs import expecting
 from sluiceway.adapters.kubectl.ownership import guard, takeover
 from sluiceway.adapters.kubectl.ownership.holding import Holding, holding, told
 from sluiceway.adapters.kubectl.ownership.verdict import Verdict, judge
 from sluiceway.adapters.kubectl.pairing import Pairing, pair
 from sluiceway.adapters.kubectl.plan import Applied, KubectlPlan, word_of
-from sluiceway.adapters.kubectl.readings import RETAKES, Readings, Taken, take
+from sluiceway.adapters.kubectl.readings import Readings
 from sluiceway.adapters.kubectl.rendered import write_private
 from sluiceway.adapters.kubectl.saved_set import SavedSet, save_set, shape_of
 from sluiceway.adapters.kubectl.session import Session, refused
+from sluiceway.adapters.kubectl.survey import Survey, survey
 from sluiceway.adapters.kubernetes import fold
 from sluiceway.adapters.kubernetes.clusters import cluster_of
 from sluiceway.adapters.kubernetes.objects import LiveObject
@@ -54,10 +53,9 @@ def preview(session: Session, *, keep: bool) -> Preview | Failure:
 def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Failure:
     if not saved.rendered.manifests and saved.stock is None:
         return Preview(Diff(session.place.stack.id), notes=saved.notes, fingerprint=saved.digest)
-    read = _read(session, saved)
-    if isinstance(read, Failure):
-        return read
-    taken, split = read
+    taken = survey(session, saved.written.manifests, saved.inventory)
+    if isinstance(taken, Failure):
+        return taken
     readings, name = taken.readings, saved.inventory
     pairing = pair(saved.written.manifests, readings, _home(session, saved, readings, name))
     doubled = pairing.doubled()
@@ -66,7 +64,7 @@ def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Fa
     twice = readings.shown_twice()
     if twice is not None:
         return Failure(unreadable("the diff", f"{twice} once"))
-    hidden = _hidden(split.session if split else session, pairing)
+    hidden = _hidden(taken.session, pairing)
     if isinstance(hidden, Failure):
         return hidden
     changes = changes_of(session, readings, hidden, name)
@@ -79,6 +77,7 @@ def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Fa
     if twice is not None:
         return Failure(unreadable("the diff", f"{twice} once"))
     verdict = judge(session, changes, pairing, hidden, saved.stock.inventory if saved.stock else None)
+    verdict = verdict.blocked_by(taken.clash) if taken.clash else verdict
     held = holding(pairing.pairs, session.target.manager, {change.address for change in changes}, session.target.left)
     stale = any(is_inventory(diff.either, name) for diff in readings.diffs)
     behind = stale and saved.stock is not None and saved.stock.lacks_some
@@ -91,7 +90,7 @@ def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Fa
         Diff(session.place.stack.id, verdict.changes),
         notes=tuple(dict.fromkeys(notes)),
         fingerprint=saved.digest,
-        plan=_plan(session, saved, pairing, split, verdict) if keep else None,
+        plan=_plan(session, saved, pairing, taken.split, verdict) if keep else None,
         upkeep=bool(held.unheld or held.taken_over) or (stale if keep else behind),
         shape=shape_of(saved),
         footprint=Footprint(
@@ -102,39 +101,6 @@ def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Fa
         hindrance=verdict.hindrance,
         drift=verdict.drift,
     )
-
-
-def _read(session: Session, saved: SavedSet) -> "tuple[Taken, Split | None] | Failure":
-    """Read the cluster for the whole set; where that fails for what the set itself brings, for the rest of it."""
-    manifests = saved.written.manifests
-    taken = _agreed(expecting(session, manifests), manifests, saved.inventory)
-    if not isinstance(taken, Failure):
-        return taken, None
-    from sluiceway.adapters.kubectl.order.split import split_set  # noqa: PLC0415 - rare, and it needs a lot
-
-    split = split_set(session, manifests, taken)
-    if isinstance(split, Failure):
-        return split
-    taken = _agreed(split.session, split.checked, saved.inventory)
-    if isinstance(taken, Failure):
-        return taken
-    return Taken(split.completed(taken.readings), (split.note, *taken.notes)), split
-
-
-def _agreed(session: Session, manifests: tuple[Manifest, ...], name: str) -> Taken | Failure:
-    """Read the cluster, and fail where kubectl finds other objects in the set than we do.
-
-    An object that is made or deleted between the diff and the read beside it is in neither, so that is tried again.
-    """
-    for _attempt in range(RETAKES):
-        taken = take(session, manifests)
-        if isinstance(taken, Failure):
-            return taken
-        differs = agreement.in_answers(manifests, taken.readings, name)
-        if differs is None:
-            return taken
-        failure = Failure(differs)
-    return failure
 
 
 def _upkeep(held: Holding, deploy: str, *, behind: bool) -> tuple[str, ...]:
@@ -200,7 +166,7 @@ def _deletes(saved: SavedSet) -> list[Change]:
     return [fold.delete(candidate.live) for candidate in saved.stock.judgement.deletes] if saved.stock else []
 
 
-def _notes(session: Session, saved: SavedSet, taken: Taken, pairing: Pairing) -> tuple[str, ...]:
+def _notes(session: Session, saved: SavedSet, taken: Survey, pairing: Pairing) -> tuple[str, ...]:
     notes = [*saved.notes, *taken.notes]
     notes.extend(session.target.left.unmatched(it for pair in pairing.pairs if (it := pair.live or pair.created)))
     if session.target.prune and not session.place.repository:

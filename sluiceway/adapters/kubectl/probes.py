@@ -1,4 +1,4 @@
-"""Which defaults take the place of what a migration takes out: asked by a dry run under other names (decision 0071)."""
+"""What the API server makes of manifests alone: asked by a dry run under other names (decision 0071)."""
 
 import json
 import re
@@ -31,7 +31,7 @@ def ask_defaults(session: Session, migrations: list[Migration]) -> dict[str, Liv
         if not waiting:
             break
         group = waiting.pop(0)
-        found, refused = _asked(session, group)
+        found, refused = _asked(session, [item.manifest for item in group])
         answers |= {item.live.address: found[number] for number, item in enumerate(group) if number in found}
         if not found and len(group) > 1:
             others, half = [item for number, item in enumerate(group) if number not in refused], len(group) // 2
@@ -39,9 +39,14 @@ def ask_defaults(session: Session, migrations: list[Migration]) -> dict[str, Liv
     return answers
 
 
-def _asked(session: Session, migrations: list[Migration]) -> tuple[dict[int, LiveObject], set[int]]:
+def are_valid_alone(session: Session, manifests: list[Manifest]) -> bool:
+    """Tell whether the API server would take the manifests as new objects."""
+    return len(_asked(session, manifests)[0]) == len(manifests)
+
+
+def _asked(session: Session, manifests: list[Manifest]) -> tuple[dict[int, LiveObject], set[int]]:
     """Return the answers by the numbers of their probes, and the numbers that an error names."""
-    documents = (json.dumps(probe_of(item.manifest, number)) + "\n" for number, item in enumerate(migrations))
+    documents = (json.dumps(probe_of(manifest, number)) + "\n" for number, manifest in enumerate(manifests))
     write_private(session.commands.probe, "---\n".join(documents).encode())
     outcome = session.place.runner.run(session.commands.probe_defaults())
     session.commands.probe.unlink(missing_ok=True)

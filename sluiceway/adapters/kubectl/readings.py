@@ -1,6 +1,6 @@
 """One reading of the cluster for a preview: the diff, and side by side with it the live objects of the set."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff, UnreadableDiff, read_diff
@@ -55,6 +55,12 @@ class Readings:
         entries = {live.address: live.metadata.get("managedFields") for live in self.live}
         for diff in self.diffs:
             yield replace(diff, live=with_entries(diff.live, entries.get(diff.live.address))) if diff.live else diff
+
+    def with_unchecked(self, diffs: Collection[ObjectDiff]) -> "Readings":
+        """Return these readings with our own diffs of objects that kubectl was not asked about."""
+        return replace(
+            self, diffs=(*self.diffs, *diffs), live=(*self.live, *(diff.live for diff in diffs if diff.live))
+        )
 
     def shown_twice(self) -> str | None:
         """Return the address of an object that the diff shows twice: two changes at one address can't be read."""

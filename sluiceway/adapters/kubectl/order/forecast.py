@@ -15,7 +15,7 @@ from sluiceway.adapters.kubernetes.fold import LAST_APPLIED, LAST_APPLIED_PATH, 
 from sluiceway.adapters.kubernetes.managed_fields import Held, entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import MISSING, Float
+from sluiceway.model.trees import MISSING, Float, without_paths
 
 _LIST_TYPE, _KEYS = "x-kubernetes-list-type", "x-kubernetes-list-map-keys"
 _METADATA = {"properties": {"finalizers": {_LIST_TYPE: "set"}, "ownerReferences": {_LIST_TYPE: "map", _KEYS: ["uid"]}}}
@@ -29,9 +29,9 @@ def applied(manifest: Manifest, live: LiveObject, definition: LiveObject | None,
     stated["metadata"].pop("namespace", None)
     if "status" in manifest.tree and definition and not definitions.has_own_status(definition, manifest.api_version):
         stated["status"] = manifest.tree["status"]
-    tree = _merged(_without(live.tree, set(_let_go(manifest, live, manager)), ()), stated, schema)
+    tree = _merged(without_paths(live.tree, set(_let_go(manifest, live, manager))), stated, schema)
     if definition:  # the server drops what the new schema does not declare
-        tree = _without(tree, set(definitions.undeclared(LiveObject(tree), definition)), ())
+        tree = without_paths(tree, set(definitions.undeclared(LiveObject(tree), definition)))
     if "status" not in stated:
         tree = {key: node for key, node in {**tree, "status": live.tree.get("status")}.items() if node is not None}
     if was_applied(live) and manager == DEFAULT_MANAGER:  # the server writes it anew
@@ -49,17 +49,6 @@ def _let_go(manifest: Manifest, live: LiveObject, manager: str) -> Iterator[Path
         yield from (path for path in unstated if not any(held.holds(path) for held in others))
         if not entry.applied_by(manager):
             yield LAST_APPLIED_PATH
-
-
-def _without(node: Any, gone: set[Path], at: Path) -> Any:
-    """Return a tree without some of its nodes, and without the maps and lists that this leaves empty."""
-    if at in gone:
-        return MISSING
-    if not node or not isinstance(node, dict | list):
-        return node
-    children = node.items() if isinstance(node, dict) else enumerate(node)
-    rest = {key: new for key, child in children if (new := _without(child, gone, (*at, key))) is not MISSING}
-    return (rest if isinstance(node, dict) else list(rest.values())) or MISSING
 
 
 def _merged(live: Any, stated: Any, schema: Tree) -> Any:

@@ -54,9 +54,7 @@ class Split:
 
     def completed(self, readings: Readings) -> Readings:
         """Return the readings of the whole set, given those of the checked objects."""
-        diffs = self.unchecked.values()
-        live = (*readings.live, *(diff.live for diff in diffs if diff.live))
-        return Readings((*readings.diffs, *diffs), live, self._key() or readings.key)
+        return replace(readings.with_unchecked(self.unchecked.values()), key=self._key() or readings.key)
 
     def _first(self) -> dict[str, Manifest]:
         late = (each for each in self.pieces.manifests if self.lacking.needs.address(each) in self.unchecked)

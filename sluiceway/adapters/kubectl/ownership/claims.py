@@ -132,7 +132,8 @@ class _Judge:
         paths = tuple(path for path in self.changed if held.holds(path) and self._differs(path, entry))
         if entry not in losing(self.diff):
             # Who once patched a Secret holds its data for ever, beside the stack's stringData.
-            return self._not_ours(paths) if self.live.is_secret else paths
+            overwritten = self.live.is_secret and self.own and (entry.time or "") <= (self.own.entry.time or "")
+            return self._not_ours(paths) if overwritten else paths
         if not paths and entry.api_version != self.live.api_version:  # it may call any of them otherwise
             return self._not_ours(self.changed) or self.changed
         return paths

@@ -2,7 +2,7 @@
 
 import shlex
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff
@@ -33,6 +33,11 @@ class Verdict:
     hindrance: Reason | None
     force: bool
     notes: tuple[str, ...]
+
+    def blocked_by(self, reason: Reason) -> "Verdict":
+        """Return the verdict on a row that not even a repair can deploy."""
+        drift = replace(self.drift, notes=(*self.drift.notes, reason.next_step), repairable=False)
+        return replace(self, drift=drift, hindrance=reason)
 
 
 def judge(

@@ -1,0 +1,78 @@
+"""The readings of a whole set, also where the cluster refuses to dry-run some of its objects."""
+
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
+
+from sluiceway.adapters.kubectl import agreement
+from sluiceway.adapters.kubectl.documents import Manifest
+from sluiceway.adapters.kubectl.order.needs import expecting
+from sluiceway.adapters.kubectl.readings import RETAKES, Readings, Taken, take
+from sluiceway.adapters.kubectl.session import Session
+from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
+
+if TYPE_CHECKING:
+    from sluiceway.adapters.kubectl.order.split import Split
+
+
+@dataclass(frozen=True, slots=True)
+class Survey:
+    """``session`` has as its set the objects that kubectl could be asked about.
+
+    With a ``split`` the others wait for an earlier apply. With a ``clash`` no deploy of some can succeed.
+    """
+
+    session: Session
+    readings: Readings
+    notes: tuple[str, ...]
+    split: "Split | None" = None
+    clash: Reason | None = None
+
+
+def survey(session: Session, manifests: tuple[Manifest, ...], inventory: str) -> Survey | Failure:
+    """Read the cluster for the written set. Only where that fails is more asked than a diff and the live objects."""
+    taken = _agreed(expecting(session, manifests), manifests, inventory)
+    if not isinstance(taken, Failure):
+        return Survey(session, taken.readings, taken.notes)
+    from sluiceway.adapters.kubectl.order.split import split_set  # noqa: PLC0415 - rare, and it needs a lot
+
+    split = split_set(session, manifests, taken)
+    if isinstance(split, Failure):
+        return _around_clashes(session, manifests, inventory, split)
+    rest = _around_clashes(split.session, split.checked, inventory, _agreed(split.session, split.checked, inventory))
+    if isinstance(rest, Failure):
+        return rest
+    return replace(rest, readings=split.completed(rest.readings), notes=(split.note, *rest.notes), split=split)
+
+
+def _around_clashes(
+    session: Session, manifests: tuple[Manifest, ...], inventory: str, taken: Taken | Failure
+) -> Survey | Failure:
+    if not isinstance(taken, Failure):
+        return Survey(session, taken.readings, taken.notes)
+    from sluiceway.adapters.kubectl.ownership.clashes import find_clashes  # noqa: PLC0415 - likewise
+
+    clashes = find_clashes(session, manifests, taken.reason)
+    if clashes is None:
+        return taken
+    rest = _agreed(clashes.session, clashes.checked, inventory) if clashes.session else Taken(Readings())
+    if isinstance(rest, Failure):
+        return rest
+    readings = rest.readings.with_unchecked(clashes.diffs)
+    return Survey(clashes.session or session, readings, rest.notes, clash=clashes.reason)
+
+
+def _agreed(session: Session, manifests: tuple[Manifest, ...], inventory: str) -> Taken | Failure:
+    """Read the cluster, and fail where kubectl finds other objects in the set than we do.
+
+    An object that is made or deleted between the diff and the read beside it is in neither, so that is tried again.
+    """
+    for _attempt in range(RETAKES):
+        taken = take(session, manifests)
+        if isinstance(taken, Failure):
+            return taken
+        differs = agreement.in_answers(manifests, taken.readings, inventory)
+        if differs is None:
+            return taken
+        failure = Failure(differs)
+    return failure
