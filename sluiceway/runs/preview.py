@@ -112,7 +112,7 @@ def see(job: Job, stack: Stack, private: Path, *, keep: bool = False, drift: boo
         preview = _checked(preview)
     job.observe(stack, preview)
     if isinstance(preview, Failure):
-        return Seen(failed_row(stack, preview, drift=drift))
+        return Seen(failed_row(stack, _with_dependencies(stack, preview), drift=drift))
     row = _fresh_row(stack, preview)
     if drift:
         found = _drift(job, stack, preview)
@@ -141,6 +141,18 @@ def failed_row(stack: Stack, failure: Failure, *, drift: bool = False) -> Row:
 def interrupted() -> Reason:
     """Someone ended the run before this stack's turn came."""
     return Reason("preparation-failed", "The run was interrupted before this stack was looked at", "Run it again.")
+
+
+def _with_dependencies(stack: Stack, failure: Failure) -> Failure:
+    """Point to the stacks that go first, where the cluster lacks something that they may bring."""
+    if not stack.depends_on or failure.reason.detail not in (
+        "namespace-missing",
+        "kind-unknown",
+        "needs-earlier-object",
+    ):
+        return failure
+    first = f"Deploy {', '.join(stack.depends_on)} first (dependsOn). If that does not bring it:"
+    return replace(failure, reason=replace(failure.reason, next_step=f"{first} {failure.reason.next_step}"))
 
 
 def _checked(preview: Preview) -> Preview | Failure:

@@ -245,3 +245,11 @@ def test_a_reason_of_the_version_check_is_the_rows(world: World) -> None:
     reason = Reason("tool-too-old", "fake 1.0 is too old")
     job = world.job(FakeAdapter(version=reason), [WEB])
     assert preview_stack(job, WEB).reason == reason
+
+
+@pytest.mark.parametrize(("before", "step"), [((), "Add it."), (("base",), "Deploy base first (dependsOn).")])
+def test_a_stack_that_lacks_something_points_to_its_dependencies(world, before, step):
+    failure = Failure(Reason("tool-error", "no namespace", "Add it.", detail="namespace-missing"))
+    web = stack("web", *before)
+    row = preview_stack(world.job(FakeAdapter(previews={"web": failure}), [web, stack("base")]), web)
+    assert row.reason.next_step.startswith(step)

@@ -171,8 +171,8 @@ def _notes(session: Session, saved: SavedSet, taken: Survey, pairing: Pairing) -
     notes.extend(session.target.left.unmatched(it for pair in pairing.pairs if (it := pair.live or pair.created)))
     if session.target.prune and not session.place.repository:
         notes.append(
-            "the repository has no name here (--repository or GITHUB_REPOSITORY): this row's inventory is another one "
-            "than the one of a job that has it. Name it before you deploy, or that job can't prune what both list"
+            "the repository has no name here, so prune uses another inventory than CI does. Before you deploy, set "
+            "GITHUB_REPOSITORY=OWNER/NAME or give --repository"
         )
     notes.extend(_deletion_note(live) for live in taken.readings.live if live.deletion_time)
     notes.extend(

@@ -163,6 +163,8 @@ def _tell(
     output.text(f"\n{number(count, 'stack')} found{left_out}.\n")
     first = "look through" if count else "declare your stacks in"
     output.text(f"Next: {first} {shown}, then run `sluiceway preview{at}`. It changes nothing.\n")
+    if any(one.options.get("prune") for _tool, one in proposals if not one.left_out):
+        output.text("Before you deploy from here, `export GITHUB_REPOSITORY=OWNER/NAME`: prune goes by that name.\n")
     output.text("\nFor the dashboard on GitHub:\n")
     steps = [
         *([] if named else [f"In {workflow}, put the repository that holds Sluiceway's action in place of {ACTION}."]),
