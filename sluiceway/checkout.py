@@ -10,6 +10,9 @@ _ORIGIN = re.compile(r"ref: refs/remotes/origin/(\S+)\s*\Z")
 _PACKED = re.compile(r"^[0-9a-f]+ refs/heads/(\S+)$", re.MULTILINE)
 _SPARSE = re.compile(r"^[ \t]*sparseCheckout\b[ \t=]*(\w*)", re.MULTILINE | re.IGNORECASE)
 _SUBMODULE = re.compile(r"^[ \t]*path[ \t]*=(.+)", re.MULTILINE)
+_ORIGIN_URL = re.compile(r'^\[remote "origin"\][^\[]*?^[ \t]*+url[ \t]*=[ \t"]*([^\s"]+)', re.MULTILINE)
+_HOSTED = re.compile(r"(?:(?:https?|ssh|git)://[^/]+/|[^/:]{2,}:)(\w[\w./-]*)", re.ASCII)
+"""The path behind a host. It holds no ``@``, so no part of a user or a password can be taken for it."""
 _INVALID = ".invalid"
 """What HEAD names where git keeps its refs in another way than in files."""
 
@@ -37,6 +40,15 @@ def default_branch(top: Path) -> str | None:
         if current and current[1] != _INVALID and set(_branches(shared)) <= {current[1]}:
             return current[1]
     return None
+
+
+def origin_name(top: Path) -> str:
+    """Return the path in the address of the remote ``origin``, such as ``owner/name``; empty where there is none."""
+    with suppress(OSError, ValueError):
+        url = _ORIGIN_URL.search(_text(_shared(_private(top / ".git")) / "config"))
+        if url and (hosted := _HOSTED.fullmatch(url[1])):
+            return hosted[1].rstrip("/").removesuffix(".git")
+    return ""
 
 
 def is_sparse(path: Path) -> bool:

@@ -1,7 +1,7 @@
 """The repo at hand: its root, its name, its stacks."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path, PurePosixPath
 from typing import TYPE_CHECKING
 
@@ -123,4 +123,5 @@ def open_project(settings: Settings, does: str = "") -> Project:
     found = discover(place.root)
     if not isinstance(found, Discovered):
         raise Problems(found)
+    place = replace(place, repository=place.repository or found.config.repository)
     return Project(place, found.config, found.stacks, found.warnings)

@@ -20,6 +20,7 @@ ValueGlob = Annotated[str, Text(rules.shown_value, r"(?!.*\*\*)(?![*.\[\]\"]*$)[
 Name = Annotated[str, text_of(r"[A-Za-z0-9._-]+", "letters, digits, `.`, `_` and `-`")]
 Id = Annotated[str, text_of(r"[A-Za-z0-9._/:@+-]+", "letters, digits and `. _ / : @ + -`")]
 Environment = Annotated[str, text_of(r"(?=.*\S)[^\u0000-\u001f\u007f-\u009f]{1,255}", "one line, at most 255 long")]
+Repository = Annotated[str, text_of(rules.REPOSITORY, "OWNER/NAME")]
 Minutes = Annotated[int, Whole(1, MOST_MINUTES)]
 Login = Annotated[str, Text(rules.login, r"(?!(?:write|maintain|admin)$)[A-Za-z0-9][A-Za-z0-9_-]{0,99}")]
 TimeZone = Annotated[str, Text(rules.time_zone, r"[A-Za-z0-9_+-]+(?:/[A-Za-z0-9_+-]+)*")]
@@ -160,6 +161,14 @@ class DashboardKeys(Options):
 class FileKeys(Options):
     """What Sluiceway previews and deploys."""
 
+    repository: Maybe[Repository] = Field(
+        default=None,
+        description=(
+            "The name of this repo, where neither `--repository` nor `GITHUB_REPOSITORY` gives one. `prune` tells its "
+            "objects from those of other repos by it, so spell it as your CI does."
+        ),
+        examples=["octo-org/shop"],
+    )
     stacks: list[StackKeys] = Field(default=[], description="The stacks of this repo.")
     drift: DriftKeys = Field(default=DriftKeys(), description="Settings of the drift check of all stacks.")
     ignore: list[

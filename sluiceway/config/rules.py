@@ -4,6 +4,9 @@ import re
 
 from sluiceway.config.findings import printable
 
+REPOSITORY = r"[A-Za-z0-9._-]+(?:/[A-Za-z0-9._-]+)+"
+"""``OWNER/NAME``; some hosts have groups between the two."""
+
 _CONTROL = re.compile("[\x00-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff]")
 _DRIVE = re.compile(r"[A-Za-z]:/")
 _SHOWS_ALL = re.compile(r"""[*.\[\]"]*""")

@@ -68,6 +68,7 @@ class Config:
     scan: Scan = field(default_factory=Scan)
     dashboard: Dashboard = field(default_factory=Dashboard)
     show_values: tuple[str, ...] = ()
+    repository: str = ""
 
     def ignores(self, stack_id: str) -> bool:
         """Tell whether the stack of this id gets no row and no preview."""
@@ -99,6 +100,7 @@ def config_from(file: str, keys: Keys, entries: tuple[Entry, ...]) -> Config:
         scan=Scan(unrelated=tuple(keys["scan"]["unrelated"]), log_diff=keys["scan"]["logDiff"]),
         dashboard=_dashboard(keys["dashboard"]),
         show_values=tuple(keys["dashboard"]["showValues"]),
+        repository=keys["repository"] or "",
     )
 
 

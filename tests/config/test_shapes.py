@@ -153,6 +153,7 @@ def documents(near: Loosen) -> st.SearchStrategy[dict[str, Any]]:
         stacks=near(st.lists(near(stack), max_size=3)),
         drift=near(keys(enabled=flag)),
         ignore=near(st.lists(near(ignored), max_size=2)),
+        repository=text("a/b", "a/b/c.d"),
         deploys=flag,
         tickers=tickers,
         scan=near(keys(unrelated=texts("docs/**", "a/"), logDiff=flag)),

@@ -171,9 +171,11 @@ def _notes(session: Session, saved: SavedSet, taken: Survey, pairing: Pairing) -
     notes.extend(session.target.left.unmatched(it for pair in pairing.pairs if (it := pair.live or pair.created)))
     if session.target.prune and not session.place.repository:
         notes.append(
-            "the repository has no name here, so prune uses another inventory than CI does. Before you deploy, set "
-            "GITHUB_REPOSITORY=OWNER/NAME or give --repository"
+            "the repository has no name, so prune can't tell its objects from those of another repo with this stack. "
+            "Before you deploy, set `repository: OWNER/NAME` in sluiceway.yaml"
         )
+        if _deletes(saved):
+            notes.append("the deletes on this row may be objects of another repo that was deployed without a name")
     notes.extend(_deletion_note(live) for live in taken.readings.live if live.deletion_time)
     notes.extend(
         f"{pair.created.address} deletes itself when it is done (ttlSecondsAfterFinished): from then on it is a create "

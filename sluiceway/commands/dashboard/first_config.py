@@ -17,6 +17,7 @@ from sluiceway.reports.words import visible
 _WIDTH = 118
 _MOST_NAMED = 6
 _HEAD = "# What Sluiceway previews and deploys. All keys: docs/configuration.md of Sluiceway.\n"
+_REPOSITORY = "# prune tells this repo's objects from those of other repos by this name. Spell it as GitHub does.\n"
 _NO_STACKS = """\
 # Nothing here looks like a stack. Declare one like this, in place of the line below:
 # stacks:
@@ -50,14 +51,15 @@ class _Dumper(yaml.SafeDumper):
 _Dumper.add_implicit_resolver("tag:yaml.org,2002:float", re.compile(r"[-+.0-9eEo]*[0-9.]$"), list("-+0123456789"))
 
 
-def config_text(proposals: Proposed) -> str:
+def config_text(proposals: Proposed, repository: str) -> str:
     """Return the file: the stacks with their options explained once, what is left out and why, and the settings."""
     kept = [(tool, one) for tool, one in proposals if not one.left_out]
     explained = _comment(dict.fromkeys(line for _tool, one in kept for line in one.explained))
     stacks = f"{explained}stacks:\n" + "\n".join(_entry(tool, one) for tool, one in kept) if kept else _NO_STACKS
     left_out = _comment(_left_out([one for _tool, one in proposals if one.left_out]))
     settings = _SETTINGS + textwrap.indent(yaml.safe_dump(list(USUAL)), "    ")
-    return "\n".join(filter(None, [_HEAD, stacks, left_out, settings]))
+    name = f"repository: {repository}\n" if repository else "# repository: OWNER/NAME\n"
+    return "\n".join(filter(None, [_HEAD, _REPOSITORY + name, stacks, left_out, settings]))
 
 
 def _entry(tool: str, proposal: Proposal) -> str:

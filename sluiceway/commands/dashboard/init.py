@@ -12,13 +12,14 @@ from pathlib import Path
 
 import yaml
 
-from sluiceway.checkout import default_branch, top_of
+from sluiceway.checkout import default_branch, origin_name, top_of
 from sluiceway.commands.copies import write_whole
 from sluiceway.commands.dashboard.first_config import config_text
 from sluiceway.commands.dashboard.proposing import Proposed, proposed
 from sluiceway.commands.output import Output
 from sluiceway.commands.settings import Exit, Settings, UsageProblem
 from sluiceway.config.file import NAMES
+from sluiceway.config.rules import REPOSITORY
 from sluiceway.reports.words import number, visible
 
 WORKFLOW = ".github/workflows/sluiceway.yml"
@@ -52,12 +53,15 @@ def run(settings: Settings, output: Output, *, force: bool, action: str | None) 
         raise UsageProblem(f"{' and '.join(NAMES)} are both there: keep one of the two")
     branch = default_branch(top) if top else None
     below = root.resolve().relative_to(top).as_posix() if top else "."
+    origin = origin_name(top) if top else ""
+    repository = origin if re.fullmatch(REPOSITORY, origin) else ""
     proposals = proposed(root)
     config = Target(root, next((name for name in NAMES if name in there), NAMES[0]))
     _write(
-        {config: config_text(proposals), workflow: workflow_text(action, branch or BRANCH, below)},
+        {config: config_text(proposals, repository), workflow: workflow_text(action, branch or BRANCH, below)},
     )
-    _tell(output, [config, workflow], proposals, named=action is not None, branch=branch)
+    _tell(output, [config, workflow], proposals, repository)
+    _tell_of_dashboard(output, workflow.shown, root, named=action is not None, branch=branch)
     return Exit.DONE
 
 
@@ -144,27 +148,27 @@ def _unwritten(path: Path, error: OSError) -> UsageProblem:
     return UsageProblem(f"{visible(str(path))} can't be written: {error.strerror}; nothing was written")
 
 
-def _tell(
-    output: Output,
-    targets: Sequence[Target],
-    proposals: Proposed,
-    *,
-    named: bool,
-    branch: str | None,
-) -> None:
+def _root_option(root: Path) -> str:
+    way = os.path.relpath(root)
+    return "" if way == "." else f" --root {shlex.quote(visible(way))}"
+
+
+def _tell(output: Output, targets: Sequence[Target], proposals: Proposed, repository: str) -> None:
     for target in targets:
         output.text(f"Wrote {target.shown}\n")
-    shown, workflow = (target.shown for target in targets)
-    unsure = f"Which branch is the default one can't be told here: if it isn't {BRANCH}, put its name in {workflow}."
-    root = os.path.relpath(targets[0].base)
-    at = "" if root == "." else f" --root {shlex.quote(visible(root))}"
+    shown, at = targets[0].shown, _root_option(targets[0].base)
     count = sum(not one.left_out for _tool, one in proposals)
     left_out = f"; {shown} says what was left out, and why" if count < len(proposals) else ""
     output.text(f"\n{number(count, 'stack')} found{left_out}.\n")
     first = "look through" if count else "declare your stacks in"
     output.text(f"Next: {first} {shown}, then run `sluiceway preview{at}`. It changes nothing.\n")
-    if any(one.options.get("prune") for _tool, one in proposals if not one.left_out):
-        output.text("Before you deploy from here, `export GITHUB_REPOSITORY=OWNER/NAME`: prune goes by that name.\n")
+    if not repository and any(one.options.get("prune") for _tool, one in proposals if not one.left_out):
+        output.text(f"Before you deploy, set `repository: OWNER/NAME` in {shown}: prune tells repos apart by it.\n")
+
+
+def _tell_of_dashboard(output: Output, workflow: str, root: Path, *, named: bool, branch: str | None) -> None:
+    unsure = f"Which branch is the default one can't be told here: if it isn't {BRANCH}, put its name in {workflow}."
+    at = _root_option(root)
     output.text("\nFor the dashboard on GitHub:\n")
     steps = [
         *([] if named else [f"In {workflow}, put the repository that holds Sluiceway's action in place of {ACTION}."]),

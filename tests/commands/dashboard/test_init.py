@@ -10,6 +10,7 @@ import yaml
 from sluiceway.commands.dashboard import init
 from sluiceway.commands.dashboard.init import ACTION, WORKFLOW, run, workflow_text
 from sluiceway.commands.output import Output
+from sluiceway.commands.project import open_project
 from sluiceway.commands.settings import Settings, UsageProblem
 from sluiceway.config.file import NAMES
 from sluiceway.discovery import Discovered, discover
@@ -294,3 +295,34 @@ def test_the_docs_name_each_permission() -> None:
     docs = (ROOT / "docs" / "dashboard.md").read_text("utf-8")
     for name, level in yaml.safe_load(workflow_text())["jobs"]["dashboard"]["permissions"].items():
         assert f"`{name}: {level}`" in docs
+
+
+@pytest.mark.parametrize(
+    ("url", "name"),
+    [
+        ("https://git.example/Octo/shop.git", "Octo/shop"),
+        ("https://me:CANARY@git.example/octo/shop/", "octo/shop"),
+        ("git@git.example:octo/shop.js.git", "octo/shop.js"),
+        ("ssh://git@git.example:22/octo/team/shop", "octo/team/shop"),
+        ("https://me:a/CANARY/b@git.example/octo/shop", ""),
+        ("https://git.example/octo/shop?token=CANARY", ""),
+        ("git@git.example:shop", ""),
+        ("file:///octo/shop", ""),
+        ("../shop", ""),
+    ],
+)
+def test_the_repo_is_named_after_its_origin(tmp_path: Path, url: str, name: str) -> None:
+    write(tmp_path, ".git/config", f'[remote "fork"]\n\turl = host:a/b\n[remote "origin"]\n\turl = {url}\n')
+    write(tmp_path, "k8s/all.yaml")
+    said = io.StringIO()
+    run(Settings(root=tmp_path), Output(said), force=False, action=None)
+    assert open_project(Settings(root=tmp_path, environ={})).place.repository == name
+    assert ("`repository: OWNER/NAME`" in said.getvalue()) == (not name)
+    assert "CANARY" not in said.getvalue() + (tmp_path / "sluiceway.yaml").read_text("utf-8")
+
+
+@pytest.mark.parametrize(("flag", "variable", "name"), [("a/b", "c/d", "a/b"), (None, "c/d", "c/d"), (None, "", "e/f")])
+def test_the_name_in_the_file_counts_last(tmp_path: Path, flag: str | None, variable: str, name: str) -> None:
+    write(tmp_path, "sluiceway.yaml", "repository: e/f\n")
+    settings = Settings(root=tmp_path, repository=flag, environ={"GITHUB_REPOSITORY": variable})
+    assert open_project(settings).place.repository == name
