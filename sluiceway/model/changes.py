@@ -70,6 +70,7 @@ class Change:
     common notation (record 0046). ``edits`` say the same for people; in drift, what was done outside the code.
     ``holders`` hold fields that change; with tracking ``import`` the object is taken over from them.
     ``unchecked``: the cluster could not dry-run the object yet.
+    ``only_stored``: a hook that this deploy does not run. A note says so too; it is neither hashed nor in the JSON.
     """
 
     address: str
@@ -84,6 +85,7 @@ class Change:
     holders: tuple[Holder, ...] = ()
     unchecked: bool = False
     edits: tuple[Edit, ...] = ()
+    only_stored: bool = False
 
     def __post_init__(self) -> None:
         """Refuse a change that cannot be one: misuse by an adapter, not a tool's output."""

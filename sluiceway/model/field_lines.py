@@ -64,6 +64,8 @@ def object_remarks(change: Change) -> Iterator[Remark]:
         yield "held by", _managers(of_no_field)
     if change.unchecked:
         yield "not checked yet", ""
+    if change.only_stored:
+        yield "a hook that this deploy does not run", ""
 
 
 def change_lines(change: Change) -> list[FieldLine]:

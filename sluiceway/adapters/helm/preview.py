@@ -1,7 +1,7 @@
 """The preview of a Helm stack: what a deploy would change (record 0069; ``spec/helm.md``)."""
 
 import hashlib
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.base import Preview, Workplace
@@ -73,7 +73,7 @@ def _row(session: Session, readings: Readings, merged: Merged, *, keep: bool) ->
             return hooked
         drawn = readings.drawn.notes(readings.event, readings.stored, readings.live, session.target.left)
         changes, notes = (
-            kinds.marked(with_holders(from_live(hooked.changes, ahead.held), ahead.held)),
+            kinds.marked(with_holders(from_live(_with_stored_hooks(hooked.changes, readings), ahead.held), ahead.held)),
             [*hooked.notes, *drawn, *ahead.notes(), *outlook.notes(session, readings, ahead), *notes],
         )
     return HelmPreview(
@@ -144,10 +144,20 @@ def _hooks(readings: Readings) -> Iterator[str]:
     turned = [it.address for it in readings.compared if it.op == "delete" and it.address in hooks]
     if turned:
         yield f"becomes a hook, and an upgrade deletes the object that the release had: {', '.join(turned)}"
-    changed = (it.after for it in readings.compared if it.op in ("create", "update"))
-    idle = [item.address for item in changed if item is not None and not item.made_by(readings.event)]
-    if idle:
+    if idle := _only_stored(readings):
         yield f"a hook that no {readings.event} runs: this deploy only stores it with the release ({', '.join(idle)})"
+
+
+def _only_stored(readings: Readings) -> list[str]:
+    """Return the addresses of the new and changed hooks that this deploy does not run."""
+    changed = (it.after for it in readings.compared if it.op in ("create", "update"))
+    return [item.address for item in changed if item is not None and not item.made_by(readings.event)]
+
+
+def _with_stored_hooks(changes: Iterable[Change], readings: Readings) -> Iterator[Change]:
+    """Yield the changes with those hooks marked, unless the deploy makes another object of the same name."""
+    idle = set(_only_stored(readings)) - {item.address for item in readings.items if item.made_by(readings.event)}
+    return (replace(it, only_stored=True) if it.address in idle and it.op != "delete" else it for it in changes)
 
 
 def _footprint(place: Workplace, items: Sequence[Item]) -> Footprint:

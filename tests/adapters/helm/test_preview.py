@@ -152,6 +152,7 @@ def test_a_hook_of_another_event_is_only_stored(scene: PreviewScene) -> None:
     assert row.notes == (
         "a hook that no upgrade runs: this deploy only stores it with the release (ConfigMap/shop/idle)",
     )
+    assert [it.name for it in row.diff.changes if it.only_stored] == ["shop/idle"]
     assert row.plan is not None
     assert row.plan.applied == ("ConfigMap/shop/a", "ConfigMap/shop/runs")
 
