@@ -46,6 +46,14 @@ OF_ANOTHER = "Give the chart's object another name, or take it out of one of the
 """The next step for one that is of another release."""
 
 
+def name_the_release(release: str, namespace: str) -> str:
+    """Return that step for a stack whose own release is not installed: most likely it means the other one."""
+    return (
+        f"If this stack is meant to deploy that release, set `release: {release}` and `namespace: {namespace}` in its "
+        f"options. For a second release beside it: {OF_ANOTHER[0].lower()}{OF_ANOTHER[1:]}"
+    )
+
+
 def by_hand(verb: str, objects: Iterable[LiveObject], *more: str) -> str:
     """Return the commands of kubectl that do something to objects, one for each namespace."""
     places: dict[str | None, list[str]] = {}

@@ -8,7 +8,7 @@ from sluiceway.adapters.helm.comparison import Compared
 from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import POLICY
 from sluiceway.adapters.helm.target import Target
-from sluiceway.adapters.kubernetes.helm_marks import LABEL, OF_ANOTHER, by_hand, hand_over, release_of
+from sluiceway.adapters.kubernetes.helm_marks import LABEL, OF_ANOTHER, by_hand, hand_over, name_the_release, release_of
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.patterns import NAME
 from sluiceway.model.reasons import Reason
@@ -30,7 +30,7 @@ def refusal(
             continue
         owner = _other_release(there, target)
         if owner and one.after is not None:
-            return _of_another(there, owner)
+            return _of_another(there, owner, installed=any(it.before for it in compared))
         if owner and not _is_kept(one, there):
             return _would_go(there, owner)
         marked = release_of(there) == (target.release, target.namespace) and at_path(there.tree, LABEL) == "Helm"
@@ -55,11 +55,11 @@ def _other_release(there: LiveObject, target: Target) -> str:
     return f"{namespace}/{release}" if not ours and all(re.fullmatch(NAME, it) for it in (release, namespace)) else ""
 
 
-def _of_another(there: LiveObject, owner: str) -> Reason:
+def _of_another(there: LiveObject, owner: str, *, installed: bool) -> Reason:
     return Reason(
         "tool-error",
         f"{there.kind} {there.name} is there already, and is not this release's: it belongs to the release {owner}",
-        OF_ANOTHER,
+        OF_ANOTHER if installed else name_the_release(*release_of(there)),
         names=_names(there, owner),
     )
 

@@ -12,12 +12,15 @@ from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.render import unchecked
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.kubernetes.ends import answered
-from sluiceway.adapters.kubernetes.helm_marks import HAND_OVER, release_of
+from sluiceway.adapters.kubernetes.helm_marks import HAND_OVER, OF_ANOTHER, name_the_release, release_of
 from sluiceway.model.reasons import Reason
 
 
 def of_an_install(session: Session, reason: Reason, way: Way) -> Reason:
     """Return why a render failed. Where such an object is why, render without the cluster to find the others."""
+    if reason.next_step == OF_ANOTHER:
+        namespace = reason.names.get("owner_namespace", session.target.namespace)
+        return replace(reason, next_step=name_the_release(reason.names["owner"], namespace))
     told = unchecked.capabilities(session, way) if reason.next_step.startswith(HAND_OVER) else None
     if not isinstance(told, Capabilities):
         return reason
