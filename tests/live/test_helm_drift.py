@@ -279,3 +279,23 @@ def test_a_persons_settings_of_the_plugin_change_nothing(shop: HelmRepo) -> None
     # A person's own diff is made with their own settings.
     assert "Deployment" not in shop.run("diff", "app").out
     assert "Deployment" in shop.run("diff", "app", HELM_DIFF_THREE_WAY_MERGE="true").out
+
+
+def test_drift_that_no_deploy_repairs_is_on_the_row(shop: HelmRepo) -> None:
+    def with_variable(**source: Any) -> Any:
+        made = deployment(replicas=0)
+        made["spec"]["template"]["spec"]["containers"][0]["env"] = [{"name": "P", **source}]
+        return made
+
+    shop.configure(shop.stack())
+    shop.chart(with_variable(valueFrom={"fieldRef": {"fieldPath": "metadata.name"}}), config_map("gone"))
+    shop.put_out()
+    shop.by_hand("set", "env", "deployment/web", f"P={CANARY}")
+    shop.by_hand("delete", "configmap", "gone")
+    row = shop.drift().row
+    gone, changed = row["drift"]
+    assert (row["driftChecked"], row.get("hash"), gone["op"]) == (True, None, "delete")
+    assert [it["manager"] for it in changed["holders"]] == ["kubectl-set"]
+
+    shop.chart(with_variable(value=CANARY), config_map("gone"))
+    assert shop.drift().row["hash"]

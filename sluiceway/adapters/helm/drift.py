@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm import outlook
+from sluiceway.adapters.helm import outlook, refused_repair
 from sluiceway.adapters.helm.joining import beyond, beyond_lines, joined, with_holders
 from sluiceway.adapters.helm.live.forecast import Forecast, forecast
 from sluiceway.adapters.helm.plugin import three_way
@@ -37,7 +37,7 @@ def drift(place: Workplace, preview: HelmPreview) -> DriftFound | Failure:
     if isinstance(ours, Reason):
         return Failure(ours)
     if isinstance(found, Failure):
-        return replace(found, notes=tuple(_maybe_why(ours)))
+        return refused_repair.drift(found, ours)
     found = _with_ours(session, readings, ours, found, changes)
     if isinstance(found, Failure) or not found.drift:
         return found
@@ -69,11 +69,6 @@ def _with_ours(
 def _shifted(outside: Sequence[Change], changes: Sequence[Change]) -> Iterator[Change]:
     """Yield the drift whose paths the code changes only because it puts another item at that index."""
     return beyond_lines(beyond(outside, list(beyond(outside, changes))), changes)
-
-
-def _maybe_why(ours: Forecast) -> Iterator[str]:
-    if drifted := joined(ours.outside, ours.unseen, ours.conflicts):
-        yield f"changed outside the code; if the cluster refuses the chart for that, undo it by hand: {told(drifted)}"
 
 
 def _not_repaired(session: Session, readings: Readings, lasting: Sequence[Change]) -> Iterator[str]:

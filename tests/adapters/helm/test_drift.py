@@ -90,6 +90,17 @@ def test_an_object_that_only_our_reading_knows_to_be_new_is_no_drift(scene: Drif
     assert scene.drift() == []
 
 
+def test_what_the_server_changes_along_with_another_field_is_no_drift(scene: DriftScene) -> None:
+    def agent(count: str, account: str) -> Tree:
+        tree = made("DaemonSet", api_version="apps/v1", spec={"serviceAccountName": account, "serviceAccount": account})
+        tree["metadata"]["annotations"] = {"deprecated.daemonset.template.generation": count}
+        return tree
+
+    scene.release = [made("DaemonSet", api_version="apps/v1", spec={"serviceAccountName": "code"})]
+    scene.moves(agent("1", "hand"), agent("2", "code"), "spec.serviceAccountName")
+    assert [it.changed_keys for it in scene.drift()] == [("spec.serviceAccountName",)]
+
+
 def test_a_path_that_only_the_three_way_diff_changes_is_drift(scene: DriftScene) -> None:
     scene.moves(config("a", k="hand"), OLD, "data.k")
     assert scene.drift() == [with_line("data.k")]

@@ -9,21 +9,24 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm import manifests, refused_repair
+from sluiceway.adapters.helm.commands import Way
 from sluiceway.adapters.helm.comparison import compare
 from sluiceway.adapters.helm.deploying.ending import Standing
 from sluiceway.adapters.helm.deploying.last_look import last_look
-from sluiceway.adapters.helm.live import lookup
+from sluiceway.adapters.helm.live import lookup, unmarked
 from sluiceway.adapters.helm.live.forecast import forecast, told
 from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.plan import HelmPlan
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored.history import History
 from sluiceway.adapters.helm.stored.method import Method
+from sluiceway.adapters.kubernetes.helm_marks import OF_ANOTHER
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.stated_fields import beside
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason
+from sluiceway.model.results import DriftFound, Failure
 from tests.adapters.helm.answering import LOOKUP, printed, world
 from tests.adapters.helm.made import OURS, Tree, config, kept, made, manifest
 
@@ -89,6 +92,41 @@ def test_what_is_not_the_releases_is_neither_taken_nor_deleted(session: Session)
     assert "kubectl label configmap/a" in seen(session, None, config(), there(config(), marks={})).next_step
     for before, after in ((None, config()), (config(), config(a="b")), (config(), None)):
         assert "belongs to the release mall/web" in seen(session, before, after, other).what
+
+
+def test_only_a_stack_without_a_release_is_told_to_name_the_other_one(session: Session) -> None:
+    other = there(config(), marks={**OURS, "meta.helm.sh/release-namespace": "mall"})
+    assert "set `release: web` and `namespace: mall`" in seen(session, None, config(), other).next_step
+    assert seen(session, config(), config(a="b"), other).next_step == OF_ANOTHER
+    of_helm = Reason("tool-error", "", OF_ANOTHER, names={"owner": "old"})
+    assert "set `release: old` and `namespace: shop`" in unmarked.of_an_install(session, of_helm, Way()).next_step
+
+
+@BOTH
+def test_a_default_that_the_chart_begins_to_change_was_changed_by_nobody(session: Session, server_side: bool) -> None:
+    live = there(workload(revisionHistoryLimit=10), helm="spec.paused")
+    after = workload(revisionHistoryLimit=3, minReadySeconds=5)
+    assert seen(session, workload(minReadySeconds=0), after, live, server_side).outside == ()
+    taken_out = seen(session, after, after, live, server_side)
+    assert lines(taken_out.outside) == ["update spec.minReadySeconds spec.revisionHistoryLimit"]
+
+
+@BOTH
+def test_drift_for_which_the_cluster_refuses_the_chart_has_its_holder(session: Session, server_side: bool) -> None:
+    chart, by_hand = (made("Service", spec={"ports": [{"name": "http", "port": port}]}) for port in (80, 81))
+    live = there(by_hand, hand='spec.ports.k:{"port":81}.port spec.ports.k:{"port":81}.name')
+    ours = seen(session, chart, chart, live, server_side)
+    found, of_another = (
+        refused_repair.drift(
+            Failure(Reason("tool-error", "", "", names={"kind": "Service", "object": name, "field": "spec"})), ours
+        )
+        for name in "ab"
+    )
+    assert isinstance(of_another, Failure)
+    assert isinstance(found, DriftFound)
+    assert not found.repairable
+    assert [it.op for it in found.drift[0].edits] == ["remove", "add"]
+    assert [(it.manager, edit.op) for it in found.drift[0].holders for edit in it.edits] == [(HAND, "add")]
 
 
 def test_keep_is_read_from_the_live_object(session: Session) -> None:

@@ -76,12 +76,16 @@ class Applying:
         if self.built_in and all(it.holders and not others(it.holders) for it in self.differing):
             return []
         stored = {it.there for it in self._stored if it.alike}
-        lacking = {_shape(it) for it in self._stored if it.live is MISSING}
+        lacking = {_shape(it) for it in self._stored if it.live is MISSING and not it.alike}
         found = (
             it for it in self.differing if (_shape(it) in lacking if it.live is MISSING else it.there not in stored)
         )
-        found = (it for it in found if not self._is_left_over(it))
+        found = (it for it in found if not self._is_left_over(it) and not self._is_a_default(it))
         return [it for it in found if others(it.holders) or not it.holders or self.is_left_by_helm(it)]
+
+    def _is_a_default(self, one: Field) -> bool:
+        """Tell whether the cluster filled in a value: nobody holds it, and the release stated none in its place."""
+        return one.live is not MISSING and not one.holders and one.there not in self._overwritten
 
     @property
     def put_back(self) -> list[Field]:
@@ -143,7 +147,7 @@ class Applying:
         """The fields that the chart drops and the object keeps."""
         if not self._others and not self.live.is_secret:
             return []
-        dropped = [it for it in self._stored if it.there not in self._stated and MISSING not in (it.live, it.stated)]
+        dropped = [it for it in self._stored if it.there not in self.stated and MISSING not in (it.live, it.stated)]
         return [
             it for it in dropped if self._as_string_data(self.before, it) or (others(it.holders) and self.server_side())
         ]
@@ -170,12 +174,12 @@ class Applying:
             it.there[:length] for it in self._stored if it.stated is not None for length in range(len(it.there) + 1)
         }
         nulls = {it.there for it in self._fields if it.stated is None and it.has_parts}
-        going = (before - self._stated - _HELMS_OWN) | (nulls if self.built_in else nulls & before)
+        going = (before - self.stated - _HELMS_OWN) | (nulls if self.built_in else nulls & before)
         if self.live.is_secret:  # the patch knows nothing of stringData
             had = self.before is not None and "data" in self.before.tree
             going = going | {_DATA} if self.after.tree.get("data", None if had else {}) is None else going - {_DATA}
         held = (path for entry in self._others if going for path in Held.of(entry, self.live).leaves)
-        theirs = (path for path in held if path not in before and path not in self._stated and not self.leaves(path))
+        theirs = (path for path in held if path not in before and path not in self.stated and not self.leaves(path))
         found = [path for path in theirs if covers(going, path)]
         return [] if found and self.server_side() else found
 
@@ -192,7 +196,7 @@ class Applying:
         if not self._others:
             return False
         by_hand = any(not it.alike and it.stated not in (None, MISSING) and others(it.holders) for it in self._stored)
-        return by_hand and not self.differing and all(it.there in self._stated for it in self._stored)
+        return by_hand and not self.differing and all(it.there in self.stated for it in self._stored)
 
     @property
     def shared(self) -> list[Field]:
@@ -242,7 +246,7 @@ class Applying:
         return self._beside(self.after)
 
     @cached_property
-    def _stated(self) -> set[Path]:
+    def stated(self) -> set[Path]:
         """Every node of the live object that the chart states, or passes through."""
         return {("metadata",), *(it.there[:length] for it in self._fields for length in range(len(it.there) + 1)), ()}
 

@@ -9,6 +9,7 @@ from sluiceway.adapters.helm.live import claims, ownership
 from sluiceway.adapters.helm.live.applying import REPLICAS, Applying
 from sluiceway.adapters.helm.live.field_changes import setting, taken_over
 from sluiceway.adapters.helm.live.lookup import Live, Named
+from sluiceway.adapters.helm.live.stand_ins import stand_ins
 from sluiceway.adapters.helm.manifests import POLICY
 from sluiceway.adapters.helm.plugin.merge import changed
 from sluiceway.adapters.helm.render.drawn import MARK
@@ -42,6 +43,8 @@ class Forecast:
     """What else was changed outside the code, and a deploy puts back."""
     unseen: tuple[Change, ...] = ()
     """What is not as the release has it where the diff plugin is blind: custom resources, items with one key."""
+    in_the_way: tuple[Change, ...] = ()
+    """What somebody put in place of a field of the chart, and no deploy takes out."""
     spared: tuple[Change, ...] = ()
     """What the plugin takes for drift, and the chart says nothing of."""
     lost_by_rollback: tuple[str, ...] = ()
@@ -97,6 +100,7 @@ def forecast(session: Session, compared: Sequence[Compared], live: Live, method:
             conflicts=_each(own, lambda it: it.conflicts, shows),
             outside=_each(own, lambda it: it.put_back, shows),
             unseen=_each(own, lambda it: [one for one in it.outside if it.is_unseen(one)], shows),
+            in_the_way=_each(own, stand_ins),
             spared=_each(own, lambda it: it.spared),
             lost_by_rollback=tuple(it.after.address for it in own if (back := it.undone) and back.wiped),
         )

@@ -16,16 +16,18 @@ from sluiceway.adapters.helm.plugin.structured import Entry
 from sluiceway.adapters.helm.readings import Readings
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.kubernetes import fold
+from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.edits import Edits
 from sluiceway.adapters.kubernetes.ends import answered
 from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, LeftFields
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
+from sluiceway.adapters.kubernetes.scopes import is_built_in
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.paths import Path, is_within, write_path
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import DriftFound, Failure
-from sluiceway.model.trees import changed_paths
+from sluiceway.model.trees import MISSING, at_path, changed_paths
 from sluiceway.processes import Outcome, Running
 
 _OF_A_HOOK = {"metadata.annotations", f'metadata.annotations["{HOOK}"]'}
@@ -140,7 +142,9 @@ def _drifted(checked: Checked, address: str, of_the_code: Change | None) -> Chan
     paths = [
         path
         for path in _paths(live, sides, tree)
-        if not left.cover(path) and not _explained(path, seen, plain, sides, of_the_code)
+        if not left.cover(path)
+        and not _follows(path, sides, tree)
+        and not _explained(path, seen, plain, sides, of_the_code)
     ]
     there = checked.cluster.get(Named.of(stored[-1].object)) if stored else None
     return _with_lines(fold.update(seen, {}, paths, lambda _path: False), there or seen, sides) if paths else None
@@ -162,6 +166,16 @@ def _paths(live: Entry | None, sides: ObjectSides | None, stored: Mapping[str, A
     printed = [resolve(it.path, it.field, before, after) for it in live.fields] if live is not None else []
     told = [path for path in printed if any(path == found[: len(path)] for found in differing)]
     return [*told, *(path for path in differing if not covers(told, path))]
+
+
+def _follows(path: Path, sides: ObjectSides | None, stored: Mapping[str, Any]) -> bool:
+    """Tell whether the API server changes a field along with another one: a counter, the defaults of a new type."""
+    if sides is None or not is_built_in(sides.object.group) or at_path(stored, path) is not MISSING:
+        return False
+    if path[-1] != "nodePort" and any(isinstance(step, int) for step in path):
+        return False  # a deploy may write the list as a whole, over what somebody added
+    having = [side for side in (sides.before, sides.after) if at_path(side, path) not in (MISSING, {}, [])]
+    return bool(having) and all(is_filled_in(side, path) for side in having)
 
 
 def _unset(live: Any, stored: Any) -> Any:
