@@ -357,7 +357,7 @@ def test_the_tour_needs_no_tool(root: Path) -> None:
     assert "DELETE" in ended.stdout
     assert "by kubectl (Update, subresource scale" in ended.stdout
     assert "Secret shop/credentials\n              ~ data\n" in ended.stdout
-    assert "FAILED " in ended.stdout
+    assert "another field manager holds" in ended.stdout
     assert sorted(path.name for path in root.iterdir()) == ["db", "tmp", "web"]
 
 

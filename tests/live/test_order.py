@@ -70,7 +70,9 @@ def test_a_whole_application_goes_out_at_once(repo, widgets):
     assert applies(repo.put_out()) == 1
 
 
-@pytest.mark.parametrize("how", ["a field", "a word", "a version", "another version", "client-side"])
+@pytest.mark.parametrize(
+    "how", ["a field", "a word", "a version", "a version with a field", "a default", "client-side"]
+)
 def test_objects_that_use_what_their_definition_gets_are_updates(repo, widgets, how):
     keyed = {"type": "array", "items": PART, "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["name"]}
     mode = {**TEXT, "enum": ["slow"]}
@@ -103,6 +105,11 @@ def test_objects_that_use_what_their_definition_gets_are_updates(repo, widgets, 
         versions.append({**deepcopy(versions[0]), "name": "v2"})
         versions[0] |= {"storage": False, "served": how == "a version"}
         gear["apiVersion"] = f"{widgets['spec']['group']}/v2"
+        if "field" in how:
+            fields(widgets, **declared, b=TEXT)
+            spec["b"] = CANARY
+    elif how == "a default":
+        declared["b"] = {**TEXT, "default": CANARY}
     else:
         declared["b"], spec["b"] = PART, {"name": CANARY}
     del spec["gone"]
@@ -118,16 +125,16 @@ def test_objects_that_use_what_their_definition_gets_are_updates(repo, widgets, 
     assert repo.preview().row["state"] == "in-sync"
 
 
-def test_a_version_that_an_object_was_written_in_is_not_dropped(repo, widgets):
+def test_the_version_that_an_object_was_written_in_can_go(repo, widgets):
     (stored,) = widgets["spec"]["versions"]
     repo.only()
     for version in ("v2", "v3"):
         widgets["spec"]["versions"] = [stored, {**deepcopy(stored), "name": version, "storage": False}]
         gear = widget(widgets, apiVersion=f"{widgets['spec']['group']}/{version}", spec={"a": 1})
         repo.write("app/all.yaml", documents(widgets, gear))
-        seen = repo.put_out() if version == "v2" else repo.preview()
+        repo.put_out()
 
-    assert seen.row["reason"]["names"]["version"].endswith("/v2")
+    assert repo.preview().row["state"] == "in-sync"
 
 
 def test_a_role_goes_before_its_binding_for_who_may_not_bind_any_role(repo):

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from sluiceway.adapters.kubectl.target import Target
+from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.quoting import Quoted
 from sluiceway.adapters.kubernetes.sealing import KEY_OBJECT
 from sluiceway.adapters.kubernetes.secrets import QUOTES
@@ -217,6 +218,14 @@ class Commands:
             str(self.alone),
         )  # fmt: skip
         return replace(command, tried=True, newer=command.argv)
+
+    def patch(self, live: LiveObject, patch: str) -> Command:
+        """Change an object by a JSON patch that holds no value."""
+        named = f"{live.kind}.{live.api_version.rpartition('/')[2]}.{live.group}/{live.name}"
+        where = (f"--namespace={live.namespace}",) if live.namespace else ()
+        return self._command(
+            "patch", named, *self.target.context_flags(), *where, "--type=json", f"--patch={patch}", writes=True
+        )
 
     def delete(self, *, namespaced: bool) -> Command:
         """Delete what the prune file names."""

@@ -27,7 +27,7 @@ webhook, a manifest) that may look like another such line: so every pattern is m
 several errors none has ``error: `` before it."""
 
 _TYPES = "string|numeric|boolean|list|map"
-_WRONG_TYPE = (
+WRONG_TYPE = (
     "Put text in quotes where it looks like a number, `true` or `yes`, and leave them out for a number or boolean."
 )
 
@@ -60,6 +60,13 @@ CRASHED = Pattern(
     r"panic: runtime error: (?s:.){1,2000}?/cmd/diff\.",
     "it crashed, as it does where the cluster answers a new object with a conflict",
     "`kubectl apply --server-side --dry-run=server` of the manifests says which one, and why.",
+)
+
+SAME_NODE_PORT = Pattern(
+    None,
+    r"<server>duplicate nodePort: ",
+    "two ports of one Service would have the same nodePort",
+    "Give each its own. A port that the cluster has under another number counts too.",
 )
 
 _PATTERNS = (
@@ -98,7 +105,7 @@ _PATTERNS = (
         rf"<refused>(?<!Kind=Secret\)): (?:errors:\n  )?\.(?P<field>(?:[A-Za-z0-9_./-]|{KEYS}){{1,300}}): "
         rf"expected (?P<expected>{_TYPES})\b",
         "{field} of {kind} {object} is not of the type {expected}",
-        _WRONG_TYPE,
+        WRONG_TYPE,
     ),
     Pattern(
         None,
@@ -117,7 +124,7 @@ _PATTERNS = (
         r"<denies>unable to decode <path>: json: cannot unmarshal [a-z]{1,20} into Go struct field "
         r"(?:[A-Za-z]{1,80}\.)?(?P<field>metadata\.[A-Za-z.]{1,80}) of type (?P<expected>[a-z]{1,20})\b",
         "a value in {field} is not of the type {expected}",
-        _WRONG_TYPE,
+        WRONG_TYPE,
     ),
     Pattern(
         "denied",
@@ -151,6 +158,20 @@ _PATTERNS = (
         "the server of a part of the cluster's API does not answer",
         "`kubectl get apiservices` tells which. Preview again when it is available.",
     ),
+    Pattern(
+        None,
+        r"<server>failed to prune fields: failed to convert merged object to last applied version: ",
+        "an object moves to another apiVersion and has a field that its old version lacks",
+        "Deploy it in the new version without that field first, then add the field.",
+    ),
+    Pattern(
+        None,
+        r"<server>failed to create typed live object \((?:<name>)?/(?P<object><name>); [^,\n]{1,200}, "
+        r"Kind=(?P<kind><name>)\)",
+        "{kind} {object}, as the cluster has it, does not fit the schema of its kind any more",
+        "Correct the field whose type changed with `kubectl edit`: no apply can.",
+    ),
+    SAME_NODE_PORT,
     CRASHED,
     *ACCESS,
     Pattern(

@@ -8,6 +8,7 @@ from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.order.needs import expecting
 from sluiceway.adapters.kubectl.readings import RETAKES, Readings, Taken, take
 from sluiceway.adapters.kubectl.session import Session
+from sluiceway.adapters.kubernetes import definitions
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 
@@ -30,19 +31,25 @@ class Survey:
 
 
 def survey(session: Session, manifests: tuple[Manifest, ...], inventory: str) -> Survey | Failure:
-    """Read the cluster for the written set. Only where that fails is more asked than a diff and the live objects."""
+    """Read the cluster for the written set. For most sets that is one diff and one read of the live objects."""
     taken = _agreed(expecting(session, manifests), manifests, inventory)
-    if not isinstance(taken, Failure):
-        return Survey(session, taken.readings, taken.notes)
-    from sluiceway.adapters.kubectl.order.split import split_set  # noqa: PLC0415 - rare, and it needs a lot
-
-    split = split_set(session, manifests, taken)
-    if isinstance(split, Failure):
-        return _around_clashes(session, manifests, inventory, split)
+    split = _split(session, manifests, taken)
+    if split is None or isinstance(split, Failure):
+        return split or _around_clashes(session, manifests, inventory, taken)
     rest = _around_clashes(split.session, split.checked, inventory, _agreed(split.session, split.checked, inventory))
     if isinstance(rest, Failure):
         return rest
     return replace(rest, readings=split.completed(rest.readings), notes=(split.note, *rest.notes), split=split)
+
+
+def _split(session: Session, manifests: tuple[Manifest, ...], taken: Taken | Failure) -> "Split | Failure | None":
+    if isinstance(taken, Taken) and not definitions.by_kind(diff.live for diff in taken.readings.diffs):
+        return None
+    from sluiceway.adapters.kubectl.order.split import is_outdated, split_set  # noqa: PLC0415 - rare, and needs a lot
+
+    if isinstance(taken, Failure):
+        return split_set(session, manifests, taken)
+    return split_set(session, manifests, None) if is_outdated(session, manifests, taken.readings) else None
 
 
 def _around_clashes(

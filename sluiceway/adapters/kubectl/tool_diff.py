@@ -30,9 +30,9 @@ def _shown(session: Session, saved: SavedSet) -> ToolDiff | Failure:
     if not manifests and saved.stock is None:
         return ToolDiff(differs=False)
     result = _of_set(expecting(session, manifests), manifests)
-    split = split_set(session, manifests, result) if isinstance(result, Failure) else result
+    split = split_set(session, manifests, result) if isinstance(result, Failure) else None
     if not isinstance(split, Split):
-        return split
+        return split or result
     names = listed([at for at, diff in split.unchecked.items() if not is_inventory(diff.either, saved.inventory)])
     if names:
         session.place.warn(f"left out, because the cluster can't check it before a part of the set is there: {names}")

@@ -5,10 +5,15 @@ from typing import Any
 
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping, text
 from sluiceway.model.paths import Path, write_path
+from sluiceway.model.trees import Float
 
 API_VERSION, KIND = "apiextensions.k8s.io/v1", "CustomResourceDefinition"
 
 _OF_EVERY_OBJECT = ("apiVersion", "kind", "metadata")
+_NUMBERS = (int, float, Float)
+_TYPES: dict[str, tuple[type, ...]] = {
+    "array": (list,), "boolean": (bool,), "integer": _NUMBERS, "number": _NUMBERS, "object": (dict,), "string": (str,),
+}  # fmt: skip
 _BELOW = ("items", "additionalProperties")
 _NO_RULES = ("properties", "description", *_BELOW)
 
@@ -32,11 +37,17 @@ def versions(definition: LiveObject) -> dict[str, Tree]:
 
 def schemas(definition: LiveObject) -> dict[str, Tree]:
     """Return the schema of each apiVersion that is served."""
-    return {
-        name: mapping(mapping(version.get("schema")).get("openAPIV3Schema"))
-        for name, version in versions(definition).items()
-        if version.get("served")
-    }
+    return {name: _schema(version) for name, version in versions(definition).items() if version.get("served")}
+
+
+def stored_version(definition: LiveObject) -> str:
+    """Return the apiVersion in which objects are stored."""
+    return next((name for name, version in versions(definition).items() if version.get("storage")), "")
+
+
+def has_webhook(definition: LiveObject) -> bool:
+    """Tell whether a webhook converts between the versions; without one only the apiVersion changes."""
+    return bool(mapping(_spec(definition).get("conversion")).get("strategy") == "Webhook")
 
 
 def is_of_the_cluster(definition: LiveObject) -> bool:
@@ -60,30 +71,47 @@ def likely_names(group: str, kind: str) -> list[str]:
 
 def misfits(custom: LiveObject, definition: LiveObject) -> dict[Path, bool]:
     """Return where an object has what a definition does not list: True for a field, False for a word of an enum."""
-    schema = schemas(definition).get(custom.api_version)
-    return dict(_misfits(dict(custom.tree), schema, ())) if schema else {}
+    return {
+        path: schema is None
+        for path, node, schema in _nodes(custom, schemas(definition).get(custom.api_version))
+        if schema is None or (isinstance(node, str) and schema.get("enum") and node not in items(schema["enum"]))
+    }
 
 
-def undeclared(custom: LiveObject, definition: LiveObject) -> list[Path]:
-    """Return the fields of an object that a definition does not declare."""
-    return [path for path, is_field in misfits(custom, definition).items() if is_field]
+def undeclared(custom: LiveObject, definition: LiveObject, api_version: str = "") -> list[Path]:
+    """Return the fields of an object that a definition does not declare at a version, by default the object's."""
+    of_version = _schema(versions(definition).get(api_version or custom.api_version))
+    return [path for path, _, schema in _nodes(custom, of_version) if schema is None]
 
 
-def _misfits(node: Any, schema: Tree, path: Path) -> Iterator[tuple[Path, bool]]:
-    if isinstance(node, str) and schema.get("enum") and node not in items(schema["enum"]):
-        yield path, False
+def mistyped(custom: LiveObject, definition: LiveObject, api_version: str) -> list[Path]:
+    """Return the fields of an object that a definition declares with another type at a version."""
+    return [
+        path
+        for path, node, schema in _nodes(custom, schemas(definition).get(api_version))
+        if schema and node is not None and type(node) not in _TYPES.get(text(schema.get("type")), (type(node),))
+    ]
+
+
+def _nodes(custom: LiveObject, schema: Tree | None) -> Iterable[tuple[Path, Any, Tree | None]]:
+    return _with_schemas(dict(custom.tree), schema, ()) if schema else ()
+
+
+def _with_schemas(node: Any, schema: Tree, path: Path) -> Iterator[tuple[Path, Any, Tree | None]]:
+    """Yield each node with its schema; None for a field that must have one and has none."""
+    yield path, node, schema
     if schema.get("items"):
         for number, child in enumerate(items(node)):
-            yield from _misfits(child, mapping(schema["items"]), (*path, number))
+            yield from _with_schemas(child, mapping(schema["items"]), (*path, number))
     whole = not path or schema.get("x-kubernetes-embedded-resource")
     for key, child in mapping(node).items():
         if child is None or (whole and key in _OF_EVERY_OBJECT):
             continue
         below = mapping(schema.get("properties")).get(key, schema.get("additionalProperties"))
         if isinstance(below, dict):
-            yield from _misfits(child, below, (*path, key))
+            yield from _with_schemas(child, below, (*path, key))
         elif not below and not schema.get("x-kubernetes-preserve-unknown-fields"):
-            yield (*path, key), True
+            yield (*path, key), child, None
 
 
 def differences(one: LiveObject, other: LiveObject) -> list[str]:
@@ -115,6 +143,10 @@ def _rules(schema: Tree) -> Tree:
     """Return what a schema says of its own field. An API server leaves out what is false or empty."""
     said = {key: rule for key, rule in schema.items() if key not in _NO_RULES and rule is not None}
     return {key: rule for key, rule in said.items() if rule or key == "default" or type(rule) is int}
+
+
+def _schema(version: Tree | None) -> Tree:
+    return mapping(mapping(mapping(version).get("schema")).get("openAPIV3Schema"))
 
 
 def _spec(definition: LiveObject) -> Tree:

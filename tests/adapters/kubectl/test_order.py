@@ -6,6 +6,7 @@ import pytest
 
 from sluiceway.adapters.kubectl import documents
 from sluiceway.adapters.kubectl.order.forecast import applied
+from sluiceway.adapters.kubectl.order.misfits import misfit
 from sluiceway.adapters.kubectl.order.needs import Needs
 from sluiceway.adapters.kubectl.rendered import from_kustomize
 from sluiceway.adapters.kubernetes.objects import LiveObject
@@ -104,3 +105,26 @@ def test_the_forecast_of_an_apply(schema, live, held, stated, after):
         ).tree["spec"],
         after,
     )
+
+
+@pytest.mark.parametrize(
+    ("stated", "live", "strategy", "said"),
+    [
+        ({"a": 1}, {"a": 2.0, "gone": 1}, "None", None),
+        ({"c": 1}, {}, "None", "has the field spec.c"),
+        ({"a": True}, {}, "None", "another type in spec.a"),
+        ({"b": 1}, {}, "None", "would lose spec.b"),
+        ({"a": 1}, {"a": "1"}, "None", "spec.a in the cluster with the old type"),
+        ({"b": 1}, {"a": "1"}, "Webhook", "last written as example.com/v0"),
+    ],
+)
+def test_what_no_order_mends(stated, live, strategy, said):
+    kind = definition(spec={"properties": {"a": {"type": "integer"}, "b": {}}}).tree
+    (stored,) = definition(spec={"properties": {"a": {}}}).tree["spec"]["versions"]
+    kind["spec"]["versions"].append({**stored, "name": "v2", "storage": True})
+    kind["spec"]["conversion"] = {"strategy": strategy}
+    there = LiveObject({"metadata": {"managedFields": [{"apiVersion": "example.com/v0"}]}, "spec": live})
+
+    reason = misfit(manifest("Gear", "g", "example.com/v1", spec=stated), there, LiveObject(kind))
+
+    assert said in reason.what if said else reason is None

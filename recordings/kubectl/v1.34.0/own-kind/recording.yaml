@@ -243,21 +243,6 @@ steps:
     stdout: upgrade/5-get.stdout
   - argv:
     - kubectl
-    - apply
-    - --server-side
-    - --dry-run=server
-    - --namespace=shop
-    - --force-conflicts
-    - -f
-    - <tmp>/part.yaml
-    cwd: <root>/platform
-    env:
-      KUBERC: 'off'
-      TMPDIR: <tmp>
-    exit: 1
-    stderr: upgrade/6-apply.stderr
-  - argv:
-    - kubectl
     - get
     - --namespace=shop
     - --ignore-not-found
@@ -270,7 +255,7 @@ steps:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 0
-    stdout: upgrade/7-get.stdout
+    stdout: upgrade/6-get.stdout
   - argv:
     - kubectl
     - diff
@@ -284,7 +269,7 @@ steps:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 1
-    stdout: upgrade/8-diff.stdout
+    stdout: upgrade/7-diff.stdout
   - argv:
     - kubectl
     - get
@@ -301,7 +286,7 @@ steps:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 0
-    stdout: upgrade/9-get.stdout
+    stdout: upgrade/8-get.stdout
   - argv:
     - kubectl
     - apply
@@ -314,7 +299,7 @@ steps:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 0
-    stdout: upgrade/10-apply.stdout
+    stdout: upgrade/9-apply.stdout
   - argv:
     - kubectl
     - diff
@@ -328,7 +313,7 @@ steps:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 1
-    stdout: upgrade/11-diff.stdout
+    stdout: upgrade/10-diff.stdout
   - argv:
     - kubectl
     - apply
@@ -341,7 +326,7 @@ steps:
       KUBERC: 'off'
       TMPDIR: <tmp>
     exit: 0
-    stdout: upgrade/12-apply.stdout
+    stdout: upgrade/11-apply.stdout
 - name: after
   does: preview
   commands:

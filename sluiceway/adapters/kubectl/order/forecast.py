@@ -8,14 +8,15 @@ from typing import Any
 
 from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.ownership.holding import migrates
+from sluiceway.adapters.kubectl.pairing import Pair
 from sluiceway.adapters.kubectl.target import DEFAULT_MANAGER
 from sluiceway.adapters.kubernetes import definitions
 from sluiceway.adapters.kubernetes.field_sets import compare, hashable
 from sluiceway.adapters.kubernetes.fold import LAST_APPLIED, LAST_APPLIED_PATH, comparable, was_applied
-from sluiceway.adapters.kubernetes.managed_fields import Held, entries_of
+from sluiceway.adapters.kubernetes.managed_fields import Held, UnreadableFields, entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import MISSING, Float, without_paths
+from sluiceway.model.trees import MISSING, Float, same, without_paths
 
 _LIST_TYPE, _KEYS = "x-kubernetes-list-type", "x-kubernetes-list-map-keys"
 _METADATA = {"properties": {"finalizers": {_LIST_TYPE: "set"}, "ownerReferences": {_LIST_TYPE: "map", _KEYS: ["uid"]}}}
@@ -37,6 +38,16 @@ def applied(manifest: Manifest, live: LiveObject, definition: LiveObject | None,
     if was_applied(live) and manager == DEFAULT_MANAGER:  # the server writes it anew
         tree = _merged(tree, {"metadata": {"annotations": {LAST_APPLIED: ""}}}, {})
     return LiveObject(tree)
+
+
+def depends_on_schema(pair: Pair, old: LiveObject, new: LiveObject, manager: str) -> bool:
+    """Tell whether an object that is there ends up otherwise under the new definition: a default, a dropped field."""
+    if pair.live is None or pair.manifest.api_version not in definitions.schemas(old):
+        return False
+    try:
+        return not same(*(applied(pair.manifest, pair.live, each, manager).tree for each in (old, new)))
+    except UnreadableFields:
+        return True
 
 
 def _let_go(manifest: Manifest, live: LiveObject, manager: str) -> Iterator[Path]:

@@ -85,7 +85,7 @@ def expecting(session: Session, manifests: Iterable[Manifest]) -> Session:
         if manifest.kind == definitions.KIND:
             _, kind = definitions.defined(LiveObject(manifest.tree))
             words += [f'no matches for kind "{kind}"', "ensure CRDs are installed first", f" {manifest.name} "]
-            words += [f"Kind={kind}): errors:", ": field not declared in schema"]
+            words += [f"Kind={kind}): ", "  .spec."]
         else:
             words += [f'"{manifest.name}" not found', f"with name {manifest.name} was found"]
     return replace(session, commands=replace(session.commands, expected=tuple(dict.fromkeys(words))))

@@ -1,18 +1,20 @@
-"""A set whose diff failed, split into what the cluster can check now and what waits for an earlier apply."""
+"""A set, split into what the cluster can check now and what waits for an earlier apply."""
 
 from dataclasses import dataclass, replace
 
 from sluiceway.adapters.kubectl.answers import read_stream
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.live_set import read_named
-from sluiceway.adapters.kubectl.order import forecast
+from sluiceway.adapters.kubectl.order.forecast import applied, depends_on_schema
 from sluiceway.adapters.kubectl.order.lacking import Lacking
-from sluiceway.adapters.kubectl.order.needs import is_namespace
-from sluiceway.adapters.kubectl.order.waiting import stranded, waiting
+from sluiceway.adapters.kubectl.order.misfits import misfit
+from sluiceway.adapters.kubectl.order.needs import Needs, is_namespace
+from sluiceway.adapters.kubectl.order.waiting import waiting
+from sluiceway.adapters.kubectl.pairing import Pair, pair
 from sluiceway.adapters.kubectl.pieces import Pieces
 from sluiceway.adapters.kubectl.readings import Readings
 from sluiceway.adapters.kubectl.session import Session
+from sluiceway.adapters.kubernetes import definitions
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
 from sluiceway.adapters.kubernetes.patterns import listed
@@ -68,19 +70,32 @@ class Split:
         return "".join(live.uid for live in read_stream(self.session.place.runner.run(command).stdout))
 
 
-def split_set(session: Session, manifests: tuple[Manifest, ...], failure: Failure) -> Split | Failure:
-    """Split the written set; return ``failure`` itself where no order of applies would help."""
-    lacking = Lacking.read(session, manifests) if failure.reason.kind == "tool-error" else None
+def is_outdated(session: Session, manifests: tuple[Manifest, ...], readings: Readings) -> bool:
+    """Tell whether a diff that went well judged an object by a schema that the same deploy changes for it."""
+    needs, live = Needs(manifests, session.target.namespace), definitions.by_kind(readings.live)
+    for each in pair(manifests, readings, session.target.namespace).pairs:
+        old, new = live.get((each.manifest.group, each.manifest.kind)), needs.definition(each.manifest)
+        if (
+            old
+            and new
+            and (misfit(each.manifest, each.live, new) or depends_on_schema(each, old, new, session.target.manager))
+        ):
+            return True
+    return False
+
+
+def split_set(session: Session, manifests: tuple[Manifest, ...], failure: Failure | None) -> Split | Failure | None:
+    """Split the written set, whose diff may have ended in a ``failure``; None where no order of applies would help."""
+    lacking = Lacking.read(session, manifests) if failure is None or failure.reason.kind == "tool-error" else None
     if lacking is None:
-        return failure
+        return None
     pieces = Pieces(session.commands.manifests.read_bytes(), manifests)
-    late = waiting(session, pieces, lacking) or failure
+    late = waiting(session, pieces, lacking)
     if isinstance(late, Failure):
         return late
-    live = read_named(session, lacking.readable(late))
-    if isinstance(live, Failure):
-        return live
-    unchecked = _diffs(late, live, lacking, session.target.manager)
+    if not late:
+        return None
+    unchecked = _diffs(late, lacking.needs, session.target.manager)
     if isinstance(unchecked, Failure):
         return unchecked
     now = [each for each in pieces.manifests if lacking.needs.address(each) not in unchecked]
@@ -88,20 +103,15 @@ def split_set(session: Session, manifests: tuple[Manifest, ...], failure: Failur
     return Split(pieces.only(session, now), checked, unchecked, lacking, pieces)
 
 
-def _diffs(
-    late: list[Manifest], objects: list[LiveObject], lacking: Lacking, manager: str
-) -> dict[str, ObjectDiff] | Failure:
-    needs, there, diffs = lacking.needs, {live.address: live for live in objects}, {}
-    for manifest in late:
-        live = there.get(needs.address(manifest))
+def _diffs(late: list[Pair], needs: Needs, manager: str) -> dict[str, ObjectDiff] | Failure:
+    diffs = {}
+    for manifest, live in ((each.manifest, each.live) for each in late):
         if live is None:
             metadata = {**mapping(manifest.tree.get("metadata")), "namespace": needs.namespace(manifest)}
             after = LiveObject({**manifest.tree, "metadata": metadata})
-        elif reason := stranded(manifest, live, lacking):
-            return Failure(reason)
         else:
             try:
-                after = forecast.applied(manifest, live, needs.definition(manifest), manager)
+                after = applied(manifest, live, needs.definition(manifest), manager)
             except UnreadableFields:
                 return Failure(unreadable(live.address, "managed fields of a known form"))
         diffs[after.address] = ObjectDiff(live, after, unchecked=True)

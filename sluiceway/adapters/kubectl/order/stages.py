@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.documents import Manifest
+from sluiceway.adapters.kubectl.order.old_versions import held_back, renew_entries
 from sluiceway.adapters.kubectl.order.split import Split
 from sluiceway.adapters.kubectl.parts import in_parts
 from sluiceway.adapters.kubectl.pieces import Pieces
@@ -55,7 +56,9 @@ def _checked(session: Session, manifests: tuple[Manifest, ...], split: Split) ->
         session.place.next_second()
         tries += 1
     if isinstance(diffs, Failure):
-        diffs = _diffs(session, manifests, tried=False)  # once more, for its words in the job log
+        if reason := renew_entries(session, held_back(manifests, split)):
+            return reason
+        diffs = _diffs(session, manifests, tried=False)  # this time its words go to the job log
     if not isinstance(diffs, Failure):
         return _beyond_the_row(diffs, split)
     if diffs.reason.next_step == WEBHOOK_DOWN:

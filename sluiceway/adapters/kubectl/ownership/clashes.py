@@ -11,9 +11,10 @@ from copy import deepcopy
 from dataclasses import dataclass, replace
 from typing import Any
 
+from sluiceway.adapters.kubectl.answers import applied_words
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.failures import each_error, failed
+from sluiceway.adapters.kubectl.failures import SAME_NODE_PORT, each_error, failed
 from sluiceway.adapters.kubectl.live_set import read_named
 from sluiceway.adapters.kubectl.pairing import pair
 from sluiceway.adapters.kubectl.pieces import Pieces
@@ -44,11 +45,15 @@ class Clashes:
 
 def find_clashes(session: Session, manifests: tuple[Manifest, ...], refusal: Reason) -> Clashes | None:
     """Return the objects of the session's set that are invalid only by what a person did to them."""
-    if not _refused_places(refusal):
+    if not _refused_places(refusal) and refusal.next_step != SAME_NODE_PORT.next_step:
         return None
     outcome = session.place.runner.run(session.forcing().commands.apply_dry())
     reasons = [failed(error, "kubectl apply") for error in each_error(outcome)]
     places = {(it.names["kind"], it.names["object"]): at for it in reasons if (at := _refused_places(it))}
+    if any(it.next_step == SAME_NODE_PORT.next_step for it in reasons):  # that error names no object
+        taken = set(applied_words(outcome.stdout))
+        services = (it.name for it in manifests if it.kind == "Service" and f"service/{it.name}" not in taken)
+        places = {("Service", name): {"spec.ports"} for name in services} | places
     found = list(_clashing(session, tuple(it for it in manifests if (it.kind, it.name) in places), places))
     if not found or not are_valid_alone(session, [manifest for manifest, _ in found]):
         return None

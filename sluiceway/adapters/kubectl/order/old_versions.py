@@ -1,0 +1,48 @@
+"""Objects that move to a new version of their kind while their managed fields name an old one.
+
+For an apply the API server converts an object to each version that an entry names. That fails for good where such a
+version is gone, or lacks a new field. Without a conversion webhook all versions have the same paths, so those entries
+can be given the new version.
+"""
+
+import json
+from collections.abc import Iterable
+
+from sluiceway.adapters.kubectl.documents import Manifest
+from sluiceway.adapters.kubectl.failures import failed
+from sluiceway.adapters.kubectl.live_set import read_named
+from sluiceway.adapters.kubectl.order.split import Split
+from sluiceway.adapters.kubectl.session import Session
+from sluiceway.adapters.kubernetes import definitions
+from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.managed_fields import entries_of
+from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
+
+
+def held_back(manifests: Iterable[Manifest], split: Split) -> list[Manifest]:
+    """Return those of the unchecked objects that an entry of an old version keeps from being applied."""
+    needs, found = split.lacking.needs, []
+    for manifest in manifests:
+        diff, definition = split.unchecked[needs.address(manifest)], needs.definition(manifest)
+        if diff.live and definition and not definitions.has_webhook(definition):
+            old, known = {entry.api_version for entry in entries_of(diff.live)}, definitions.versions(definition)
+            if any(it not in known or definitions.undeclared(diff.either, definition, it) for it in old):
+                found.append(manifest)
+    return found
+
+
+def renew_entries(session: Session, manifests: Iterable[Manifest]) -> Reason | None:
+    """Give each entry the manifest's version. Who holds what stays as it is."""
+    objects = read_named(session, manifests)
+    if isinstance(objects, Failure):
+        return objects.reason
+    for live in objects:
+        patch = [
+            {"op": "replace", "path": f"/metadata/managedFields/{number}/apiVersion", "value": live.api_version}
+            for number in range(len(entries_of(live)))
+        ]
+        outcome = session.place.runner.run(session.commands.patch(live, json.dumps(patch)))
+        if not answered(outcome):
+            return failed(outcome, "kubectl patch")
+    return None
