@@ -24,6 +24,7 @@ _DONE = {"add": "added", "change": "changed", "remove": "removed", "reorder": "r
 _LONG = 40
 """Characters. A start of this length that neighbours share is said once, above them."""
 _MOST_PARTS = 6
+_INDEX = re.compile(r"\[[0-9]+\]$")
 _STEP = re.compile(rf"(?:{BRACKET}|[^.])++\.?|\.")
 
 Remark = tuple[str, str]
@@ -152,9 +153,20 @@ def _line(edit: Edit) -> FieldLine:
     parts = [part for part in edit.parts if write_path((part,)) not in said]
     if len(parts) > _MOST_PARTS:
         parts[_MOST_PARTS - 1 :] = [f"and {len(parts) - _MOST_PARTS + 1} more"]
-    inside = ", ".join([*(f"{path}: {text}" for path, text in shown.items()), *parts])
+    inside = _inside(shown, parts)
     remarks = [("in another order", "")] if edit.op == "reorder" else [("", inside)] if inside else []
     return FieldLine(edit.path, _SIGNS[edit.op], value=own, remarks=tuple(remarks))
+
+
+def _inside(shown: dict[str, str], parts: list[str]) -> str:
+    """Return what a subtree holds, the items of a list behind its name: ``resources: secrets; verbs: get, list``."""
+    lists: dict[str, list[str]] = defaultdict(list)
+    for path, text in shown.items():
+        lists[_INDEX.sub("", path)].append(text)
+    if lists.get("apiGroups") == ['""']:  # the core group goes without saying
+        del lists["apiGroups"]
+    said = [f"{path}: {', '.join(texts)}".removeprefix(": ") for path, texts in lists.items()]
+    return (", " if lists.keys() == shown.keys() else "; ").join([*said, *parts])
 
 
 def _done(edits: Sequence[Edit], keys: Iterable[str]) -> list[FieldLine]:

@@ -17,8 +17,9 @@ USUAL = (
     "spec..resources.limits.*",
     "spec..resources.requests.*",
     'metadata.labels["helm.sh/chart"]',
+    "rules[*].*[*]",
 )
-"""What everybody wants to see and nobody keeps secret: images, replicas, resources, chart versions."""
+"""What everybody wants to see and nobody keeps secret: images, replicas, resources, chart versions, RBAC rules."""
 
 POD_SPEC = r"spec\.(?:jobTemplate\.spec\.)?template\.spec\.(?=(?:containers|initContainers|volumes)\b)"
 """The way to the containers and volumes of a workload, which a row leaves out."""

@@ -89,6 +89,8 @@ class Walk:
             return False
         if whole.op == "change":
             return type(whole.old.node) is type(node)
+        if "openAPIV3Schema" in path and path[-2:-1] == ("properties",):  # the field goes, not just its `type`
+            return False
         return len(node) == 1 or bool(self._names(items(node), path))
 
     def _list(self, old: Side, new: Side) -> Iterator[Difference]:

@@ -137,6 +137,20 @@ def test_the_usual_list_shows_neither_settings_nor_the_environment() -> None:
     ]
 
 
+def test_the_usual_list_shows_what_a_role_grants() -> None:
+    rules = [rule("secrets", "list"), rule("pods", "delete"), rule("jobs") | {"apiGroups": ["", "batch"]}]
+    assert lines({"rules": [rule("pods")]}, {"rules": rules}, *USUAL) == [
+        "+ rules[0] (resources: secrets; verbs: get, list)",
+        "+ rules[1].verbs[1]: delete",
+        '+ rules[2] (apiGroups: "", batch; resources: jobs; verbs: get)',
+    ]
+
+
+def test_a_field_of_a_schema_goes_as_a_whole() -> None:
+    before = {"openAPIV3Schema": {"properties": {"old": {"type": "string"}}}}
+    assert lines(before, {"openAPIV3Schema": {}}) == ["- openAPIV3Schema.properties.old (type)"]
+
+
 LONG = "registry.example.com/a-long-project/{}/and-a-long-name-of-an-image"
 
 
