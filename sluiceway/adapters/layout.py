@@ -45,6 +45,11 @@ def is_base(name: str) -> bool:
     return name.strip("_") in {"base", "bases", "common", "shared"}
 
 
+def is_go_source(path: str, names: list[str]) -> bool:
+    """Tell whether a directory with these files is a Go package, whose YAML is built into a program."""
+    return bool({"pkg", "internal", "apis"}.intersection(path.split("/"))) and any(it.endswith(".go") for it in names)
+
+
 def samples_above(root: Path, path: str) -> str:
     """Return the topmost directory of tests, docs, examples or tooling that ``path`` is or lies in; else nothing."""
     here = PurePosixPath()
@@ -57,6 +62,8 @@ def samples_above(root: Path, path: str) -> str:
 
 def _is_deployed(root: Path, above: PurePosixPath, name: str) -> bool:
     """Tell whether a name only sounds like a sample's: ``apps/docs``, ``overlays/test``, ``test`` beside ``prod``."""
+    if name.lower() in {"samples", "examples"} and above.name in _HOLD_ENVIRONMENTS:
+        return False
     if above.name in _HOLD_ENVIRONMENTS or above.name in _STAGES or above.name in _HOLD_APPLICATIONS:
         return True
     stages = (*_STAGES, "base", "dev") if above.name else _STAGES

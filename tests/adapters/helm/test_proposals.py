@@ -4,6 +4,7 @@ import pytest
 
 from sluiceway.adapters.helm.chart.proposals import propose, reads
 from sluiceway.model.stacks import Stack
+from tests.adapters.kubectl.test_inputs import write
 
 
 def chart(root: Path, path: str, needs: str = "") -> None:
@@ -39,7 +40,9 @@ def test_each_environment_is_a_release_in_a_namespace_of_its_own(tmp_path: Path,
     for name in (form.format("staging"), form.format("prod"), "values-ha.yaml", "values.yaml"):
         (tmp_path / "web" / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / "web" / name).write_text("a: 1\n")
-    assert [(one.name, one.options["namespace"], one.options["valuesFiles"]) for one in propose(tmp_path)] == [
+    *releases, unused = propose(tmp_path)
+    assert unused.path == "web/values-ha.yaml"
+    assert [(one.name, one.options["namespace"], one.options["valuesFiles"]) for one in releases] == [
         (name, f"web-{name}", [form.format(name)]) for name in ("prod", "staging")
     ]
 
@@ -77,3 +80,16 @@ def test_a_chart_below_vendor_counts_but_not_that_of_a_go_module(tmp_path: Path)
     chart(tmp_path, "api/vendor/example.com/lib/chart")
     (tmp_path / "api/vendor/modules.txt").touch()
     assert [found.path for found in propose(tmp_path)] == ["vendor/redis"]
+
+
+@pytest.mark.parametrize("form", ["envs/{}/values.yaml", "values/{}.yaml", "values-{}.yaml"])
+def test_values_outside_are_those_of_the_only_chart(tmp_path: Path, form: str) -> None:
+    chart(tmp_path, "web")
+    common, dev, prod, other = files = [form.format(name) for name in ("common", "dev", "prod", "redis-prod")]
+    for file in files:
+        write(tmp_path, file, "a: 1\n")
+    *releases, unused = propose(tmp_path)
+    assert [one.options["valuesFiles"] for one in releases] == [[f"../{common}", f"../{own}"] for own in (dev, prod)]
+    assert unused.path == other
+    chart(tmp_path, "api")
+    assert [one.path for one in propose(tmp_path) if one.left_out] == files

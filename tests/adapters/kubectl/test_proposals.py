@@ -182,3 +182,53 @@ def test_a_stack_depends_on_the_one_that_brings_what_it_needs(tmp_path: Path) ->
 def test_stacks_that_need_each_other_get_no_circle(tmp_path: Path) -> None:
     files = {"a/a.yaml": SHOP + app("a", "blog"), "b/b.yaml": manifest("Namespace", "blog") + app("b", "shop")}
     assert [one.depends_on for one in found(tmp_path, files)[0].values()] == [(), ()]
+
+
+@pytest.mark.parametrize(
+    ("command", "stack"),
+    [
+        ("Run `kubectl -n a apply -k ./k/plain/`.", "k/plain"),
+        ("kubectl create \\\r\n  --kustomize=k/plain\r\n", "k/plain"),
+        ("kubectl kustomize k/plain | kubectl apply -f -\nkubectl apply -k k/job", "k/plain"),
+        ('kustomize build "https://git.example/octo/shop//k/plain?ref=v1"', "k/plain"),
+        ("kubectl delete -k k/plain", "k/job"),
+    ],
+)
+def test_what_the_readme_applies_is_preferred(tmp_path: Path, command: str, stack: str) -> None:
+    files = {"k/plain/": "resources: [a.yaml]", "k/plain/a.yaml": app(), "k/job/": "resources: [../plain]"}
+    assert list(found(tmp_path, files | {"README.md": command})[0]) == [stack]
+
+
+@pytest.mark.parametrize(
+    ("applied", "names"),
+    [
+        ("base", ["acme", "default", "prod"]),
+        ("overlays/default", ["acme", "default", "prod"]),
+        ("git.example/octo/shop/overlays/default", ["default", "prod"]),
+    ],
+)
+def test_overlays_stay_unless_they_vary_a_published_default(tmp_path: Path, applied: str, names: list[str]) -> None:
+    files = {f"overlays/{name}/": "resources: [../../base]" for name in ("default", "prod", "samples")}
+    files |= {"overlays/acme/": "resources: [../default]", "docs/install.md": f"kubectl apply -k {applied}"}
+    assert list(found(tmp_path, BASE | files)[0]) == [f"overlays/{name}" for name in names]
+
+
+def test_a_go_package_is_no_stack_but_a_service_in_go_is(tmp_path: Path) -> None:
+    files = {"pkg/apis/v1/a.yaml": app("other"), "pkg/apis/v1/a.go": "", "api/k8s.yaml": app(), "api/main.go": ""}
+    assert list(found(tmp_path, files)[0]) == ["api"]
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"k8s/production.yaml": app("web", "a"), "k8s/staging.yaml": app("web", "b")},
+        {f"k8s/config-{name}.yaml": manifest("ConfigMap", "a") for name in ("dev", "prod")} | {"k8s/web.yaml": app()},
+    ],
+)
+def test_files_of_environments_are_stacks(tmp_path: Path, files: dict[str, str]) -> None:
+    assert list(found(tmp_path, files)[0]) == list(files)
+
+
+def test_an_example_that_would_be_deployed_is_named(tmp_path: Path) -> None:
+    stacks, _ = found(tmp_path, {"k8s/web.yaml": app(), "k8s/secret.example.yaml": manifest("Secret", "a")})
+    assert stacks["k8s"].unsure.startswith("this deploys k8s/secret.example.yaml")

@@ -3,16 +3,16 @@
 import os
 import posixpath
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from pathlib import Path
 
 from sluiceway.adapters.base import Proposal
-from sluiceway.adapters.helm.chart import charts
+from sluiceway.adapters.helm.chart import charts, values_files
 from sluiceway.adapters.helm.chart.sources import Unread, within
 from sluiceway.adapters.helm.target import is_local
 from sluiceway.adapters.kubernetes.walking import directories
-from sluiceway.adapters.layout import environment_of, samples_above, words_of
+from sluiceway.adapters.layout import environment_of, samples_above
 from sluiceway.model.stacks import Stack
 
 _EXPLAINED = (
@@ -20,8 +20,7 @@ _EXPLAINED = (
     "valuesFiles: they must hold all values of an installed release (`helm get values`); a deploy keeps no others.",
     "createNamespace: the first deploy makes the namespace.",
 )
-_VALUES = ("*.y*ml", "values/*.y*ml", "env*/*.y*ml", "env*/*/values.y*ml")
-"""Where a chart's directory holds the values of environments."""
+_UNUSED = "values that no stack above reads: add each to `valuesFiles`, or give it a release of its own"
 
 
 def propose(root: Path) -> list[Proposal]:
@@ -46,9 +45,8 @@ def propose(root: Path) -> list[Proposal]:
             proposals.append(Proposal(path, {}, left_out="library charts, and charts that are part of something else"))
         elif (other := first.setdefault((chart.name, environment_of(path)), path)) != path:
             proposals.append(Proposal(path, {}, left_out=f"the same chart name as {other}"))
-        else:
-            proposals += _releases(root, path, _slug(chart.name) or "release")
-    return proposals
+    releases = {path: _slug(name) or "release" for (name, _environment), path in first.items()}
+    return [*proposals, *_with_values(root, releases, samples)]
 
 
 def _is_held(path: str, found: Iterable[str]) -> bool:
@@ -61,12 +59,25 @@ def _is_library(directory: Path, root: Path) -> bool:
     return not isinstance(says, Unread) and says.get("type") == "library"
 
 
-def _releases(root: Path, path: str, release: str) -> list[Proposal]:
-    """Return a release for each environment that has a values file, each in a namespace of its own; else one."""
-    values = _values_by_environment(root / path)
-    if len(values) > 1:
-        return [replace(_release(path, release, name, [file]), name=name) for name, file in values.items()]
-    return [_release(path, release, environment_of(posixpath.dirname(path)), list(values.values()))]
+def _with_values(root: Path, releases: dict[str, str], samples: set[str]) -> Iterator[Proposal]:
+    """Yield a release for each environment that has a values file, else one; then the values that none of them reads.
+
+    Whose the values outside of a chart are is clear only where there is one chart.
+    """
+    outside = values_files.above(root, list(releases))
+    deployed = releases.keys() - samples
+    seen, used = set(outside), set[str]()
+    for path, release in releases.items():
+        files = values_files.inside(root, path) | (values_files.plainly_named(outside) if deployed == {path} else {})
+        seen.update(files)
+        environments = values_files.by_environment(files, path)
+        for name, values in environments.items():
+            used.update(values)
+            if len(environments) > 1:
+                yield replace(_release(path, release, name, values), name=name)
+            else:
+                yield _release(path, release, environment_of(posixpath.dirname(path)), values)
+    yield from (Proposal(file, {}, left_out=_UNUSED) for file in sorted(seen - used))
 
 
 def _release(path: str, release: str, environment: str, values: list[str]) -> Proposal:
@@ -74,24 +85,10 @@ def _release(path: str, release: str, environment: str, values: list[str]) -> Pr
         "release": release,
         "namespace": _slug(f"{release[:30]}-{environment}") if environment else release,
         "chart": "./",
-        **({"valuesFiles": values} if values else {}),
+        **({"valuesFiles": [posixpath.relpath(file, path) for file in values]} if values else {}),
         "createNamespace": True,
     }
     return Proposal(path, options, explained=_EXPLAINED, applications=frozenset({release}))
-
-
-def _values_by_environment(directory: Path) -> dict[str, str]:
-    found: dict[str, str] = {}
-    for file in sorted(path.relative_to(directory) for pattern in _VALUES for path in directory.glob(pattern)):
-        words = words_of(environment_of(file.with_suffix("").as_posix()))
-        name = _slug("-".join(word for word in words if word != "values"))
-        if name and (len(file.parts) > 1 or "values" in words or len(words) == 1) and _is_plain(file):
-            found.setdefault(name, file.as_posix())
-    return found
-
-
-def _is_plain(file: Path) -> bool:
-    return re.fullmatch(r"\w[\w./-]*", file.as_posix()) is not None
 
 
 def _slug(name: str) -> str:

@@ -4,11 +4,12 @@ from pathlib import Path
 
 from sluiceway.adapters.base import Proposal
 from sluiceway.adapters.kubectl.proposals.choosing import choose
+from sluiceway.adapters.kubectl.proposals.instructions import Instructions, instructions
 from sluiceway.adapters.kubectl.proposals.overlays import Kustomizations
 from sluiceway.adapters.kubectl.proposals.plain import plain_sets
 from sluiceway.adapters.kubectl.proposals.skimming import Skimmer
 from sluiceway.adapters.kubernetes.walking import directories
-from sluiceway.adapters.layout import SAMPLES, and_above, samples_above
+from sluiceway.adapters.layout import SAMPLES, and_above, is_go_source, samples_above
 
 __all__ = ["propose"]
 
@@ -18,12 +19,14 @@ def propose(root: Path) -> list[Proposal]:
     found = dict(directories(root))
     charts = {path for path, names in found.items() if "Chart.yaml" in names}
     samples = {
-        path: samples_above(root, path) for path, names in found.items() if names and charts.isdisjoint(and_above(path))
+        path: samples_above(root, path)
+        for path, names in found.items()
+        if names and charts.isdisjoint(and_above(path)) and not is_go_source(path, names)
     }
-    skimmer = Skimmer(root)
-    proposals = _among([path for path, above in samples.items() if not above], skimmer)
+    skimmer, told = Skimmer(root), instructions(root, found)
+    proposals = _among([path for path, above in samples.items() if not above], skimmer, told)
     if all(proposal.left_out for proposal in proposals):
-        return _among(list(samples), skimmer)
+        return _among(list(samples), skimmer, told)
     skipped: set[str] = set()
     for path, above in samples.items():
         if above and above not in skipped and any(skimmer.read(file).objects for file in skimmer.files(path)):
@@ -31,7 +34,7 @@ def propose(root: Path) -> list[Proposal]:
     return [*proposals, *(Proposal(path, {}, left_out=SAMPLES) for path in sorted(skipped))]
 
 
-def _among(paths: list[str], skimmer: Skimmer) -> list[Proposal]:
-    kustomizations = Kustomizations(paths, skimmer)
+def _among(paths: list[str], skimmer: Skimmer, told: Instructions) -> list[Proposal]:
+    kustomizations = Kustomizations(paths, skimmer, told.paths)
     plain = [path for path in paths if not kustomizations.use(path)]
-    return choose([*kustomizations.sets(), *plain_sets(plain, skimmer)])
+    return choose([*kustomizations.sets(), *plain_sets(plain, skimmer)], told)

@@ -5,14 +5,16 @@ from collections.abc import Iterator
 from pathlib import PurePosixPath
 
 from sluiceway.adapters.base import Proposal
+from sluiceway.adapters.kubectl.proposals.instructions import Instructions
 from sluiceway.adapters.kubectl.proposals.sets import WORKLOADS, Form, Identity, ObjectSet
 from sluiceway.adapters.kubernetes.scopes import is_built_in
+from sluiceway.adapters.layout import environment_of
 
 _OPTIONS = {"prune": True, "forceConflicts": True}
 _USUAL_NAMES = frozenset({"default", "install"})
 
 
-def choose(sets: list[ObjectSet]) -> list[Proposal]:
+def choose(sets: list[ObjectSet], told: Instructions) -> list[Proposal]:
     """Return a proposal for each set, by path. Of sets that are mostly the same objects all but one are left out."""
     left_out = {
         one.path: one.left_out or "no objects that can be read"
@@ -21,8 +23,8 @@ def choose(sets: list[ObjectSet]) -> list[Proposal]:
     }
     chosen = _Chosen()
     sharing: dict[str, str] = {}
-    for one in sorted((one for one in sets if one.path not in left_out), key=_rank):
-        if other := chosen.alternative_to(one):
+    for one in sorted((one for one in sets if one.path not in left_out), key=lambda one: _rank(one, told.paths)):
+        if other := _published_default(one, told) or chosen.alternative_to(one):
             left_out[one.path] = f"alternatives to {other}"
         else:
             sharing[one.path] = chosen.add(one)
@@ -31,11 +33,20 @@ def choose(sets: list[ObjectSet]) -> list[Proposal]:
     return sorted(proposals, key=lambda proposal: proposal.path)
 
 
-def _rank(one: ObjectSet) -> tuple[int | str, ...]:
+def _published_default(one: ObjectSet, told: Instructions) -> str:
+    """Return the ``default`` beside an overlay, if others install that: a product's overlays are no environments."""
+    path = PurePosixPath(one.path)
+    default = str(path.parent / "default")
+    is_variant = path.parent.name == "overlays" and one.path != default and not environment_of(path.name)
+    return default if is_variant and default in told.published else ""
+
+
+def _rank(one: ObjectSet, documented: tuple[str, ...]) -> tuple[int | str, ...]:
     """Return what puts the likelier of two alternatives first."""
     path = PurePosixPath(one.path)
     name = path.stem if one.form is Form.FILE else path.name
-    meant = (not one.workloads, not one.environment, name not in _USUAL_NAMES)
+    mention = (*documented, one.path).index(one.path)
+    meant = (not one.workloads, mention, not one.environment, name not in _USUAL_NAMES)
     return *meant, one.remote, len(one.needs), one.form, len(path.parts), -len(one.workloads), name
 
 
@@ -83,7 +94,7 @@ def _proposal(one: ObjectSet, sharing: str, providers: dict[str, str]) -> Propos
     return Proposal(
         one.path,
         {"recursive": True, **_OPTIONS} if one.form is Form.TREE else _OPTIONS,
-        "\n".join(_doubts(sharing, one.needs - providers.keys())),
+        "\n".join([*one.doubts, *_doubts(sharing, one.needs - providers.keys())]),
         depends_on=tuple(sorted(set(providers.values()))),
         explained=tuple(_explained(one)),
         applications=frozenset(held.name for held in one.objects if held.kind in {*WORKLOADS, "ServiceAccount"}),

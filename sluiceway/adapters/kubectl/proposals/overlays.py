@@ -19,9 +19,10 @@ _GENERATORS = {"configMapGenerator": "ConfigMap", "secretGenerator": "Secret"}
 
 
 class Kustomizations:
-    """The kustomizations among some directories, followed through their bases."""
+    """The kustomizations among some directories, followed through their bases. The README names ``documented``."""
 
-    def __init__(self, directories: list[str], skimmer: Skimmer) -> None:
+    def __init__(self, directories: list[str], skimmer: Skimmer, documented: tuple[str, ...]) -> None:
+        self._documented = documented
         self._skimmer = skimmer
         self._root = skimmer.root
         self._built: dict[str, ObjectSet] = {}
@@ -75,9 +76,17 @@ class Kustomizations:
         if not kustomization_in(self._root / place):
             return ObjectSet(place, Form.DIRECTORY, left_out=f"it lists {place}, which holds no kustomization")
         place = os.path.relpath((self._root / place).resolve(), self._root.resolve())
-        if not _are_stages(path, place):
+        if not (_are_stages(path, place) or self._is_variant(path, place)):
             self._parts.add(place)
         return self._build(place)
+
+    def _is_variant(self, overlay: str, base: str) -> bool:
+        """Tell whether an overlay only varies what is deployed by itself. What environments build on is not."""
+        (here, name), (there, other) = posixpath.split(overlay), posixpath.split(base)
+        beside = here == there
+        meant = base in self._documented or (other == "default" and beside)
+        gathers = overlay in and_above(base)
+        return meant and not (gathers or is_base(other) or environment_of(name if beside else overlay))
 
     def _generated(self, path: str, tree: Tree) -> Iterator[ObjectSet]:
         for key, kind in _GENERATORS.items():

@@ -8,9 +8,11 @@ from pathlib import PurePosixPath
 from sluiceway.adapters.kubectl.proposals.sets import DEFINITION, WORKLOADS, Form, ObjectSet
 from sluiceway.adapters.kubectl.proposals.skimming import NO_MANIFEST, Skimmer
 from sluiceway.adapters.kubernetes.scopes import is_built_in
-from sluiceway.adapters.layout import and_above, words_of
+from sluiceway.adapters.layout import and_above, environment_of, words_of
 
 _TWICE = "one object stands twice in it"
+_EXAMPLE = frozenset({"example", "sample", "template", "tmpl", "dist"})
+_FOR_ALL = "the environments beside it seem to share this file: declare it once for each, with a `name`"
 _FEW = 5
 """So many manifests among other files are each a stack; more are better moved into a directory."""
 
@@ -29,7 +31,10 @@ def plain_sets(directories: list[str], skimmer: Skimmer) -> Iterator[ObjectSet]:
             for part in parts:
                 del found[part.path]
     for path, directory in found.items():
-        yield from _instead_of(directory, files[path]) if directory.left_out else [directory]
+        if apart := _by_environment(directory, files[path]):
+            yield from apart
+        else:
+            yield from _instead_of(directory, files[path]) if directory.left_out else [directory]
 
 
 def _are_meant(path: str, files: list[ObjectSet]) -> bool:
@@ -44,12 +49,21 @@ def _is_manifest(file: ObjectSet) -> bool:
     return bool(file.objects) or file.left_out not in {"", NO_MANIFEST}
 
 
+def _holds_patches(path: str) -> bool:
+    return PurePosixPath(path).name in {"patches", "patch"}
+
+
 def _joined(path: str, form: Form, files: list[ObjectSet]) -> ObjectSet:
     objects = tuple(one for file in files for one in file.objects)
     flaw = next((f"{PurePosixPath(file.path).name} {file.left_out}" for file in files if file.left_out), "")
-    if PurePosixPath(path).name in {"patches", "patch"}:
+    if _holds_patches(path):
         flaw = "patches"
-    return ObjectSet(path, form, objects, _TWICE if len(set(objects)) < len(objects) else flaw)
+    doubts = tuple(
+        f"this deploys {file.path}: if that is only an example, let its name end in .example"
+        for file in files
+        if file.objects and _EXAMPLE.intersection(words_of(PurePosixPath(file.path).stem)[-1:])
+    )
+    return ObjectSet(path, form, objects, _TWICE if len(set(objects)) < len(objects) else flaw, doubts=doubts)
 
 
 def _tree(path: str, parts: list[ObjectSet], skimmer: Skimmer) -> ObjectSet | None:
@@ -75,6 +89,19 @@ def _is_named_by_kind(part: ObjectSet) -> bool:
     name = "".join(words_of(PurePosixPath(part.path).name)).lstrip("0123456789")
     usual = name in {"rbac", "crd", "crds", "setup", "config", "storage", "volumes", "networking"}
     return usual or all(name.startswith(one.kind.lower().removesuffix("y")) for one in part.objects)
+
+
+def _by_environment(directory: ObjectSet, files: list[ObjectSet]) -> list[ObjectSet]:
+    """Return each file as a set, where some state the same objects for several environments; else nothing."""
+    manifests = [_joined(file.path, Form.FILE, [file]) for file in files if _is_manifest(file)]
+    own = [file for file in manifests if environment_of(PurePosixPath(file.path).stem)]
+    shared = [file for file in manifests if not environment_of(PurePosixPath(file.path).stem)]
+    stated = [one for file in own for one in {(held.kind, held.name) for held in file.objects}]
+    if len(set(stated)) == len(stated) or _holds_patches(directory.path) or (shared and not directory.left_out):
+        return []
+    if len(shared) > _FEW:
+        return [replace(directory, left_out="files of several environments: give each environment a kustomization")]
+    return [*own, *(replace(file, doubts=(*file.doubts, _FOR_ALL)) for file in shared)]
 
 
 def _instead_of(directory: ObjectSet, files: list[ObjectSet]) -> list[ObjectSet]:

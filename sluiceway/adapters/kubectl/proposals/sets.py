@@ -44,6 +44,7 @@ class ObjectSet:
     objects: tuple[Identity, ...] = ()
     left_out: str = ""
     remote: bool = False
+    doubts: tuple[str, ...] = ()
 
     @cached_property
     def environment(self) -> str:
