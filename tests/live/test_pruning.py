@@ -367,6 +367,16 @@ def test_the_inventory_of_a_deploy_without_a_repository_name_says_what_to_do(rep
     assert f"{inventory} (stack app) holds it; a deploy that gave the repository no name left it" in seen.notes
 
 
+def test_deletes_without_a_repository_name_may_be_another_repos(repo: Repo) -> None:
+    repo.configure(repo.stack(prune=True))
+    repo.write("app/all.yaml", documents(config_map("theirs")))
+    del repo.environment["GITHUB_REPOSITORY"]
+    repo.put_out()
+    repo.write("app/all.yaml", documents(config_map("ours")))
+
+    assert "may be objects of another repo" in repo.preview().notes
+
+
 def test_the_inventory_of_a_stack_that_has_another_id_now_says_what_to_do(repo: Repo) -> None:
     repo.configure(repo.stack("old", prune=True))
     repo.write("old/all.yaml", documents(config_map("k"), config_map("c")))
