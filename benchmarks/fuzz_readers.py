@@ -29,6 +29,7 @@ from sluiceway.adapters.helm.stored import release
 from sluiceway.adapters.kubectl import answers, diff_output, documents, inventory, rendered
 from sluiceway.adapters.kubectl import failures as kubectl_failures
 from sluiceway.adapters.kubernetes import fold, goyaml, managed_fields
+from sluiceway.adapters.kubernetes.counterparts import Counterparts
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.path_globs import PathGlob
 from sluiceway.config import reading
@@ -107,7 +108,7 @@ def _managed_fields(data: bytes) -> Iterator[str]:
                 held = managed_fields.Held.of(entry, live)
                 for path in sorted(held.explicit, key=repr)[:40]:
                     held.holds(path)
-                    managed_fields.find_in(path, [entry.fields], live.tree, other)
+                    Counterparts([entry.fields], live.tree, other).find(path)
         except managed_fields.UnreadableFields as error:
             yield from _texts(error)
 

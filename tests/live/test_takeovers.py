@@ -130,3 +130,45 @@ def test_who_patched_string_data_is_named_until_the_next_deploy(repo):
     assert repo.put_out().row["changes"][0]["holders"][0]["manager"] == "kubectl-patch"
     repo.write("app/s.yaml", documents(secret("s", key="second-value")))
     assert "holders" not in repo.preview().row["changes"][0]
+
+
+BEFORE = {
+    "env": [{"name": "A", "value": "1"}, {"name": "B", "value": "1"}],
+    "ports": [{"name": "http", "containerPort": 80}],
+    "livenessProbe": {"grpc": {"port": 80}},
+    "readinessProbe": {"httpGet": {"port": 80}},
+}
+REPLACED = {
+    "env": [{"name": "A", "valueFrom": {"fieldRef": {"fieldPath": "metadata.name"}}}],
+    "ports": [{"name": "http", "containerPort": 81}],
+    "livenessProbe": {"httpGet": {"port": 81}},
+}
+
+
+def assert_replaced(repo: Repo) -> None:
+    (container,) = repo.live("Deployment", "web", "apps/v1")["spec"]["template"]["spec"]["containers"]
+    assert [set(it) for it in container["env"]] == [{"name", "valueFrom"}]
+    assert [it["containerPort"] for it in container["ports"]] == [81]
+    assert "readinessProbe" not in container
+    after = repo.preview().row
+    assert (after["state"], after["notes"]) == ("in-sync", [])
+
+
+@pytest.mark.parametrize("half_done", [False, True])
+def test_what_was_taken_over_can_be_dropped_and_replaced(repo: Repo, *, half_done: bool) -> None:
+    repo.only()
+    repo.write("app/web.yaml", documents(deployment(container=BEFORE)))
+    repo.by_hand("create", "-f", "app")
+    if half_done:
+        repo.by_hand("apply", "--server-side", "-f", "app")
+    made = repo.live("Deployment", "web", "apps/v1")["spec"]
+    repo.write("app/web.yaml", documents(deployment(container=REPLACED)))
+    assert "still held by kubectl-create" in str(repo.preview().row["reason"])
+
+    repo.write("app/web.yaml", documents(deployment(container=BEFORE)))
+    assert repo.deploy(None).row["outcome"] == "deployed"
+    assert repo.live("Deployment", "web", "apps/v1")["spec"] == made
+    repo.write("app/web.yaml", documents(deployment(container=REPLACED)))
+    repo.put_out()
+
+    assert_replaced(repo)

@@ -5,7 +5,6 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from sluiceway.adapters.kubectl.target import Target
-from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.quoting import Quoted
 from sluiceway.adapters.kubernetes.sealing import KEY_OBJECT
 from sluiceway.adapters.kubernetes.secrets import QUOTES
@@ -20,6 +19,7 @@ PROBE = "probe.yaml"
 ALONE = "alone.yaml"
 KEY = "key.yaml"
 PART = "part.yaml"
+PATCH = "patch.json"
 PARTS = "parts"
 NOT_SERVED = "Error from server (NotFound): the server could not find the requested resource"
 """The answer about a part of the API that the cluster does not have."""
@@ -90,13 +90,18 @@ class Commands:
         return self.private / KEY
 
     @property
+    def patch(self) -> Path:
+        """The patch of one object's managed fields (see ``ownership/patching.py``)."""
+        return self.private / PATCH
+
+    @property
     def parts(self) -> Path:
         """The directory of the rendered set in parts (see ``parts.py``)."""
         return self.private / PARTS
 
     def remove_files(self) -> None:
         """Remove the set, and the files that were made from it."""
-        for name in (MANIFESTS, PART, PRUNE, PROBE):
+        for name in (MANIFESTS, PART, PATCH, PRUNE, PROBE):
             (self.private / name).unlink(missing_ok=True)
 
     def kustomize(self) -> Command:
@@ -219,13 +224,13 @@ class Commands:
         )  # fmt: skip
         return replace(command, tried=True, newer=command.argv)
 
-    def patch(self, live: LiveObject, patch: str) -> Command:
-        """Change an object by a JSON patch that holds no value."""
-        named = f"{live.kind}.{live.api_version.rpartition('/')[2]}.{live.group}/{live.name}"
-        where = (f"--namespace={live.namespace}",) if live.namespace else ()
-        return self._command(
-            "patch", named, *self.target.context_flags(), *where, "--type=json", f"--patch={patch}", writes=True
-        )
+    def patch_alone(self) -> Command:
+        """Patch the named object; it may well have been written to since it was read."""
+        command = self._command(
+            "patch", *self.target.cluster_flags(), "--type=json", "--patch-file", str(self.patch), "-f",
+            str(self.alone), writes=True,
+        )  # fmt: skip
+        return replace(command, tried=True, newer=command.argv)
 
     def delete(self, *, namespaced: bool) -> Command:
         """Delete what the prune file names."""

@@ -13,6 +13,7 @@ from sluiceway.adapters.kubectl.kinds import look_again_for, read_alone
 from sluiceway.adapters.kubectl.leaving import write_set
 from sluiceway.adapters.kubectl.order.stages import stages
 from sluiceway.adapters.kubectl.ownership.guard import written_since
+from sluiceway.adapters.kubectl.ownership.handover import hand_over
 from sluiceway.adapters.kubectl.plan import Applied, KubectlPlan, word_of
 from sluiceway.adapters.kubectl.pruning import Candidate, Surroundings
 from sluiceway.adapters.kubectl.refused import of_apply
@@ -79,7 +80,10 @@ def deploy(session: Session, plan: KubectlPlan) -> Deployed | Failure:
         plan = replace(plan, digest=written.digest)
     if plan.watched and (moved := written_since(session, plan.watched)):
         return moved
-    return _put_out(session, plan)
+    result = _put_out(session, plan)
+    if isinstance(result, Failure):
+        return result
+    return replace(result, notes=(*result.notes, *hand_over(session, plan.shared)))
 
 
 def _put_out(session: Session, plan: KubectlPlan) -> Deployed | Failure:

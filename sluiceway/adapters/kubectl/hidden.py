@@ -11,9 +11,10 @@ from sluiceway.adapters.kubectl.pairing import Pair, Pairing
 from sluiceway.adapters.kubectl.probes import ask_defaults
 from sluiceway.adapters.kubectl.readings import diff_with_managed_fields
 from sluiceway.adapters.kubectl.session import Session
+from sluiceway.adapters.kubernetes.counterparts import Counterparts
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.fold import LAST_APPLIED, LAST_APPLIED_PATH, differing, was_applied
-from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, UnreadableFields, entries_of, place_in, with_entries
+from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, UnreadableFields, entries_of, with_entries
 from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping
 from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.adapters.kubernetes.scopes import is_built_in
@@ -124,7 +125,7 @@ def _may_lose(item: Migration, merged: Any) -> bool:
     paths = item.open_to_defaults
     if paths & (migration.was_stated(item) | _added_by_others(item)):
         return True
-    places = (place_in(path, item.fields, item.live.tree, merged) for path in paths)
+    places = map(Counterparts(item.fields, item.live.tree, merged).place, paths)
     return is_built_in(item.live.group) and not all(is_filled_in(merged, place) for place in places if place)
 
 

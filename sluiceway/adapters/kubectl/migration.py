@@ -13,15 +13,13 @@ from typing import Any
 
 from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.target import DEFAULT_MANAGER
-from sluiceway.adapters.kubernetes.fold import LAST_APPLIED, LAST_APPLIED_PATH, comparable
+from sluiceway.adapters.kubernetes.counterparts import Counterparts
+from sluiceway.adapters.kubernetes.fold import LAST_APPLIED, LAST_APPLIED_PATH, TEMPLATE_COUNT_PATH, comparable
 from sluiceway.adapters.kubernetes.managed_fields import (
     KEY_DEFAULTS,
     Entry,
     Held,
     entries_of,
-    find_in,
-    node_in,
-    place_in,
     read_element,
     with_string_data,
 )
@@ -36,12 +34,9 @@ _IDENTITY = frozenset({"apiVersion", "kind", "metadata"})
 
 _DAEMON_SET = ("apps", "DaemonSet")
 _TEMPLATE: Path = ("spec", "template")
-_COUNT = "deprecated.daemonset.template.generation"
-_TEMPLATES: Path = ("metadata", "annotations", _COUNT)
-"""Where the API server counts the templates that a DaemonSet has had: it keeps the count, whoever holds it."""
 
 _KEPT: dict[tuple[str, str], Path] = {
-    _DAEMON_SET: _TEMPLATES,
+    _DAEMON_SET: TEMPLATE_COUNT_PATH,
     ("", "Namespace"): ("metadata", "labels", "kubernetes.io/metadata.name"),
     ("", "Secret"): ("type",),
 }
@@ -105,13 +100,13 @@ def migration_of(live: LiveObject, manifest: Manifest, manager: str) -> Migratio
     stated = with_string_data(manifest.tree) if live.is_secret else manifest.tree
     # kubectl keeps its copy of the manifest up to date, as long as it applies under its own name.
     kept = (_KEPT.get((live.group, live.kind), ()), LAST_APPLIED_PATH if manager == DEFAULT_MANAGER else ())
+    fields = tuple(held.entry.fields for held in same_version)
+    in_manifest = Counterparts(fields, live.tree, stated)
     doomed = frozenset(
         path
         for held in same_version
         for path in held.explicit
-        if path not in kept
-        and not any(other.holds(path) for other in others)
-        and find_in(path, [held.entry.fields], live.tree, stated) is MISSING
+        if path not in kept and not any(other.holds(path) for other in others) and in_manifest.find(path) is MISSING
     )
     if not doomed:
         return None
@@ -120,7 +115,6 @@ def migration_of(live: LiveObject, manifest: Manifest, manager: str) -> Migratio
     staying = (*kept, *(path for other in others for path in other.explicit))
     shared = {path[:length] for path in staying for length in range(1, len(path))}
     whole = doomed - shared
-    fields = tuple(held.entry.fields for held in same_version)
     return Migration(live, manifest, doomed, whole, unheld, frozenset(names), fields)
 
 
@@ -144,13 +138,14 @@ def after_migration(migration: Migration, merged: Any, probe: Any) -> Any:
     ``probe`` is what the API server makes of the manifest alone, :data:`MISSING` where no default can be set.
     """
     live, fields = migration.live.tree, list(migration.fields)
+    in_merged, in_probe = Counterparts(fields, live, merged), Counterparts(fields, live, probe)
     actions: dict[Path, _Action] = {}
     retyped: set[Path] = set()
     for path in migration.doomed:
-        place = place_in(path, fields, live, merged)
+        place = in_merged.place(path)
         if place is None:
             continue
-        default = node_in(path, fields, live, probe)  # a null too: a Role without rules has ``rules: null``
+        default = in_probe.node(path)  # a null too: a Role without rules has ``rules: null``
         if _only_when_made(migration.live, path):
             default = MISSING
         if default is not MISSING and _is_allocated(migration.live, path):
@@ -179,22 +174,23 @@ def _only_when_made(live: LiveObject, path: Path) -> bool:
 
 def _counted(after: Any, merged: Any) -> Any:
     """Count a DaemonSet's templates as the API server does: one more with each apply that changes it, never less."""
-    count = at_path(merged, _TEMPLATES)
+    count = at_path(merged, TEMPLATE_COUNT_PATH)
     if not isinstance(count, str) or not count.isdigit():
         return after
     if not same(at_path(after, _TEMPLATE), at_path(merged, _TEMPLATE)):
         count = str(int(count) + 1)
     metadata = mapping(after.get("metadata"))
-    annotations = {**mapping(metadata.get("annotations")), _COUNT: count}
+    annotations = {**mapping(metadata.get("annotations")), str(TEMPLATE_COUNT_PATH[-1]): count}
     return {**after, "metadata": {**metadata, "annotations": annotations}}
 
 
 def _consequences(migration: Migration, merged: Any, probe: Any) -> dict[Path, "_Action"]:
     """Return what the API server drops by itself once another default stands somewhere (a node port, for example)."""
     live, fields = migration.live.tree, list(migration.fields)
-    kept = (probe, migration.manifest.tree)  # the probe leaves out what only one object can have
-    gone = (path for path in migration.unheld if all(find_in(path, fields, live, tree) is MISSING for tree in kept))
-    places = [place for path in gone if (place := place_in(path, fields, live, merged)) is not None]
+    # The probe leaves out what only one object can have.
+    kept = [Counterparts(fields, live, tree) for tree in (probe, migration.manifest.tree)]
+    gone = (path for path in migration.unheld if all(tree.find(path) is MISSING for tree in kept))
+    places = [place for place in map(Counterparts(fields, live, merged).place, gone) if place is not None]
     rest = {key: node for key, node in comparable(merged).items() if key not in _IDENTITY}
     places.extend(_filled_in(rest, [live, migration.manifest.tree, probe], fields))
     return {place: _Action(MISSING, whole=True) for place in places}
@@ -291,5 +287,5 @@ def was_stated(migration: Migration) -> frozenset[Path]:
         return migration.doomed
     if migration.live.is_secret:
         tree = with_string_data(tree)
-    fields = list(migration.fields)
-    return frozenset(p for p in migration.doomed if find_in(p, fields, migration.live.tree, tree) is not MISSING)
+    applied = Counterparts(migration.fields, migration.live.tree, tree)
+    return frozenset(p for p in migration.doomed if applied.find(p) is not MISSING)

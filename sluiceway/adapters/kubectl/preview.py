@@ -9,7 +9,7 @@ from sluiceway.adapters.kubectl.changes import changes_of
 from sluiceway.adapters.kubectl.diff_output import UnreadableDiff
 from sluiceway.adapters.kubectl.documents import stands_twice
 from sluiceway.adapters.kubectl.inventory import is_inventory
-from sluiceway.adapters.kubectl.ownership import guard, takeover
+from sluiceway.adapters.kubectl.ownership import former, guard, takeover
 from sluiceway.adapters.kubectl.ownership.holding import Holding, holding, told
 from sluiceway.adapters.kubectl.ownership.verdict import Verdict, judge
 from sluiceway.adapters.kubectl.pairing import Pairing, pair
@@ -86,12 +86,13 @@ def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Fa
     notes += (*verdict.notes, *takeover.notes(verdict.changes, readings.live, held.taken_over, deploy))
     if not keep:  # a deploy sees to these
         notes += _upkeep(held, deploy, behind=behind and not changes)
+    unfinished = keep and any(former.unshared(it.live, session.target.manager) for it in pairing.pairs if it.live)
     return Preview(
         Diff(session.place.stack.id, verdict.changes),
         notes=tuple(dict.fromkeys(notes)),
         fingerprint=saved.digest,
         plan=_plan(session, saved, pairing, taken.split, verdict) if keep else None,
-        upkeep=bool(held.unheld or held.taken_over) or (stale if keep else behind),
+        upkeep=bool(held.unheld or held.taken_over or unfinished) or (stale if keep else behind),
         shape=shape_of(saved),
         footprint=Footprint(
             cluster_of(session.place, session.target.context),
@@ -217,6 +218,11 @@ def _plan(session: Session, saved: SavedSet, pairing: Pairing, split: "Split | N
         prune_digest,
         saved.content if session.target.left else None,
         split=split,
+        shared=tuple(
+            it.manifest
+            for it in pairing.pairs
+            if it.live and former.will_share(it.manifest.tree, it.live, session.target.manager)
+        ),
         watched=guard.watched(pairing, verdict.changes) if verdict.force else None,
     )
 

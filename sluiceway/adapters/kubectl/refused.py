@@ -7,6 +7,7 @@ from sluiceway.adapters.kubectl.answers import applied_words
 from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.failures import CRASHED, failed
 from sluiceway.adapters.kubectl.inventory import inventory_name
+from sluiceway.adapters.kubectl.ownership.former import is_former, unshared
 from sluiceway.adapters.kubectl.plan import word_of
 from sluiceway.adapters.kubectl.session import Session, placed, with_set
 from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH
@@ -19,9 +20,9 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import MISSING, at_path, leaves
 from sluiceway.processes import Outcome
 
-_CLIENT_SIDE = (
-    "It was applied client-side, so its old values stay beside the new ones. Where the change replaces one: deploy the "
-    "manifest once as it was before, which takes the object over, and make the change then."
+_TAKE_OVER_FIRST = (
+    "so its old values stay beside the new ones. Where the change replaces one: deploy the manifest once as it was "
+    "before, which takes the object over, and make the change then."
 )
 
 
@@ -87,7 +88,11 @@ def _way_out(reason: Reason, manifests: Sequence[Manifest], objects: Sequence[Li
             return replace(reason, next_step=f"{step} Make this change once by hand (`kubectl edit`), and take it out.")
         if kept and not entries and (not moving or reason.next_step == FILLED_IN):
             return replace(reason, next_step=FILLED_IN)
-    return replace(reason, next_step=f"{INVALID.next_step} {_CLIENT_SIDE}" if moving else INVALID.next_step)
+    unfinished = unshared(live, manager) or not any(held.entry.applied_by(manager) for held in holders)
+    moving += [held for held in holders if unfinished and is_former(held.entry, manager)]
+    if names := listed(sorted({held.entry.manager for held in moving})):
+        return replace(reason, next_step=f"{INVALID.next_step} The object is still held by {names}, {_TAKE_OVER_FIRST}")
+    return replace(reason, next_step=INVALID.next_step)
 
 
 def _unstated(field: str, manifest: Manifest, live: LiveObject) -> list[Path]:

@@ -26,6 +26,9 @@ LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 
 LAST_APPLIED_PATH: Path = ("metadata", "annotations", LAST_APPLIED)
 
+TEMPLATE_COUNT_PATH: Path = ("metadata", "annotations", "deprecated.daemonset.template.generation")
+"""Where the API server counts the templates that a DaemonSet has had: it keeps the count, whoever holds it."""
+
 
 def was_applied(live: LiveObject) -> bool:
     """Tell whether an object was ever applied client-side."""
@@ -93,7 +96,7 @@ def update(live: LiveObject, merged_tree: Any, paths: Iterable[Path], shows: Cal
     if not all(is_within(write_path(path), keys) for path in differing(live, merged_tree)):
         return change
     edits = edits_of(live, merged_tree, shows)
-    return replace(change, values=(*values, *edits.shown_by_name()), edits=_without_copy(edits.all(keys)))
+    return replace(change, values=(*values, *edits.shown_by_name()), edits=_without_followers(edits.all(keys)))
 
 
 def edits_of(live: LiveObject, merged_tree: Any, shows: Callable[[str], bool] = lambda _path: False) -> Edits:
@@ -102,13 +105,14 @@ def edits_of(live: LiveObject, merged_tree: Any, shows: Callable[[str], bool] = 
     return Edits(live, *_sides(live, merged_tree), lambda path: path != copy and shows(path))
 
 
-def _without_copy(edits: tuple[Edit, ...]) -> tuple[Edit, ...]:
-    """Leave out the annotation that holds a copy of the object, where it only follows another change."""
-    copy = write_path(LAST_APPLIED_PATH)
-    rest = [edit for edit in edits if (edit.op, edit.path) != ("change", copy)]
-    if len(rest) in (0, len(edits)):
+def _without_followers(edits: tuple[Edit, ...]) -> tuple[Edit, ...]:
+    """Leave out the annotations that only follow another change: the copy of the object, and the count of templates."""
+    followers = {write_path(LAST_APPLIED_PATH), write_path(TEMPLATE_COUNT_PATH)}
+    following = followers.intersection(edit.path for edit in edits if edit.op == "change")
+    rest = [edit for edit in edits if edit.path not in following]
+    if not rest or not following:
         return edits
-    return (replace(rest[0], keys=sorted_unique((*rest[0].keys, copy))), *rest[1:])
+    return (replace(rest[0], keys=sorted_unique((*rest[0].keys, *following))), *rest[1:])
 
 
 def _values(before: Any, after: Any, paths: list[Path], shows: Callable[[str], bool]) -> tuple[ShownValue, ...]:

@@ -1,15 +1,15 @@
 """Managed fields: who holds which part of a live object (record 0070; ``spec/kubectl.md``)."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 from functools import lru_cache
 from typing import Any
 
 from sluiceway.adapters.kubernetes.goscalars import JSON
-from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping, text
+from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping, text
 from sluiceway.model.changes import Holder
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import MISSING, at_path, same
+from sluiceway.model.trees import MISSING, same
 
 MADE_UP = "before-first-apply"
 """The manager that the API server gives all of an object without managed fields, when that is applied."""
@@ -114,10 +114,11 @@ def read_element(written: str) -> Element:
 
 def nodes_of(fields: dict[str, Any], tree: Any, at: Path = ()) -> Iterator[Node]:
     """Yield what ``fields`` hold, as paths of ``tree``. An item that is not there any more gives none."""
+    there = Children(tree)
     for written, below in fields.items():
         if written == ".":
             continue
-        step = locate(read_element(written), tree)
+        step = there.find(read_element(written))
         if step is None:
             continue
         key, child = step
@@ -128,19 +129,37 @@ def nodes_of(fields: dict[str, Any], tree: Any, at: Path = ()) -> Iterator[Node]
             yield from nodes_of(children, child, path)
 
 
-def locate(element: Element, tree: Any) -> tuple[str | int, Any] | None:
-    """Return the key or index of an element in ``tree``, and the node there (``MISSING`` for a field that is gone)."""
-    if element.kind == "f":
-        return element.value, mapping(tree).get(element.value, MISSING)
-    if not isinstance(tree, list):
-        return None
-    if element.kind == "i":
-        found = element.value if 0 <= element.value < len(tree) else None
-    elif element.kind == "v":
-        found = next((n for n, item in enumerate(tree) if same(item, element.value)), None)
-    else:
-        found = next((n for n, item in enumerate(tree) if has_keys(item, element.value)), None)
-    return None if found is None else (found, tree[found])
+class Children:
+    """The children of one node, found as managed fields name them. A list is gone through once, not for each item."""
+
+    def __init__(self, node: Any) -> None:
+        self._node = node
+        self._indexes: dict[tuple[str, ...], dict[tuple[Any, ...], list[int]]] = {}
+
+    def find(self, element: Element) -> tuple[str | int, Any] | None:
+        """Return the key or index of an element, and the node there (``MISSING`` for a field that is gone)."""
+        if element.kind == "f":
+            return element.value, mapping(self._node).get(element.value, MISSING)
+        listed = items(self._node)
+        if element.kind == "i":
+            found = element.value if 0 <= element.value < len(listed) else None
+        else:
+            matches = same if element.kind == "v" else has_keys
+            found = next((n for n in self._like(element.value) if matches(listed[n], element.value)), None)
+        return None if found is None else (found, listed[found])
+
+    def _like(self, wanted: Any) -> list[int]:
+        keys = tuple(mapping(wanted))
+        if keys not in self._indexes:
+            self._indexes[keys] = {}
+            for number, item in enumerate(items(self._node)):
+                self._indexes[keys].setdefault(_scalars(item, keys), []).append(number)
+        return self._indexes[keys].get(_scalars(wanted, keys), [])
+
+
+def _scalars(item: Any, keys: tuple[str, ...]) -> tuple[Any, ...]:
+    values = map(item.get, keys) if isinstance(item, dict) else (item,)
+    return tuple(value for value in values if not isinstance(value, dict | list))
 
 
 def has_keys(item: Any, keys: dict[str, Any]) -> bool:
@@ -169,66 +188,3 @@ class Held:
     def holds(self, path: Path) -> bool:
         """Tell whether the entry holds ``path``: itself, or a leaf above it (an atomic list or map)."""
         return path in self.explicit or any(path[:length] in self.leaves for length in range(1, len(path)))
-
-
-def place_in(path: Path, fields: Sequence[Tree], live: Any, other: Any) -> Path | None:
-    """Return where the node at ``path`` of the live tree stands in another tree, or None when it is not there.
-
-    Where one of ``fields`` describes a list as keyed or as a set, its items are found by key or value, not by index.
-    """
-    found: list[str | int] = []
-    for step in path:
-        names = [f"f:{step}"] if isinstance(step, str) else _names_of_item(step, fields, live)
-        key = _matching(step, names, other)
-        if key is None:
-            return None
-        found.append(key)
-        fields = [mapping(known[name]) for known in fields for name in names if name in known]
-        live, other = at_path(live, (step,)), at_path(other, (key,))
-        if other is MISSING:
-            return None
-    return tuple(found)
-
-
-def find_in(path: Path, fields: list[dict[str, Any]], live: Any, other: Any) -> Any:
-    """Return the node of another tree that stands for ``path`` of the live one; ``MISSING`` for none and for null."""
-    node = node_in(path, fields, live, other)
-    return MISSING if node is None else node
-
-
-def node_in(path: Path, fields: list[dict[str, Any]], live: Any, other: Any) -> Any:
-    """Return the node of another tree that stands for ``path`` of the live one, null too; ``MISSING`` for none."""
-    place = place_in(path, fields, live, other)
-    return MISSING if place is None else at_path(other, place)
-
-
-def _matching(step: str | int, names: list[str], other: Any) -> str | int | None:
-    element = next((read_element(name) for name in names if name[:2] in ("k:", "v:")), None)
-    if element is None:
-        return step
-    match = locate(element, other) or _lenient(element, other)
-    return None if match is None else match[0]
-
-
-def _names_of_item(index: int, fields: Sequence[Tree], live: Any) -> list[str]:
-    """Return how ``fields`` name one item of a list; of two items with the same keys they name the first."""
-    item = items(live)[index : index + 1]
-    keyed = {name: read_element(name) for known in fields for name in known if name[:2] in ("k:", "v:")}
-    names = [name for name, element in keyed.items() if locate(element, item) and not locate(element, live[:index])]
-    return [*names, f"i:{index}"]
-
-
-def _lenient(element: Element, other: Any) -> tuple[str | int, Any] | None:
-    """Find an item that leaves out a key which the API server sets by default (a port's protocol)."""
-    if element.kind != "k" or not isinstance(other, list):
-        return None
-    for number, item in enumerate(other):
-        written = {key: value for key, value in element.value.items() if key in mapping(item)}
-        left_out = element.value.items() - written.items()
-        if (
-            written
-            and has_keys(item, written)
-            and all(KEY_DEFAULTS.get(key, value) == value for key, value in left_out)
-        ):
-            return number, item
-    return None

@@ -104,3 +104,11 @@ def test_items_are_found_by_their_keys_with_any_default() -> None:
 )
 def test_a_default_is_told_from_what_someone_stated(spec: dict[str, Any], default: bool) -> None:
     assert is_filled_in({"spec": spec}, ("spec", next(iter(spec)))) is default
+
+
+def test_items_are_named_as_on_a_row() -> None:
+    fields: dict[str, Any] = {"f:env": {'k:{"name":"A"}': {".": {}, "f:name": {}}}}
+    now = live(metadata=held_by(applied(fields)), env=[{"name": "A"}, {"name": "B"}])
+    unheld, unstated = holding([Pair(manifest(env=[{"name": "B"}]), now)], OWN, set()).unheld
+    assert "does not hold env[B] yet" in unheld
+    assert "still holds env[A]," in unstated

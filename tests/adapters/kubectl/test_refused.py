@@ -79,6 +79,7 @@ def test_a_diff_that_crashed_is_explained_by_the_dry_run() -> None:
         ("recreate.diff", entry("kubectl-create", SURGE), None, "by hand (`kubectl edit`), and take it out."),
         ("recreate.diff", applied(), {"maxSurge": 1}, "Why stands in the job log."),
         ("csa-port.diff", entry("old", CLIENT_SIDE), None, "takes the object over, and make the change then."),
+        ("csa-port.diff", entry("helm", SURGE), None, "takes the object over, and make the change then."),
         ("csa-port.diff", applied(), None, "Why stands in the job log."),
     ],
 )

@@ -98,6 +98,11 @@ def test_nothing_of_a_secret_is_named() -> None:
     assert lines({"kind": "Secret"}, after, "data.*", "env[*].*") == ["+ data", "+ env[0]"]
 
 
+def test_the_count_of_templates_is_no_second_line() -> None:
+    old, new = ({"metadata": {"name": "it", "annotations": {fold.TEMPLATE_COUNT_PATH[-1]: text}}} for text in "12")
+    assert lines(old, new | {"size": 1}) == ["+ size"]
+
+
 def test_the_copy_of_an_object_is_no_second_line_and_never_shown() -> None:
     old, new = ({"metadata": {"name": "it", "annotations": {fold.LAST_APPLIED: text}}} for text in "ab")
     path = f'metadata.annotations["{fold.LAST_APPLIED}"]'

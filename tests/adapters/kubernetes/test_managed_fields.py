@@ -1,21 +1,21 @@
 import json
+import time
 from typing import Any
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from sluiceway.adapters.kubernetes.counterparts import Counterparts
 from sluiceway.adapters.kubernetes.managed_fields import (
+    Children,
     Element,
     Held,
     Node,
     UnreadableFields,
     entries_of,
-    find_in,
     has_keys,
-    locate,
     nodes_of,
-    place_in,
     read_element,
 )
 from sluiceway.adapters.kubernetes.objects import LiveObject
@@ -96,16 +96,16 @@ LIST = [{"name": "A", "value": "1"}, {"name": "B"}, {"name": "A", "value": "2"},
     ],
 )
 def test_an_item_of_a_list_is_found_by_its_keys_value_or_index_and_by_type(written: str, index: int | None) -> None:
-    found = locate(read_element(written), LIST)
+    found = Children(LIST).find(read_element(written))
     assert (found and found[0]) == index
     assert found is None or found[1] is LIST[found[0]]  # type: ignore[index]
 
 
 def test_a_field_is_found_in_a_map_whether_it_is_there_or_not() -> None:
-    assert locate(read_element("f:a"), {"a": 1}) == ("a", 1)
-    assert locate(read_element("f:b"), {"a": 1}) == ("b", MISSING)
-    assert locate(read_element("f:b"), [1]) == ("b", MISSING)
-    assert locate(read_element(NAME_A), {"name": "A"}) is None
+    assert Children({"a": 1}).find(read_element("f:a")) == ("a", 1)
+    assert Children({"a": 1}).find(read_element("f:b")) == ("b", MISSING)
+    assert Children([1]).find(read_element("f:b")) == ("b", MISSING)
+    assert Children({"name": "A"}).find(read_element(NAME_A)) is None
 
 
 def test_the_order_of_keys_does_not_matter_and_their_types_do() -> None:
@@ -313,37 +313,41 @@ KEYED: dict[str, Any] = {"f:env": {NAME_A: {".": {}, "f:value": {}}, NAME_B: {".
 def test_an_item_is_found_by_its_keys_where_its_index_shifted() -> None:
     before = {"env": [{"name": "A", "value": "1"}, {"name": "B", "value": "2"}]}
     after = {"env": [{"name": "B", "value": "2"}, {"name": "A", "value": "3"}]}
-    assert place_in(("env", 0, "value"), [KEYED], before, after) == ("env", 1, "value")
-    assert find_in(("env", 0, "value"), [KEYED], before, after) == "3"
-    assert place_in(("env", 1), [KEYED], before, after) == ("env", 0)
+    assert Counterparts([KEYED], before, after).place(("env", 0, "value")) == ("env", 1, "value")
+    assert Counterparts([KEYED], before, after).find(("env", 0, "value")) == "3"
+    assert Counterparts([KEYED], before, after).place(("env", 1)) == ("env", 0)
 
 
 def test_an_item_that_is_gone_is_nowhere() -> None:
     before = {"env": [{"name": "A", "value": "1"}, {"name": "B"}]}
     after = {"env": [{"name": "B"}]}
-    assert place_in(("env", 0, "value"), [KEYED], before, after) is None
-    assert find_in(("env", 0, "value"), [KEYED], before, after) is MISSING
+    assert Counterparts([KEYED], before, after).place(("env", 0, "value")) is None
+    assert Counterparts([KEYED], before, after).find(("env", 0, "value")) is MISSING
 
 
 def test_where_no_entry_knows_the_list_the_index_counts() -> None:
     before, after = {"a": [1, 2]}, {"a": [2]}
-    assert place_in(("a", 0), [{"f:a": {}}], before, after) == ("a", 0)
-    assert place_in(("a", 1), [{"f:a": {}}], before, after) is None
-    assert place_in(("a", 0), [], before, after) == ("a", 0)
+    assert Counterparts([{"f:a": {}}], before, after).place(("a", 0)) == ("a", 0)
+    assert Counterparts([{"f:a": {}}], before, after).place(("a", 1)) is None
+    assert Counterparts([], before, after).place(("a", 0)) == ("a", 0)
 
 
 def test_items_of_a_set_are_found_by_value() -> None:
     fields: dict[str, Any] = {"f:metadata": {"f:finalizers": {'v:"a"': {}, 'v:"b"': {}}}}
     before, after = {"metadata": {"finalizers": ["a", "b"]}}, {"metadata": {"finalizers": ["b"]}}
-    assert place_in(("metadata", "finalizers", 1), [fields], before, after) == ("metadata", "finalizers", 0)
-    assert place_in(("metadata", "finalizers", 0), [fields], before, after) is None
+    assert Counterparts([fields], before, after).place(("metadata", "finalizers", 1)) == ("metadata", "finalizers", 0)
+    assert Counterparts([fields], before, after).place(("metadata", "finalizers", 0)) is None
 
 
 def test_one_entry_of_several_is_enough_to_know_a_list() -> None:
     before = {"env": [{"name": "A"}, {"name": "B", "value": "1"}]}
     after = {"env": [{"name": "B", "value": "1"}]}
     others: dict[str, Any] = {"f:env": {NAME_B: {"f:value": {}}}}
-    assert place_in(("env", 1, "value"), [{"f:env": {NAME_A: {}}}, others], before, after) == ("env", 0, "value")
+    assert Counterparts([{"f:env": {NAME_A: {}}}, others], before, after).place(("env", 1, "value")) == (
+        "env",
+        0,
+        "value",
+    )
 
 
 def test_lists_in_lists_are_followed() -> None:
@@ -352,24 +356,35 @@ def test_lists_in_lists_are_followed() -> None:
     }
     before = {"c": [{"name": "web", "ports": [{"port": 80, "protocol": "TCP", "host": 1}]}]}
     after = {"c": [{"name": "x"}, {"name": "web", "ports": [{"port": 1}, {"port": 80, "host": 2}]}]}
-    assert place_in(("c", 0, "ports", 0, "host"), [fields], before, after) == ("c", 1, "ports", 1, "host")
+    assert Counterparts([fields], before, after).place(("c", 0, "ports", 0, "host")) == ("c", 1, "ports", 1, "host")
 
 
 def test_a_node_that_is_missing_or_null_is_not_stated() -> None:
-    assert find_in(("a", "b"), [], {"a": {"b": 1}}, {"a": {"b": None}}) is MISSING
-    assert find_in(("a", "b"), [], {"a": {"b": 1}}, {"a": {}}) is MISSING
-    assert find_in(("a", "b"), [], {"a": {"b": 1}}, {}) is MISSING
-    assert find_in(("a", "b"), [], {"a": {"b": 1}}, {"a": {"b": 0}}) == 0
+    assert Counterparts([], {"a": {"b": 1}}, {"a": {"b": None}}).find(("a", "b")) is MISSING
+    assert Counterparts([], {"a": {"b": 1}}, {"a": {}}).find(("a", "b")) is MISSING
+    assert Counterparts([], {"a": {"b": 1}}, {}).find(("a", "b")) is MISSING
+    assert Counterparts([], {"a": {"b": 1}}, {"a": {"b": 0}}).find(("a", "b")) == 0
 
 
 @given(st.permutations(["A", "B", "C", "D"]), st.permutations(["A", "B", "C", "D"]), st.integers(0, 3))
 def test_a_keyed_item_is_itself_wherever_it_stands(before: list[str], after: list[str], index: int) -> None:
     fields: dict[str, Any] = {"f:env": {f"k:{json.dumps({'name': name})}": {"f:value": {}} for name in before}}
     trees = [{"env": [{"name": name, "value": name} for name in names]} for names in (before, after)]
-    assert find_in(("env", index, "value"), [fields], *trees) == before[index]
+    assert Counterparts([fields], *trees).find(("env", index, "value")) == before[index]
 
 
 @given(st.dictionaries(st.text(max_size=3), st.integers(), max_size=4))
 def test_every_field_that_is_written_is_held(tree: dict[str, int]) -> None:
     fields: dict[str, Any] = {f"f:{key}": {} for key in tree}
     assert list(nodes_of(fields, tree)) == [Node((key,), leaf=True, explicit=True) for key in tree]
+
+
+def test_a_long_list_is_matched_in_linear_time() -> None:
+    count = 10_000
+    before = [{"name": str(number)} for number in range(count)]
+    fields: dict[str, Any] = {f'k:{{"name":"{number}"}}': {} for number in range(count)}
+    started = time.process_time()
+    after = Counterparts([fields], before, before[::2])
+    places = [after.place(node.path) for node in nodes_of(fields, before)]
+    assert places == [None if number % 2 else (number // 2,) for number in range(count)]
+    assert time.process_time() - started < 5

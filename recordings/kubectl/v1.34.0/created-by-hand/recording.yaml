@@ -157,3 +157,78 @@ steps:
       TMPDIR: <tmp>
     exit: 0
     stdout: deploy/6-apply.stdout
+  - argv:
+    - kubectl
+    - get
+    - --namespace=shop
+    - --ignore-not-found
+    - --show-managed-fields
+    - --output=json
+    - -f
+    - <tmp>/alone.yaml
+    cwd: <root>/app
+    env:
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/7-get.stdout
+  - argv:
+    - kubectl
+    - patch
+    - --namespace=shop
+    - --type=json
+    - --patch-file
+    - <tmp>/patch.json
+    - -f
+    - <tmp>/alone.yaml
+    cwd: <root>/app
+    env:
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/8-patch.stdout
+  - argv:
+    - kubectl
+    - patch
+    - --namespace=shop
+    - --type=json
+    - --patch-file
+    - <tmp>/patch.json
+    - -f
+    - <tmp>/alone.yaml
+    cwd: <root>/app
+    env:
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/9-patch.stdout
+  - argv:
+    - kubectl
+    - patch
+    - --namespace=shop
+    - --type=json
+    - --patch-file
+    - <tmp>/patch.json
+    - -f
+    - <tmp>/alone.yaml
+    cwd: <root>/app
+    env:
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/10-patch.stdout
+  - argv:
+    - kubectl
+    - patch
+    - --namespace=shop
+    - --type=json
+    - --patch-file
+    - <tmp>/patch.json
+    - -f
+    - <tmp>/alone.yaml
+    cwd: <root>/app
+    env:
+      KUBERC: 'off'
+      TMPDIR: <tmp>
+    exit: 0
+    stdout: deploy/11-patch.stdout

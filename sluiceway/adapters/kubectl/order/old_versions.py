@@ -5,19 +5,16 @@ version is gone, or lacks a new field. Without a conversion webhook all versions
 can be given the new version.
 """
 
-import json
 from collections.abc import Iterable
 
 from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.failures import failed
-from sluiceway.adapters.kubectl.live_set import read_named
 from sluiceway.adapters.kubectl.order.split import Split
+from sluiceway.adapters.kubectl.ownership.patching import patch_entries
 from sluiceway.adapters.kubectl.session import Session
 from sluiceway.adapters.kubernetes import definitions
-from sluiceway.adapters.kubernetes.ends import answered
 from sluiceway.adapters.kubernetes.managed_fields import entries_of
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items
 from sluiceway.model.reasons import Reason
-from sluiceway.model.results import Failure
 
 
 def held_back(manifests: Iterable[Manifest], split: Split) -> list[Manifest]:
@@ -34,15 +31,8 @@ def held_back(manifests: Iterable[Manifest], split: Split) -> list[Manifest]:
 
 def renew_entries(session: Session, manifests: Iterable[Manifest]) -> Reason | None:
     """Give each entry the manifest's version. Who holds what stays as it is."""
-    objects = read_named(session, manifests)
-    if isinstance(objects, Failure):
-        return objects.reason
-    for live in objects:
-        patch = [
-            {"op": "replace", "path": f"/metadata/managedFields/{number}/apiVersion", "value": live.api_version}
-            for number in range(len(entries_of(live)))
-        ]
-        outcome = session.place.runner.run(session.commands.patch(live, json.dumps(patch)))
-        if not answered(outcome):
-            return failed(outcome, "kubectl patch")
-    return None
+    return patch_entries(session, manifests, _renewed)
+
+
+def _renewed(live: LiveObject) -> list[Tree]:
+    return [{**entry, "apiVersion": live.api_version} for entry in items(live.metadata.get("managedFields"))]

@@ -6,13 +6,13 @@ from typing import Any
 
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff
 from sluiceway.adapters.kubernetes import managers
-from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, differing, keys_of
+from sluiceway.adapters.kubernetes.counterparts import Counterparts
+from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, TEMPLATE_COUNT_PATH, differing, keys_of
 from sluiceway.adapters.kubernetes.managed_fields import (
     Entry,
     Held,
     UnreadableFields,
     entries_of,
-    place_in,
     with_entries,
 )
 from sluiceway.adapters.kubernetes.objects import LiveObject
@@ -69,7 +69,9 @@ def claims_on(
     tracked = diff.live if diff and diff.live and diff.forced else live
     before, after = with_entries(LiveObject(sides[0]), tracked.metadata.get("managedFields")), LiveObject(sides[1])
     result = Claims(before, after, taken_over)
-    changed = tuple(path for path in differing(before, after.tree) if path != LAST_APPLIED_PATH)
+    changed = tuple(
+        path for path in differing(before, after.tree) if path not in (LAST_APPLIED_PATH, TEMPLATE_COUNT_PATH)
+    )
     entries = [entry for entry in entries_of(before) if entry.subresource != "status" or entry in losing(diff)]
     own = next((entry for entry in entries if entry.applied_by(manager)), None)
     others = [entry for entry in entries if entry is not own]
@@ -129,7 +131,8 @@ class _Judge:
 
     def _changing(self, held: Held) -> tuple[Path, ...]:
         entry = held.entry
-        paths = tuple(path for path in self.changed if held.holds(path) and self._differs(path, entry))
+        after = Counterparts([entry.fields], self.sides.before.tree, self.sides.after.tree)
+        paths = tuple(path for path in self.changed if held.holds(path) and self._differs(path, after))
         if entry not in losing(self.diff):
             # Who once patched a Secret holds its data for ever, beside the stack's stringData.
             overwritten = self.live.is_secret and self.own and (entry.time or "") <= (self.own.entry.time or "")
@@ -141,13 +144,12 @@ class _Judge:
     def _not_ours(self, paths: tuple[Path, ...]) -> tuple[Path, ...]:
         return tuple(path for path in paths if not (self.own and self.own.holds(path)))
 
-    def _differs(self, path: Path, entry: Entry) -> bool:
+    def _differs(self, path: Path, after: Counterparts) -> bool:
         """Tell whether the same item, found by its keys, differs afterwards: a shifted index is no change."""
-        before, after = self.sides.before.tree, self.sides.after.tree
-        if not any(isinstance(step, int) for step in path) or at_path(before, path) is MISSING:
+        before = at_path(self.sides.before.tree, path)
+        if not any(isinstance(step, int) for step in path) or before is MISSING:
             return True
-        place = place_in(path, [entry.fields], before, after)
-        return place is None or not same(at_path(before, path), at_path(after, place))
+        return not same(before, after.node(path))
 
 
 def is_unchecked(diff: ObjectDiff | None) -> bool:

@@ -18,7 +18,14 @@ from sluiceway.adapters.kubernetes.field_sets import compare
 from sluiceway.adapters.kubernetes.fold import keys_of
 from sluiceway.adapters.kubernetes.helm_marks import MARKS
 from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, Fields, LeftFields
-from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, Entry, UnreadableFields, entries_of, with_string_data
+from sluiceway.adapters.kubernetes.managed_fields import (
+    MADE_UP,
+    Entry,
+    UnreadableFields,
+    entries_of,
+    with_entries,
+    with_string_data,
+)
 from sluiceway.adapters.kubernetes.managers import LIKE_A_CONTROLLER, is_client_side, is_taken_over
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
 from sluiceway.adapters.kubernetes.patterns import listed
@@ -99,7 +106,8 @@ def _unheld(
         yield f"the stack does not hold it yet{holders and f'; it is held by {holders}'}"
     # Whoever fills a map that the manifest leaves empty takes it over.
     elif filled := [path for path in unheld if at_path(manifest.tree, path) != {}]:
-        yield f"the stack does not hold {_paths(live, filled)} yet"
+        stated = with_entries(LiveObject(manifest.tree), live.metadata.get("managedFields"))
+        yield f"the stack does not hold {_paths(stated, filled)} yet"
     if unstated:
         yield f"the stack still holds {_paths(live, unstated)}, which no manifest states (the value stays)"
 
@@ -113,7 +121,7 @@ def _left(
         if entry.manager in _CONTROLLERS or migrates(entry, manifest):
             continue
         paths = [path for path in _kept_by(entry, manifest, live, own) if not theirs.cover(path) and path not in MARKS]
-        if paths := list(Walk(live).named(paths)):
+        if paths:
             fields, are, stay = ("field", "is", "stays") if len(paths) == 1 else ("fields", "are", "stay")
             yield (
                 f"{len(paths)} {fields} that no manifest states {are} held by {_holder(entry)} and {stay}: "
@@ -151,5 +159,5 @@ def _holder(entry: Entry) -> str:
 
 def _paths(live: LiveObject, paths: list[Path]) -> str:
     """Write paths, those of the metadata last: every tool leaves its labels there."""
-    written = keys_of(live, paths)
+    written = keys_of(live, Walk(live).named(paths))
     return listed(sorted(written, key=lambda path: path.startswith("metadata")), most=10)
