@@ -394,6 +394,7 @@ reasons:
     - "kubectl diff printed more than 128 MiB. Split the stack into smaller ones."
   preparation-failed:
     - "app/gear.yaml:1: Gear first was last written as example.com/v1beta1, and can't be applied once its CustomResourceDefinition drops that version. Keep the version listed, with served: false, until the object's managed fields no longer name it."
+    - "Now that the stack holds Deployment.apps/shop/web, its diff is not what the row showed: spec.replicas. Preview again: the row is exact now."
     - "Now that the cluster can check Gear.example.com/shop/first, it would change more than the row showed: spec.colour. Preview again: the row has all of it now."
     - "app/gear.yaml:1: Gear first has the field spec.sise, which its CustomResourceDefinition in this stack does not declare. Take the field out, or correct its name."
     - "someone wrote to Deployment.apps/shop/web after the preview, and this deploy would overwrite that. Preview again."

@@ -172,3 +172,15 @@ def test_what_was_taken_over_can_be_dropped_and_replaced(repo: Repo, *, half_don
     repo.put_out()
 
     assert_replaced(repo)
+
+
+@pytest.mark.parametrize("options", [{}, {"fieldManager": "mine", "prune": True}])
+def test_the_first_deploy_replaces_what_was_applied_client_side(repo: Repo, options: dict[str, Any]) -> None:
+    repo.only(**options)
+    repo.write("app/web.yaml", documents(deployment(container=BEFORE)))
+    repo.by_hand("apply", "-f", "app")
+    repo.write("app/web.yaml", documents(deployment(container=REPLACED)))
+
+    assert repo.put_out().row["counts"]["tracking"] == 1
+
+    assert_replaced(repo)

@@ -216,6 +216,14 @@ class Commands:
         )
         return replace(command, tried=True, newer=command.argv)
 
+    def apply_dry_client_side(self) -> Command:
+        """Ask what a client-side apply would make of the set."""
+        command = self._command(
+            "apply", "--dry-run=server", *self.target.cluster_flags(), "--show-managed-fields", "--output=json", "-f",
+            str(self.manifests),
+        )  # fmt: skip
+        return replace(command, tried=True, newer=command.argv)
+
     def place_alone(self) -> Command:
         """Print the named objects with the namespace that kubectl gives them; sends none of them."""
         command = self._command(

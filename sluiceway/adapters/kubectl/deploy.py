@@ -12,6 +12,7 @@ from sluiceway.adapters.kubectl.inventory import Listed, objects_text
 from sluiceway.adapters.kubectl.kinds import look_again_for, read_alone
 from sluiceway.adapters.kubectl.leaving import write_set
 from sluiceway.adapters.kubectl.order.stages import stages
+from sluiceway.adapters.kubectl.ownership.client_side import move_entries
 from sluiceway.adapters.kubectl.ownership.guard import written_since
 from sluiceway.adapters.kubectl.ownership.handover import hand_over
 from sluiceway.adapters.kubectl.plan import Applied, KubectlPlan, word_of
@@ -80,6 +81,8 @@ def deploy(session: Session, plan: KubectlPlan) -> Deployed | Failure:
         plan = replace(plan, digest=written.digest)
     if plan.watched and (moved := written_since(session, plan.watched)):
         return moved
+    if plan.watched and plan.replacing and (reason := move_entries(session, plan, plan.watched.shown)):
+        return Failure(reason, notes=("nothing was deployed",))
     result = _put_out(session, plan)
     if isinstance(result, Failure):
         return result

@@ -49,6 +49,8 @@ class KubectlPlan:
     """The objects as the preview saw them, where the apply is forced."""
     split: "Split | None" = field(default=None, repr=False)
     """Where the set brings what its own objects need: it then goes out in several applies."""
+    replacing: tuple[Manifest, ...] = ()
+    """The objects whose client-side entry must be the stack's before the apply."""
     shared: tuple[Manifest, ...] = ()
     """The objects of which a former deployer holds what the stack states."""
 

@@ -31,7 +31,6 @@ from sluiceway.model.sharing import Footprint
 
 if TYPE_CHECKING:
     from sluiceway.adapters.kubectl.hidden import Hidden
-    from sluiceway.adapters.kubectl.order.split import Split
     from sluiceway.adapters.kubectl.pruning import Candidate
 
 
@@ -91,7 +90,7 @@ def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Fa
         Diff(session.place.stack.id, verdict.changes),
         notes=tuple(dict.fromkeys(notes)),
         fingerprint=saved.digest,
-        plan=_plan(session, saved, pairing, taken.split, verdict) if keep else None,
+        plan=_plan(session, saved, pairing, taken, verdict) if keep else None,
         upkeep=bool(held.unheld or held.taken_over or unfinished) or (stale if keep else behind),
         shape=shape_of(saved),
         footprint=Footprint(
@@ -195,7 +194,7 @@ def _deletion_note(live: LiveObject) -> str:
     )
 
 
-def _plan(session: Session, saved: SavedSet, pairing: Pairing, split: "Split | None", verdict: Verdict) -> KubectlPlan:
+def _plan(session: Session, saved: SavedSet, pairing: Pairing, taken: Survey, verdict: Verdict) -> KubectlPlan:
     deletes = saved.stock.judgement.deletes if saved.stock else ()
     session.commands.prune.unlink(missing_ok=True)
     prune_digest = _write_prune_file(session, deletes) if deletes else None
@@ -217,7 +216,8 @@ def _plan(session: Session, saved: SavedSet, pairing: Pairing, split: "Split | N
         deletes,
         prune_digest,
         saved.content if session.target.left else None,
-        split=split,
+        split=taken.split,
+        replacing=taken.replacing,
         shared=tuple(
             it.manifest
             for it in pairing.pairs

@@ -28,6 +28,7 @@ class Survey:
     notes: tuple[str, ...]
     split: "Split | None" = None
     clash: Reason | None = None
+    replacing: tuple[Manifest, ...] = ()
 
 
 def survey(session: Session, manifests: tuple[Manifest, ...], inventory: str) -> Survey | Failure:
@@ -66,7 +67,7 @@ def _around_clashes(
     if isinstance(rest, Failure):
         return rest
     readings = rest.readings.with_unchecked(clashes.diffs)
-    return Survey(clashes.session or session, readings, rest.notes, clash=clashes.reason)
+    return Survey(clashes.session or session, readings, rest.notes, clash=clashes.reason, replacing=clashes.replacing)
 
 
 def _agreed(session: Session, manifests: tuple[Manifest, ...], inventory: str) -> Taken | Failure:

@@ -16,7 +16,8 @@ from sluiceway.adapters.kubectl.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.failures import SAME_NODE_PORT, each_error, failed
 from sluiceway.adapters.kubectl.live_set import read_named
-from sluiceway.adapters.kubectl.pairing import pair
+from sluiceway.adapters.kubectl.ownership.client_side import replacing
+from sluiceway.adapters.kubectl.pairing import Pair, pair
 from sluiceway.adapters.kubectl.pieces import Pieces
 from sluiceway.adapters.kubectl.probes import are_valid_alone
 from sluiceway.adapters.kubectl.readings import Readings
@@ -40,7 +41,9 @@ class Clashes:
     session: Session | None
     checked: tuple[Manifest, ...]
     diffs: tuple[ObjectDiff, ...]
-    reason: Reason
+    reason: Reason | None
+    replacing: tuple[Manifest, ...]
+    """Those that a deploy can put out all the same (see ``client_side.py``); the ``reason`` is about the rest."""
 
 
 def find_clashes(session: Session, manifests: tuple[Manifest, ...], refusal: Reason) -> Clashes | None:
@@ -54,21 +57,27 @@ def find_clashes(session: Session, manifests: tuple[Manifest, ...], refusal: Rea
         taken = set(applied_words(outcome.stdout))
         services = (it.name for it in manifests if it.kind == "Service" and f"service/{it.name}" not in taken)
         places = {("Service", name): {"spec.ports"} for name in services} | places
-    found = list(_clashing(session, tuple(it for it in manifests if (it.kind, it.name) in places), places))
-    if not found or not are_valid_alone(session, [manifest for manifest, _ in found]):
+    named = tuple(it for it in manifests if (it.kind, it.name) in places)
+    live = read_named(session, named)
+    if isinstance(live, Failure):
         return None
-    diffs = {manifest.identity: diff for manifest, diff in found}
+    pairs = pair(named, Readings(live=tuple(live)), session.target.namespace).pairs
     pieces = Pieces(session.commands.manifests.read_bytes(), manifests)
+    found, moving = list(_clashing(session, pairs, places)), list(replacing(session, pieces, pairs))
+    diffs = {manifest.identity: diff for manifest, diff in (*moving, *found)}
+    if not diffs or (found and not are_valid_alone(session, [manifest for manifest, _ in found])):
+        return None
     rest = [each for each in pieces.manifests if each.identity not in diffs]
     step = (
-        f"No apply can undo what was changed by hand in {listed([diff.either.address for diff in diffs.values()])}: "
+        f"No apply can undo what was changed by hand in {listed([diff.either.address for _, diff in found])}: "
         "put it back with `kubectl edit`, or state it in the manifests."
     )
     return Clashes(
         pieces.only(session, rest) if rest else None,
         tuple(each for each in manifests if each.identity not in diffs),
         tuple(diffs.values()),
-        replace(refusal, next_step=step),
+        replace(refusal, next_step=step) if found else None,
+        tuple(manifest for manifest, _ in moving),
     )
 
 
@@ -81,12 +90,9 @@ def _refused_places(reason: Reason) -> set[str]:
 
 
 def _clashing(
-    session: Session, manifests: tuple[Manifest, ...], places: dict[tuple[str, str], set[str]]
+    session: Session, pairs: tuple[Pair, ...], places: dict[tuple[str, str], set[str]]
 ) -> Iterator[tuple[Manifest, ObjectDiff]]:
-    live = read_named(session, manifests)
-    if isinstance(live, Failure):
-        return
-    for each in pair(manifests, Readings(live=tuple(live)), session.target.namespace).pairs:
+    for each in pairs:
         with suppress(UnreadableFields):
             at = places[each.manifest.kind, each.manifest.name]
             if each.live and (after := as_stated(each.manifest, each.live, at, session.target.manager)):
