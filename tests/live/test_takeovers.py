@@ -181,6 +181,7 @@ def test_the_first_deploy_replaces_what_was_applied_client_side(repo: Repo, opti
     repo.by_hand("apply", "-f", "app")
     repo.write("app/web.yaml", documents(deployment(container=REPLACED)))
 
-    assert repo.put_out().row["counts"]["tracking"] == 1
+    done = repo.put_out()
 
+    assert (done.row["counts"]["tracking"], done.notes) == (1, "")
     assert_replaced(repo)

@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING
 
 from sluiceway.adapters.kubectl import agreement
 from sluiceway.adapters.kubectl.documents import Manifest
+from sluiceway.adapters.kubectl.live_set import LiveSet
 from sluiceway.adapters.kubectl.order.needs import expecting
 from sluiceway.adapters.kubectl.readings import RETAKES, Readings, Taken, take
 from sluiceway.adapters.kubectl.session import Session
@@ -67,6 +68,11 @@ def _around_clashes(
     if isinstance(rest, Failure):
         return rest
     readings = rest.readings.with_unchecked(clashes.diffs)
+    if clashes.replacing and not clashes.session:  # nothing was left to read, and the seals still need their key
+        live = LiveSet.start(session, manifests).wait()
+        if isinstance(live, Failure):
+            return live
+        readings = replace(readings, key=live.key)
     return Survey(clashes.session or session, readings, rest.notes, clash=clashes.reason, replacing=clashes.replacing)
 
 
