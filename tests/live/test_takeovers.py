@@ -82,7 +82,8 @@ def test_a_write_after_the_preview(
     repo.by_hand("create", "-f", "app")
     write(repo, "web:2", "1", config_map("new"))
     approved = repo.preview().row["hash"]
-    repo.hook(f'case "$*" in *alone.yaml) kubectl {meanwhile} --namespace={repo.namespace} >/dev/null;; esac')
+    once = f"mkdir {repo.machine}/once 2>/dev/null"  # the objects are read after the apply too
+    repo.hook(f'case "$*" in *alone.yaml) {once} && kubectl {meanwhile} --namespace={repo.namespace} >/dev/null;; esac')
 
     assert repo.deploy(approved).row["outcome"] == outcome
     assert values(repo) == left
@@ -185,3 +186,17 @@ def test_the_first_deploy_replaces_what_was_applied_client_side(repo: Repo, opti
 
     assert (done.row["counts"]["tracking"], done.notes) == (1, "")
     assert_replaced(repo)
+
+
+def test_a_replacement_that_is_not_what_its_row_showed_is_not_applied(repo):
+    repo.only()
+    repo.write("app/web.yaml", documents(deployment(replicas=1, container=BEFORE)))
+    repo.by_hand("apply", "-f", "app")
+    repo.write("app/web.yaml", documents(deployment(replicas=1, container=REPLACED)))
+    scale = f'"$kubectl" scale -n {repo.namespace} deployment/web --replicas=3 >/dev/null'
+    repo.hook(f'[ "$1" != patch ] || {{ "$kubectl" "$@" && {scale}; exit; }}')
+
+    stopped = repo.deploy(repo.preview().row["hash"])
+
+    assert stopped.row["reason"]["names"]["field"] == "spec.replicas"
+    assert repo.live("Deployment", "web", "apps/v1")["spec"]["replicas"] == 3

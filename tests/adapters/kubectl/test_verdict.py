@@ -58,7 +58,6 @@ def test_a_plain_deploy_takes_it(entries: list[dict[str, Any]], tracking: str | 
     "entries",
     [
         [entry("kubectl-patch", KEY)],
-        [entry("kubectl-client-side-apply", KEY | ANNOTATION)],
         [entry("argocd-controller", MADE | ANNOTATION)],
         [entry("helm-controller", MADE)],
         [entry("kubectl-create", data()), entry("operator", KEY)],
@@ -75,6 +74,13 @@ def test_only_a_repair_or_the_option_takes_it_from_the_last_of_these(entries: li
     assert found.hindrance.names == {"manager": entries[-1]["manager"], "field": "data.k", "object": "ConfigMap a"}
     assert [change.changed_keys for change in found.drift.drift] == [("data.k",)]
     assert (forced.hindrance, forced.changes) == (None, found.changes)
+
+
+def test_a_later_client_side_apply_is_drift_that_any_deploy_undoes() -> None:
+    found = judged([applied(OTHER), entry("kubectl-client-side-apply", KEY | ANNOTATION)])
+
+    assert found.hindrance is None
+    assert [change.changed_keys for change in found.drift.drift] == [("data.k",)]
 
 
 def test_a_release_of_many_objects_has_two_short_notes() -> None:

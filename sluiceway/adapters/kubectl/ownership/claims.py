@@ -125,8 +125,11 @@ class _Judge:
             return Claim(entry, paths)
         alone = self._not_ours(paths)
         readable = all(it.api_version == self.live.api_version for it in (entry, own) if it)
-        overridden = entry in losing(self.diff) or managers.is_client_side(entry) or is_unchecked(self.diff)
-        contested = (alone if person else paths) if overridden else ()
+        # The server itself lets kubectl override a client-side apply, also one of a controller.
+        conflicts = (
+            not person if managers.is_client_side(entry) else entry in losing(self.diff) or is_unchecked(self.diff)
+        )
+        contested = (alone if person else paths) if conflicts else ()
         return Claim(entry, paths, alone if readable else (), contested)
 
     def _changing(self, held: Held) -> tuple[Path, ...]:
