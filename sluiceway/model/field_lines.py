@@ -25,6 +25,10 @@ _LONG = 40
 """Characters. A start of this length that neighbours share is said once, above them."""
 _MOST_PARTS = 6
 _INDEX = re.compile(r"\[[0-9]+\]$")
+_DESCRIPTION = re.compile(
+    r"spec\.versions\[[\w-]+\]\.schema\.openAPIV3Schema"
+    r"(?:\.properties\.\w+|\.items|\.additionalProperties)*+\.description"
+)
 _STEP = re.compile(rf"(?:{BRACKET}|[^.])++\.?|\.")
 
 Remark = tuple[str, str]
@@ -87,7 +91,16 @@ def change_lines(change: Change) -> list[FieldLine]:
         holds = [("held by", _managers(held[line.name]))] if line.name in held else []
         return replace(line, remarks=(*line.remarks, *forces, *holds))
 
-    return _shortened(remarked(line, own) for line, own in lines)
+    return _shortened(_descriptions_in_one([remarked(line, own) for line, own in lines]))
+
+
+def _descriptions_in_one(lines: list[FieldLine]) -> list[FieldLine]:
+    """Count the help texts of a CustomResourceDefinition: a new release changes thousands, and they decide nothing."""
+    rest = [it for it in lines if it.value or it.remarks or not _DESCRIPTION.fullmatch(it.name)]
+    texts = len(lines) - len(rest)
+    if texts <= _MOST_PARTS:
+        return lines
+    return [*rest, FieldLine("spec.versions", "~", remarks=((f"{texts} descriptions of fields", ""),))]
 
 
 def drift_lines(change: Change) -> list[FieldLine]:

@@ -86,3 +86,17 @@ def test_a_name_that_holds_a_secret_is_hidden() -> None:
     )
     assert row.changes[0].edits[0].path == "a[postgres].b[LOG_LEVEL].c[***].d[***]"
     assert "CANARY" not in repr(row)
+
+
+@everywhere
+def test_the_help_texts_of_a_definition_are_one_line(write):
+    paths = [*(f"f{number}.items.description" for number in range(7)), "description", "a.default.description"]
+    edits = tuple(Edit("change", f"spec.versions[v1].schema.openAPIV3Schema.properties.{it}", ()) for it in paths)
+    change = Change("c", "CustomResourceDefinition", "c", "update", edits=edits)
+
+    text = read(write(Row("app", "kubectl", "pending", HASH, changes=(change,))))
+
+    assert "~ description" in text
+    assert "~ a.default.description" in text
+    assert "(7 descriptions of fields)" in text
+    assert "f0.items" not in text

@@ -112,6 +112,11 @@ def test_of_files_that_are_alternatives_one_is_the_stack(tmp_path: Path) -> None
     assert left_out == dict.fromkeys(["m/core.yaml", "m/ha"], "alternatives to m/install.yaml")
 
 
+def test_what_goes_with_each_alternative_is_a_stack_too(tmp_path: Path) -> None:
+    stacks, _ = found(tmp_path, {"install.yaml": app(), "other.yaml": app(), "rights.yaml": manifest("Role", "web")})
+    assert sorted(stacks) == ["install.yaml", "rights.yaml"]
+
+
 def test_one_common_workload_makes_no_alternative_and_two_of_four_do(tmp_path: Path) -> None:
     runs = {"install": ["web", "redis"], "blog": ["blog", "redis"], "full": ["web", "redis", "x", "y"]}
     files = {f"{path}/a.yaml": "".join(map(app, names)) for path, names in runs.items()}

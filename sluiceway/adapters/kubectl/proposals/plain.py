@@ -1,6 +1,6 @@
 """Plain manifests: whether a tree of directories, one directory or a single file is what people apply."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import PurePosixPath
@@ -113,7 +113,14 @@ def _instead_of(directory: ObjectSet, files: list[ObjectSet]) -> list[ObjectSet]
     if not any(whole) or not (all(whole) or directory.left_out == _TWICE):
         return [directory]
     part = "single parts in a directory that can't be applied as a whole"
-    return [file if file.left_out or _is_whole(file) else replace(file, left_out=part) for file in manifests]
+    times = Counter(one for file in manifests for one in file.objects)
+
+    def goes_with_each(file: ObjectSet) -> bool:  # such as the rights beside two variants of a workload
+        return len(manifests) <= _FEW and all(times[one] == 1 for one in file.objects)
+
+    return [
+        it if it.left_out or _is_whole(it) or goes_with_each(it) else replace(it, left_out=part) for it in manifests
+    ]
 
 
 def _is_whole(file: ObjectSet) -> bool:
