@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cache
+from itertools import zip_longest
 from pathlib import Path
 from typing import Any
 
@@ -28,6 +29,7 @@ from sluiceway.adapters.helm.plugin.paths import resolve
 from sluiceway.adapters.helm.stored import release
 from sluiceway.adapters.kubectl import answers, diff_output, documents, inventory, rendered
 from sluiceway.adapters.kubectl import failures as kubectl_failures
+from sluiceway.adapters.kubectl.proposals import propose
 from sluiceway.adapters.kubernetes import fold, goyaml, managed_fields
 from sluiceway.adapters.kubernetes.counterparts import Counterparts
 from sluiceway.adapters.kubernetes.objects import LiveObject
@@ -243,6 +245,19 @@ def _charts(data: bytes) -> Iterator[str]:
     charts.tree(room(), room())
 
 
+def _proposals(data: bytes) -> Iterator[str]:
+    (room() / "app").mkdir(exist_ok=True)
+    names = ("web.yaml", "app/kustomization.yaml", "README.md")
+    for name, content in zip_longest(names, data.split(b"\n----\n", 2), fillvalue=b""):
+        (room() / str(name)).write_bytes(content)
+    yield from (one.left_out for one in propose(room()))
+
+
+def _proposal_seeds() -> Iterator[bytes]:
+    rest = b"\n----\nnamespace: a\nresources: [../web.yaml]\npatches: [{path: p}]\n----\nkubectl apply -k app"
+    yield from (seed + rest for seed in _files("examples/kubernetes-basic/**/*.yaml")())
+
+
 def _version_range(data: bytes) -> Iterator[str]:
     wanted, _, version = data.decode("utf-8", "replace").partition("\n")
     yield str(ranges.allows(wanted, version))
@@ -324,6 +339,7 @@ READERS = (
     ),
     Reader("version-range", _version_range, lambda: iter([b">=1.2 <2 || ~3.x\n1.2.3-rc.1+b", b"1 - 2, ^1\n1.0.0"])),
     Reader("path-glob", _path_glob, lambda: iter([b'spec[*]["a.*"].b[0]'])),
+    Reader("proposals", _proposals, _proposal_seeds, quotes=True),
     Reader("charts", _charts, _chart_seeds),
     Reader(
         "env-file", _env_file, lambda: [b"A=1\nexport B='x y' # c\nC=\"a\\n$b\"\n", b"# c\n\nD=\xc3\xa9 # e\r\nE=\n"]

@@ -230,6 +230,21 @@ def test_the_first_day_of_a_namespace_and_of_what_goes_there(repo: Repo, runner:
     assert (runner.states["app"], repo.config_maps(new)) == ("in-sync", {"c"})
 
 
+def test_ticks_deploy_a_whole_application_and_undo_a_change_by_hand(repo: Repo, runner: Runner) -> None:
+    repo.namespace += "-new"
+    namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": repo.namespace}}
+    repo.write("app/all.yaml", documents(deployment(replicas=1), namespace))
+    repo.only()
+    ada = runner.server.person("ada", "write")
+
+    for _ in range(2):
+        assert (runner.job("workflow_dispatch").code, runner.states) == (0, {"app": "pending"})
+        ada.tick(1, "**`app`**")
+        assert (runner.woken().code, runner.states) == (0, {"app": "in-sync"})
+        assert repo.live("Deployment", "web", "apps/v1")["spec"]["replicas"] == 1
+        repo.by_hand("scale", "deployment/web", "--replicas=3")
+
+
 def test_a_release_and_manifests_side_by_side(shop: HelmRepo) -> None:
     shop.chart(config_map("released"), path="site")
     shop.write("net/all.yaml", documents(config_map("net")))

@@ -1,6 +1,8 @@
 from pathlib import Path
 
 import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
 
 from sluiceway.adapters.base import Proposal
 from sluiceway.adapters.kubectl.proposals import propose
@@ -237,3 +239,15 @@ def test_files_of_environments_are_stacks(tmp_path: Path, files: dict[str, str])
 def test_an_example_that_would_be_deployed_is_named(tmp_path: Path) -> None:
     stacks, _ = found(tmp_path, {"k8s/web.yaml": app(), "k8s/secret.example.yaml": manifest("Secret", "a")})
     assert stacks["k8s"].unsure.startswith("this deploys k8s/secret.example.yaml")
+
+
+NAMES = ["README.md", "a/", "a/web.yaml", "a/prod.yaml", "a/b/", "a/b/web.yaml", "overlays/dev/", "web.yaml"]
+PIECES = [app(), SHOP, "resources: [web.yaml, ../../a, ..]\n", "kind: Component\n", "kubectl apply -k a", "{{", "- "]
+
+
+@settings(max_examples=100, derandomize=True)
+@given(st.dictionaries(st.sampled_from(NAMES), st.lists(st.sampled_from(PIECES) | st.text(max_size=4), max_size=3)))
+def test_whatever_the_files_hold_a_stack_is_there_and_not_also_left_out(tmp_path_factory, files):
+    root = tmp_path_factory.mktemp("repo")
+    stacks, left_out = found(root, {name: "".join(pieces) for name, pieces in files.items()})
+    assert all((root / path).exists() and path not in left_out for path in stacks)
