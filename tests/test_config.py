@@ -62,7 +62,7 @@ KUBECTL_KEYS = (
     "context, namespace, recursive, prune, forceConflicts, allowEmpty, fieldManager, concurrency, "
     "inventoryLabels, inventoryAnnotations, ignoreDifferences"
 )
-FILE_KEYS = "stacks, drift, ignore, deploys, tickers, scan, dashboard"
+FILE_KEYS = "repository, stacks, drift, ignore, deploys, tickers, scan, dashboard"
 
 
 def test_every_key_is_read(config: Callable[[str], Config]) -> None:
