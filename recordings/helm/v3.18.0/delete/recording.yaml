@@ -58,7 +58,8 @@ steps:
     - all
     - web
     - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
+    - '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block "keys" .Config}}{ {{range $key, $it := .}}? {{printf
+      "%+q" $key}}: {{if eq (printf "%.4T" $it) "map["}}{{template "keys" $it}}{{end}}, {{end}} }{{end}}
 
       ---
 
@@ -153,7 +154,8 @@ steps:
     - all
     - web
     - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
+    - '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block "keys" .Config}}{ {{range $key, $it := .}}? {{printf
+      "%+q" $key}}: {{if eq (printf "%.4T" $it) "map["}}{{template "keys" $it}}{{end}}, {{end}} }{{end}}
 
       ---
 
@@ -338,7 +340,8 @@ steps:
     - all
     - web
     - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
+    - '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block "keys" .Config}}{ {{range $key, $it := .}}? {{printf
+      "%+q" $key}}: {{if eq (printf "%.4T" $it) "map["}}{{template "keys" $it}}{{end}}, {{end}} }{{end}}
 
       ---
 

@@ -75,7 +75,8 @@ steps:
     - all
     - worker
     - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
+    - '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block "keys" .Config}}{ {{range $key, $it := .}}? {{printf
+      "%+q" $key}}: {{if eq (printf "%.4T" $it) "map["}}{{template "keys" $it}}{{end}}, {{end}} }{{end}}
 
       ---
 
@@ -194,7 +195,8 @@ steps:
     - all
     - worker
     - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
+    - '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block "keys" .Config}}{ {{range $key, $it := .}}? {{printf
+      "%+q" $key}}: {{if eq (printf "%.4T" $it) "map["}}{{template "keys" $it}}{{end}}, {{end}} }{{end}}
 
       ---
 

@@ -58,7 +58,8 @@ steps:
     - all
     - web
     - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
+    - '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block "keys" .Config}}{ {{range $key, $it := .}}? {{printf
+      "%+q" $key}}: {{if eq (printf "%.4T" $it) "map["}}{{template "keys" $it}}{{end}}, {{end}} }{{end}}
 
       ---
 
@@ -242,7 +243,8 @@ steps:
     - all
     - web
     - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
+    - '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block "keys" .Config}}{ {{range $key, $it := .}}? {{printf
+      "%+q" $key}}: {{if eq (printf "%.4T" $it) "map["}}{{template "keys" $it}}{{end}}, {{end}} }{{end}}
 
       ---
 

@@ -59,7 +59,8 @@ steps:
     - all
     - web
     - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
+    - '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block "keys" .Config}}{ {{range $key, $it := .}}? {{printf
+      "%+q" $key}}: {{if eq (printf "%.4T" $it) "map["}}{{template "keys" $it}}{{end}}, {{end}} }{{end}}
 
       ---
 
@@ -93,7 +94,8 @@ steps:
     - web
     - --namespace=shop
     - --revision=1
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
+    - '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block "keys" .Config}}{ {{range $key, $it := .}}? {{printf
+      "%+q" $key}}: {{if eq (printf "%.4T" $it) "map["}}{{template "keys" $it}}{{end}}, {{end}} }{{end}}
 
       ---
 
@@ -159,7 +161,8 @@ steps:
     - all
     - web
     - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
+    - '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block "keys" .Config}}{ {{range $key, $it := .}}? {{printf
+      "%+q" $key}}: {{if eq (printf "%.4T" $it) "map["}}{{template "keys" $it}}{{end}}, {{end}} }{{end}}
 
       ---
 

@@ -57,7 +57,8 @@ steps:
     - all
     - notice
     - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
+    - '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block "keys" .Config}}{ {{range $key, $it := .}}? {{printf
+      "%+q" $key}}: {{if eq (printf "%.4T" $it) "map["}}{{template "keys" $it}}{{end}}, {{end}} }{{end}}
 
       ---
 
@@ -148,7 +149,8 @@ steps:
     - all
     - notice
     - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
+    - '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block "keys" .Config}}{ {{range $key, $it := .}}? {{printf
+      "%+q" $key}}: {{if eq (printf "%.4T" $it) "map["}}{{template "keys" $it}}{{end}}, {{end}} }{{end}}
 
       ---
 
@@ -325,7 +327,8 @@ steps:
     - all
     - notice
     - --namespace=shop
-    - '--template={{with .Release}}{{.Info.Status}} {{.Version}}
+    - '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block "keys" .Config}}{ {{range $key, $it := .}}? {{printf
+      "%+q" $key}}: {{if eq (printf "%.4T" $it) "map["}}{{template "keys" $it}}{{end}}, {{end}} }{{end}}
 
       ---
 
