@@ -30,7 +30,7 @@ from sluiceway.adapters.kubectl import rendered
 from sluiceway.adapters.kubectl.commands import DIFF_PROGRAM
 from sluiceway.adapters.kubectl.diff_output import read_diff
 from sluiceway.adapters.kubernetes.goscalars import JSON
-from sluiceway.model.trees import Float
+from sluiceway.model.trees import Float, with_numbers
 
 NAMESPACE = "shop"
 OWN = ("uid", "resourceVersion", "creationTimestamp", "generation", "managedFields")
@@ -173,7 +173,7 @@ def compare(kubectl: Kubectl, room: Path, seed: int, files: int) -> dict[str, tu
 def changed(kubectl: Kubectl, file: Path, before: list[Tree], other: list[Tree]) -> dict[str, tuple[int, list[str]]]:
     """Compare both sides of the diff of other objects under the names of those that were applied."""
     after = [{**new, "metadata": {"name": name(old)}} for old, new in zip(before, other, strict=False)]
-    file.write_text("".join(json.dumps(_numbers(tree)) + "\n" for tree in after), encoding="utf-8")
+    file.write_text("".join(json.dumps(with_numbers(tree)) + "\n" for tree in after), encoding="utf-8")
     live = {name(tree): tree for tree in kubectl.objects("get", "askeds.example.com")}
     merged = {name(tree): tree for tree in dry_run(kubectl, file)}
     shown = {side.either.name: side.whole() for side in read_diff(kubectl.diff(file))}
@@ -183,15 +183,6 @@ def changed(kubectl: Kubectl, file: Path, before: list[Tree], other: list[Tree])
         "kubectl diff, the live side": (len(shown), wrong({each: old for each, (old, _) in shown.items()}, live)),
         "kubectl diff, the merged side": (len(shown), wrong({each: new for each, (_, new) in shown.items()}, merged)),
     }
-
-
-def _numbers(tree: Any) -> Any:
-    """Return a tree that can be written as JSON: a number with a point is kept as its text otherwise."""
-    if isinstance(tree, dict):
-        return {key: _numbers(node) for key, node in tree.items()}
-    if isinstance(tree, list):
-        return [_numbers(node) for node in tree]
-    return float(tree) if isinstance(tree, Float) else tree
 
 
 def wrong(shown: dict[str, Tree], real: dict[str, Tree]) -> list[str]:

@@ -94,5 +94,14 @@ def without_paths(node: Any, gone: set[Path], at: Path = ()) -> Any:
     return (rest if isinstance(node, dict) else list(rest.values())) or MISSING
 
 
+def with_numbers(tree: Any) -> Any:
+    """Return a tree in which a float is a number, not the text that it is kept as."""
+    if isinstance(tree, dict):
+        return {key: with_numbers(node) for key, node in tree.items()}
+    if isinstance(tree, list):
+        return [with_numbers(node) for node in tree]
+    return float(tree) if isinstance(tree, Float) else tree
+
+
 def _item(items: list[Any], index: int) -> Any:
     return items[index] if index < len(items) else MISSING

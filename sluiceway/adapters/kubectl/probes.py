@@ -10,7 +10,7 @@ from sluiceway.adapters.kubectl.migration import Migration
 from sluiceway.adapters.kubectl.rendered import write_private
 from sluiceway.adapters.kubectl.session import Session
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping
-from sluiceway.model.trees import Float
+from sluiceway.model.trees import with_numbers
 
 MOST_PROBES = 20
 """How many dry runs a preview takes at most to learn defaults, where some objects are refused."""
@@ -71,7 +71,7 @@ def probe_of(manifest: Manifest, number: int) -> Any:
         case "", "Service":
             tree["spec"] = _unallocated(spec)
     metadata = _without(mapping(tree.get("metadata")), "uid", "resourceVersion")
-    return _numbers({**tree, "metadata": {**metadata, "name": name}})
+    return with_numbers({**tree, "metadata": {**metadata, "name": name}})
 
 
 def _unallocated(spec: Tree) -> Tree:
@@ -87,11 +87,3 @@ def _unallocated(spec: Tree) -> Tree:
 
 def _without(tree: Tree, *keys: str) -> dict[str, Any]:
     return {key: node for key, node in tree.items() if key not in keys}
-
-
-def _numbers(tree: Any) -> Any:
-    if isinstance(tree, dict):
-        return {key: _numbers(node) for key, node in tree.items()}
-    if isinstance(tree, list):
-        return [_numbers(node) for node in tree]
-    return float(tree) if isinstance(tree, Float) else tree

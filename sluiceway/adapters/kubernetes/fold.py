@@ -29,6 +29,9 @@ LAST_APPLIED_PATH: Path = ("metadata", "annotations", LAST_APPLIED)
 TEMPLATE_COUNT_PATH: Path = ("metadata", "annotations", "deprecated.daemonset.template.generation")
 """Where the API server counts the templates that a DaemonSet has had: it keeps the count, whoever holds it."""
 
+FOLLOWERS = (LAST_APPLIED_PATH, TEMPLATE_COUNT_PATH)
+"""The annotations that the server changes along with another change."""
+
 
 def was_applied(live: LiveObject) -> bool:
     """Tell whether an object was ever applied client-side."""
@@ -107,7 +110,7 @@ def edits_of(live: LiveObject, merged_tree: Any, shows: Callable[[str], bool] = 
 
 def _without_followers(edits: tuple[Edit, ...]) -> tuple[Edit, ...]:
     """Leave out the annotations that only follow another change: the copy of the object, and the count of templates."""
-    followers = {write_path(LAST_APPLIED_PATH), write_path(TEMPLATE_COUNT_PATH)}
+    followers = set(map(write_path, FOLLOWERS))
     following = followers.intersection(edit.path for edit in edits if edit.op == "change")
     rest = [edit for edit in edits if edit.path not in following]
     if not rest or not following:

@@ -13,7 +13,7 @@ from typing import Any
 
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.sealing import Seals
-from sluiceway.model.trees import Float
+from sluiceway.model.trees import with_numbers
 
 KEY_OBJECT = "kube-root-ca.crt"
 """The name of that ConfigMap."""
@@ -68,13 +68,4 @@ def seal(key: str, objects: Sequence[Stated]) -> Seals:
 
 def canonical(tree: Any) -> bytes:
     """Return a tree as JSON that is the same for the same values, however they were written."""
-    return json.dumps(_plain(tree), sort_keys=True, separators=(",", ":")).encode()
-
-
-def _plain(tree: Any) -> Any:
-    """Return a tree in which a float is a number, not the text that it is kept as."""
-    if isinstance(tree, dict):
-        return {key: _plain(node) for key, node in tree.items()}
-    if isinstance(tree, list):
-        return [_plain(node) for node in tree]
-    return float(tree) if isinstance(tree, Float) else tree
+    return json.dumps(with_numbers(tree), sort_keys=True, separators=(",", ":")).encode()

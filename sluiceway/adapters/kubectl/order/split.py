@@ -37,12 +37,11 @@ class Split:
     @property
     def stages(self) -> list[list[Manifest]]:
         """The objects of each apply: what others need, as early as it can go, and then the rest."""
-        address, left = self.lacking.needs.address, self._first()
-        stages = []
+        address, first = self.lacking.needs.address, self._first()
+        stages, left = [], first
         while ready := {at: it for at, it in left.items() if self.lacking.of(it).keys().isdisjoint(left.keys())}:
             stages.append(list(ready.values()))
             left = {at: it for at, it in left.items() if at not in ready}
-        first = self._first()
         return [*stages, [each for each in self.pieces.manifests if address(each) not in first]]
 
     @property

@@ -7,7 +7,7 @@ from typing import Any
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff
 from sluiceway.adapters.kubernetes import managers
 from sluiceway.adapters.kubernetes.counterparts import Counterparts
-from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, TEMPLATE_COUNT_PATH, differing, keys_of
+from sluiceway.adapters.kubernetes.fold import FOLLOWERS, differing, keys_of
 from sluiceway.adapters.kubernetes.managed_fields import (
     Entry,
     Held,
@@ -69,9 +69,7 @@ def claims_on(
     tracked = diff.live if diff and diff.live and diff.forced else live
     before, after = with_entries(LiveObject(sides[0]), tracked.metadata.get("managedFields")), LiveObject(sides[1])
     result = Claims(before, after, taken_over)
-    changed = tuple(
-        path for path in differing(before, after.tree) if path not in (LAST_APPLIED_PATH, TEMPLATE_COUNT_PATH)
-    )
+    changed = tuple(path for path in differing(before, after.tree) if path not in FOLLOWERS)
     entries = [entry for entry in entries_of(before) if entry.subresource != "status" or entry in losing(diff)]
     own = next((entry for entry in entries if entry.applied_by(manager)), None)
     others = [entry for entry in entries if entry is not own]

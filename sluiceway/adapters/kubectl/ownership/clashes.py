@@ -59,7 +59,7 @@ def find_clashes(session: Session, manifests: tuple[Manifest, ...], refusal: Rea
         places = {("Service", name): {"spec.ports"} for name in services} | places
     named = tuple(it for it in manifests if (it.kind, it.name) in places)
     live = read_named(session, named)
-    if isinstance(live, Failure):
+    if isinstance(live, Failure) or not live:
         return None
     pairs = pair(named, Readings(live=tuple(live)), session.target.namespace).pairs
     pieces = Pieces(session.commands.manifests.read_bytes(), manifests)

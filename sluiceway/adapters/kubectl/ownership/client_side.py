@@ -18,7 +18,11 @@ from sluiceway.adapters.kubectl.readings import diff_with_managed_fields
 from sluiceway.adapters.kubectl.session import Session
 from sluiceway.adapters.kubectl.target import DEFAULT_MANAGER
 from sluiceway.adapters.kubernetes.field_sets import compare
-from sluiceway.adapters.kubernetes.fold import LAST_APPLIED, LAST_APPLIED_PATH, TEMPLATE_COUNT_PATH, differing
+from sluiceway.adapters.kubernetes.fold import (
+    FOLLOWERS,
+    LAST_APPLIED,
+    differing,
+)
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of
 from sluiceway.adapters.kubernetes.managers import deploys, is_client_side
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items
@@ -56,7 +60,7 @@ def move_entries(session: Session, plan: KubectlPlan, shown: Mapping[str, frozen
     diffs = diff_with_managed_fields(pieces.only(session.forcing(), plan.replacing), plan.replacing)
     if isinstance(diffs, Failure):
         return diffs.reason
-    followers = {write_path(LAST_APPLIED_PATH), write_path(TEMPLATE_COUNT_PATH)}
+    followers = set(map(write_path, FOLLOWERS))
     for diff in diffs:
         address, real = diff.either.address, differing(diff.live, diff.either.tree) if diff.live else []
         if fields := listed(
