@@ -22,7 +22,7 @@ from recorder.snapshots import ScenarioSnapshots
 from recorder.stage import Stage
 from recorder.take import Finished, TakeError, unkeyed
 from recorder.tools import MissingToolError
-from recorder.versions import all_versions, server_minor
+from recorder.versions import server_minor
 from sluiceway.processes import interrupt_all
 from sluiceway.processes.interrupts import forget_interrupt
 from sluiceway.recordings import Recording, RecordingError
@@ -126,7 +126,6 @@ class Workshop:
             test.version,
             self._open_stage(),
             kind,
-            all_versions(scenarios),
             words.append,
             self._stopped.is_set,
         )

@@ -5,7 +5,7 @@ import subprocess
 import tempfile
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
@@ -18,7 +18,7 @@ from recorder.steps import Player
 from recorder.take import Finished, Take, TakeError, TakenStep, UnsteadyError, finish, unkeyed
 from recorder.timeline import Timeline
 from recorder.tools import PLUGIN
-from recorder.versions import server_minor
+from recorder.versions import outside_tool, server_minor
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import ProcessRunner, Runner
 from sluiceway.recordings import Places
@@ -43,15 +43,14 @@ NODES: Final = {"helm": 1}
 class Session:
     """What one recording is made with: a scenario, a tool's version, and where. ``kind`` is the cluster's.
 
-    ``versions`` are all versions of each tool that a command of someone else may name. ``say`` gets each line that a
-    tool wrote on stderr, and why a take was taken again. ``stopped`` tells whether to give up before the next step.
+    ``say`` gets each line that a tool wrote on stderr, and why a take was taken again. ``stopped`` tells whether to
+    give up before the next step.
     """
 
     scenario: Scenario
     version: str
     stage: Stage
     kind: str
-    versions: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     say: Callable[[str], None] = lambda _line: None
     stopped: Callable[[], bool] = lambda: False
 
@@ -135,15 +134,12 @@ class _Taking:
     def _standing(self) -> Standing | None:
         if not self.scenario.needs_cluster:
             return None
-        minor = self._server_minor(self.scenario.tool, self.session.version)
+        minor = server_minor(self.scenario.home / "scenarios", self.scenario.tool, self.session.version)
         if minor is None:
             return None
         if self.session.kind == "none":
             raise TakeError(f"{self.scenario.name} needs a cluster: --cluster=kind or --cluster=local says which")
         return self.session.stage.standing(self.session.kind, minor, nodes=self.nodes)
-
-    def _server_minor(self, tool: str, version: str) -> str | None:
-        return server_minor(self.scenario.home / "scenarios", tool, version)
 
     def _versions(self) -> dict[str, str]:
         plugin = {PLUGIN: self.session.stage.plugin().version} if self.scenario.tool == "helm" else {}
@@ -209,22 +205,10 @@ class _Taking:
             raise ScenarioError(f"step {number}: {' '.join(step.argv)} ended with exit code {done.returncode}")
 
     def _named(self, name: str) -> tuple[str, str]:
-        """Return the tool and version of a command of someone else.
-
-        ``kubectl`` is the one that is recorded, or of the server's minor where another tool is; ``kubectl-1.37`` is
-        the newest of these.
-        """
-        if name == self.scenario.tool:
-            return name, self.session.version
-        if name in self.session.versions:
-            tool, minor = name, self._server_minor(self.scenario.tool, self.session.version)
-            known = [it for it in self.session.versions[name] if self._server_minor(name, it) == minor]
-        else:
-            tool, _, wanted = name.rpartition("-")
-            known = [it for it in self.session.versions.get(tool, ()) if it.removeprefix("v").startswith(wanted)]
-        if not known:
+        found = outside_tool(self.scenario.home / "scenarios", name, self.scenario.tool, self.session.version)
+        if found is None:
             raise ScenarioError(f"{self.scenario.name}: {name} is no tool that scenarios/versions.yaml lists")
-        return tool, known[-1]
+        return found
 
     def _environment(self, tool: str, version: str, number: int) -> dict[str, str]:
         # A fresh HOME for each step, as a job on a fresh machine has: no discovery cache from a step before.

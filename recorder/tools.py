@@ -153,9 +153,9 @@ def need(name: str, wanted: str = "", environment: Mapping[str, str] = os.enviro
 def satisfies(version: str, wanted: str) -> bool:
     """Return whether ``version`` (without v) is what ``wanted`` asks for; see ``find``."""
     if wanted.startswith(">="):
-        return _numbers(version) >= _numbers(wanted[2:])
-    asked = _numbers(wanted)
-    return _numbers(version)[: len(asked)] == asked
+        return numbers(version) >= numbers(wanted[2:])
+    asked = numbers(wanted)
+    return numbers(version)[: len(asked)] == asked
 
 
 def version_of(name: str, path: Path, environment: Mapping[str, str] = os.environ) -> str | None:
@@ -216,7 +216,7 @@ def _places(tool: Tool, environment: Mapping[str, str]) -> Iterator[tuple[str, l
 def _in_versions(folder: Path, leaf: str) -> list[Path]:
     """Return ``<folder>/<version>/<leaf>`` of every version there is, with v or without, the highest first."""
     named = [path for path in folder.glob("*") if re.match(r"v?\d", path.name)]
-    versions = sorted(named, key=lambda version: _numbers(version.name), reverse=True)
+    versions = sorted(named, key=lambda version: numbers(version.name), reverse=True)
     return _existing(version / leaf for version in versions)
 
 
@@ -229,5 +229,6 @@ def _existing(paths: Iterable[Path]) -> list[Path]:
     return [path for path in paths if path.exists()]
 
 
-def _numbers(version: str) -> tuple[int, ...]:
+def numbers(version: str) -> tuple[int, ...]:
+    """Return the numbers of ``version``, to sort by: v4.10 comes after v4.3."""
     return tuple(int(number) for number in re.findall(r"\d+", version))

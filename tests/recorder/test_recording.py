@@ -22,7 +22,6 @@ example: small
 repository: octo-org/small
 steps:
 """
-LISTED = {"kubectl": (VERSION, OTHER), "helm": (HELM, HELM_4)}
 
 
 @pytest.fixture
@@ -54,8 +53,9 @@ def session(repo: Repo, stage: SaidStage) -> Open:
     def opened(
         steps: str, *, version: str = VERSION, kind: str = "local", tool: str = "kubectl", **rest: object
     ) -> Session:
+        repo.versions(VERSION, OTHER)
         scenario = Scenario.load(repo.scenario("a", STEPS + steps, tool=tool))
-        return Session(scenario, version, stage, kind, rest.pop("versions", LISTED), **rest)  # type: ignore[arg-type]
+        return Session(scenario, version, stage, kind, **rest)  # type: ignore[arg-type]
 
     return opened
 
@@ -290,12 +290,12 @@ def test_someone_elses_command_that_hangs_ends_the_scenario(
         take(session("  - outside: [kubectl, wait]\n  - check_version: recorded\n"))
 
 
-@pytest.mark.parametrize("name", ["helm-3", "helm", "kubectl-1.30"])
+@pytest.mark.parametrize("name", ["helm-2", "tofu", "kubectl-1.3"])
 def test_someone_elses_tool_must_be_listed(repo: Repo, session: Open, name: str) -> None:
     repo.kubectl()
     steps = f"  - outside: [{name}, version]\n  - check_version: recorded\n"
     with pytest.raises(ScenarioError, match=rf"{name} is no tool that scenarios/versions.yaml lists"):
-        take(session(steps, versions={"kubectl": (VERSION, OTHER)}))
+        take(session(steps))
 
 
 def test_someone_elses_command_can_be_killed_on_its_way(repo: Repo, session: Open, tmp_path: Path) -> None:

@@ -1,64 +1,81 @@
+from itertools import permutations
 from pathlib import Path
 
 import pytest
 
+from recorder import versions
 from recorder.located import ScenarioError
-from recorder.versions import all_versions, server_minor, versions
+
+SERVERS = "servers: {helm: {v3: '1.34', v4: '1.37'}}\n"
+IMAGE = f"kindest/node:v1.99.0@sha256:{'0' * 64}"
 
 
-def listed(directory: Path, text: str, tool: str = "kubectl") -> tuple[str, ...]:
-    (directory / "versions.yaml").write_text(text)
-    return versions(directory, tool)
+@pytest.fixture
+def written(tmp_path: Path):
+    def write(text: str) -> Path:
+        (tmp_path / "versions.yaml").write_text(text)
+        return tmp_path
+
+    return write
 
 
-def test_the_versions_of_a_tool_are_those_listed_in_order(tmp_path: Path) -> None:
-    text = "kubectl: [v1.34.0, v1.37.1]\nhelm: [v3.18.0]\n"
-    assert listed(tmp_path, text) == ("v1.34.0", "v1.37.1")
-    assert listed(tmp_path, text, "helm") == ("v3.18.0",)
+def test_versions_are_sorted_by_their_numbers(written) -> None:
+    for order in permutations(["v4.10.0", "v4.3.0", "v3.18.0", "v4.3.0"]):
+        here = written(f"helm: [{', '.join(order)}]\n{SERVERS}")
+        assert versions.all_versions(here) == {"helm": ("v3.18.0", "v4.3.0", "v4.10.0")}
+        assert (versions.newest(here, "helm"), versions.newest(here, "helm", "v3")) == ("v4.10.0", "v3.18.0")
 
 
-def test_a_tool_that_is_not_listed_and_a_version_that_is_none_are_errors(tmp_path: Path) -> None:
-    with pytest.raises(ScenarioError, match=r"versions.yaml:1: the versions of helm are missing"):
-        listed(tmp_path, "kubectl: [v1.34.0]\n", "helm")
-    with pytest.raises(ScenarioError, match=r"versions.yaml:2: a whole version is expected"):
-        listed(tmp_path, "kubectl:\n- 1.34\n")
+@pytest.mark.parametrize(
+    ("servers", "expected"),
+    [
+        ("{v3: 1.34, v4: 1.40}", ["1.34", "1.40", "1.40", "1.40"]),
+        ("{v4.1: 1.35, v3: 1.34, v4: 1.37, v5: 1.38}", ["1.34", "1.35", "1.37", "1.38"]),
+        ("{v3.18.0: '1.34', v4.3.0: '1.37'}", ["1.34", "1.37", "1.37", "1.37"]),
+        ("none", [None] * 4),
+    ],
+)
+def test_a_version_takes_the_server_of_the_nearest_entry(written, servers: str, expected: list) -> None:
+    here = written(f"servers:\n  helm: {servers}\n")
+    assert [versions.server_minor(here, "helm", it) for it in ("v3.19.0", "v4.1.0", "v4.10.0", "v5.0.0")] == expected
 
 
-SERVERS = """\
-kubectl: [v1.34.0]
-helm: [v3.18.0, v4.3.0]
-servers:
-  helm: {v3.18.0: "1.34", v4.3.0: next}
-"""
+def test_the_minors_are_those_of_kubectl_and_of_the_servers(written) -> None:
+    here = written(f"kubectl: [v1.100.1, v1.34.3, v1.34.0]\nhelm: [v4.3.0]\n{SERVERS}")
+    assert versions.minors(here) == ["1.34", "1.37", "1.100"]
 
 
-def served(directory: Path, tool: str, version: str, text: str = SERVERS) -> str | None:
-    (directory / "versions.yaml").write_text(text)
-    return server_minor(directory, tool, version)
+@pytest.mark.parametrize(
+    "text",
+    [
+        "kubectl: [v1.37.2, v1.34.0, v1.37.1]\nhelm: [v3.19.0, v3.18.0, v4.3.0]\n",
+        "kubectl: [v1.37.0, v1.38.0]\nhelm: [v3.17.0, v4.3.0]\noutside: [kubectl-1.37.1, helm-3.18.0]\n",
+    ],
+)
+def test_a_new_version_does_not_change_what_an_outside_step_runs(written, text: str) -> None:
+    here = written(text + SERVERS)
+    meant = [versions.outside_tool(here, name, "helm", "v4.3.0") for name in ("helm", "helm-3", "kubectl", "helm-3.1")]
+    assert meant == [("helm", "v4.3.0"), ("helm", "v3.18.0"), ("kubectl", "v1.37.1"), None]
 
 
-def test_every_tool_that_is_listed_has_its_versions(tmp_path: Path) -> None:
-    (tmp_path / "versions.yaml").write_text(SERVERS)
-    assert all_versions(tmp_path) == {"kubectl": ("v1.34.0",), "helm": ("v3.18.0", "v4.3.0")}
+def test_a_file_adds_its_images_to_ours_and_each_of_our_minors_has_one(written) -> None:
+    images = versions.images(written(f"images: {{1.99: '{IMAGE}'}}"))
+    for minor in [*versions.minors(versions.OURS), "1.99"]:
+        assert images.get(minor, "").startswith(f"kindest/node:v{minor}."), f"add {minor} to images in versions.yaml"
 
 
-def test_kubectl_is_recorded_on_a_server_of_its_minor_and_another_tool_on_the_one_listed(tmp_path: Path) -> None:
-    assert served(tmp_path, "kubectl", "v1.37.1") == "1.37"
-    assert served(tmp_path, "helm", "v3.18.0") == "1.34"
-
-
-@pytest.mark.parametrize("text", [SERVERS, "helm: [v3.19.0]\n", "helm: [v3.19.0]\nservers:\n  other: {}\n"])
-def test_a_version_whose_server_is_not_listed_is_an_error(tmp_path: Path, text: str) -> None:
-    with pytest.raises(ScenarioError, match=r"helm v3.19.0 is recorded on is missing: servers.helm.v3.19.0"):
-        served(tmp_path, "helm", "v3.19.0", text)
-
-
-def test_a_tool_that_reaches_no_cluster_has_no_server(tmp_path: Path) -> None:
-    text = "filesync: [v1.0.0]\nservers:\n  filesync: none\n"
-    assert served(tmp_path, "filesync", "v1.0.0", text) is None
-    assert all_versions(tmp_path) == {"filesync": ("v1.0.0",)}
-
-
-def test_a_server_that_is_no_minor_is_an_error_with_its_line(tmp_path: Path) -> None:
-    with pytest.raises(ScenarioError, match=r"versions.yaml:4: a minor of Kubernetes is expected"):
-        served(tmp_path, "helm", "v4.3.0")
+@pytest.mark.parametrize(
+    ("read", "text", "problem"),
+    [
+        (lambda here: versions.versions(here, "helm"), "kubectl: [v1.34.0]", "1: the versions of helm are missing"),
+        (versions.all_versions, "kubectl:\n- 1.34", "2: a whole version is expected"),
+        (versions.minors, "helm: [v4.3.0]", "1: the server of helm is missing: under servers, write"),
+        (versions.minors, "helm: [v4.3.0]\nservers: {helm: {v4: next}}", "2: a minor of Kubernetes is expected"),
+        (versions.minors, "helm: [v4.3.0]\nservers: {helm: {new: 1.37}}", "2: a version or its beginning"),
+        (versions.all_tools, "outside:\n- helm-3", "2: a tool with its whole version"),
+        (versions.images, "images:\n  1.38: kindest/node:v1.38.0", "2: an image with its digest"),
+    ],
+)
+def test_a_mistake_is_told_with_its_line(written, read, text: str, problem: str) -> None:
+    with pytest.raises(ScenarioError, match=f"versions.yaml:{problem}"):
+        read(written(text))
