@@ -14,7 +14,7 @@ LIMIT_SECONDS = 90.0
 
 POLL_SECONDS = 0.1
 
-_SYSTEM = ("default", "kube-", "local-path-storage")
+SYSTEM = ("default", "kube-", "local-path-storage")
 _GIVEN = {("ConfigMap", "kube-root-ca.crt"), ("ServiceAccount", "default")}
 """What the controllers put into every namespace."""
 
@@ -62,7 +62,7 @@ class Admin:
     def reset(self, namespaces: Iterable[str]) -> None:
         """Make ``namespaces`` the only ones besides the system's, each there and empty, and no CRD there."""
         wanted = list(namespaces)
-        there = [name for name in self._names(_NAMESPACES) if not name.startswith(_SYSTEM)]
+        there = [name for name in self._names(_NAMESPACES) if not name.startswith(SYSTEM)]
         crds = self._names(_CRDS)
         kinds = self._kinds() if crds else self.kinds
         for name in there:

@@ -1,15 +1,28 @@
 """YAML that knows its lines: what a scenario file is read with, so that every error names its place."""
 
-from collections.abc import Collection
+import re
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, NoReturn
+from typing import Any, NoReturn, cast
 
 import yaml
+
+from sluiceway.config.document import parse
+from sluiceway.config.file import decode
+from sluiceway.config.findings import problems_of
+from sluiceway.model.paths import Segment
+from sluiceway.model.stacks import Problem
+from sluiceway.syntax import cause_of
 
 
 class ScenarioError(Exception):
     """A scenario that can't be read or played. The text says where and what, and holds no value of a manifest."""
+
+
+def told(problems: Iterable[Problem]) -> str:
+    """Return a line for each problem: ``file:line: key: problem``."""
+    return "\n".join(": ".join(filter(None, (f"{it.file}:{it.line or 1}", it.key, it.problem))) for it in problems)
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,22 +36,38 @@ class Located:
     def load(cls, file: Path) -> "Located":
         """Read ``file``, which must hold one document."""
         try:
-            node = yaml.compose(file.read_text("utf-8"), Loader=yaml.SafeLoader)
-        except yaml.MarkedYAMLError as error:
-            line = error.problem_mark.line + 1 if error.problem_mark else 1
-            raise ScenarioError(f"{file}:{line}: {error.problem}") from None
-        except (yaml.YAMLError, UnicodeDecodeError, OSError) as error:
-            raise ScenarioError(f"{file}: can't be read ({type(error).__name__})") from None
-        if node is None:
-            raise ScenarioError(f"{file}: is empty")
-        return cls(node, file)
+            text = decode(file.read_bytes())
+        except OSError as error:
+            raise ScenarioError(f"{file}: can't be read ({error.strerror})") from None
+        # The reader of sluiceway.yaml explains bad YAML. It refuses every tag; here YAML's own (!!str) are fine.
+        findings = parse(text, "is empty")[1] if isinstance(text, str) else [text]
+        wrong = problems_of([it for it in findings if "`tag:yaml.org," not in it.problem], str(file))
+        if wrong or not isinstance(text, str):
+            raise ScenarioError(told(wrong))
+        try:
+            return cls(cast("yaml.Node", yaml.compose(text, Loader=yaml.CSafeLoader)), file)
+        except yaml.YAMLError as error:
+            cause = cause_of(text, error)
+            raise ScenarioError(f"{file}:{cause.line}: is not YAML: {cause.words}") from None
+
+    def where(self, *path: Segment) -> str:
+        """Return ``file:line`` of the key or item at ``path`` below this node, or of the nearest one above it."""
+        start = node = self.node
+        for segment in path:
+            if isinstance(node, yaml.SequenceNode) and segment in range(len(node.value)):
+                start = node = node.value[segment]
+            elif isinstance(node, yaml.MappingNode) and (pairs := [it for it in node.value if it[0].value == segment]):
+                start, node = pairs[0]
+            else:
+                break
+        return f"{self.file}:{start.start_mark.line + 1}"
 
     def fail(self, problem: str) -> NoReturn:
         """Raise ``problem`` at this node."""
-        raise ScenarioError(f"{self.file}:{self.node.start_mark.line + 1}: {problem}")
+        raise ScenarioError(f"{self.where()}: {problem}")
 
     def mapping(self, known: Collection[str], *, required: Collection[str] = ()) -> dict[str, "Located"]:
-        """Return the node's keys and values; a key that is not ``known``, or stands twice, is an error."""
+        """Return the node's keys and values; a key that is not ``known`` is an error."""
         if not isinstance(self.node, yaml.MappingNode):
             self.fail("a mapping is expected")
         result: dict[str, Located] = {}
@@ -47,8 +76,6 @@ class Located:
             name = key.text()
             if name not in known:
                 key.fail(f"unknown key {name!r}; known here: {', '.join(known)}")
-            if name in result:
-                key.fail(f"the key {name!r} stands twice")
             result[name] = Located(value, self.file)
         for name in required:
             if name not in result:
@@ -84,10 +111,16 @@ class Located:
             self.fail(f"one of {', '.join(choices)} is expected")
         return text
 
+    def matching(self, pattern: str, expected: str) -> str:
+        """Return a scalar that must match ``pattern``; ``expected`` is the error if it does not."""
+        return self.text() if re.fullmatch(pattern, self.text()) else self.fail(expected)
+
     def plain(self) -> Any:
         """Return the node as plain data."""
         loader = yaml.SafeLoader("")
         try:
             return loader.construct_document(self.node)
+        except (yaml.YAMLError, ValueError, LookupError):
+            self.fail("a value here looks like a date or another YAML type, but is none: put it in quotes")
         finally:
             loader.dispose()

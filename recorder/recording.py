@@ -1,4 +1,4 @@
-"""Records a scenario: plays it against a cluster until two takes in a row are the same (``spec/recordings.md``)."""
+"""Records a scenario: plays it against a cluster until two takes in a row are the same."""
 
 import shutil
 import subprocess
@@ -10,15 +10,16 @@ from pathlib import Path
 from typing import Final
 
 from recorder import world
+from recorder.checking import tools_of
 from recorder.recording_runner import RecordingRunner, Tape
 from recorder.scenario import Ask, Outside, Scenario, ScenarioError
 from recorder.settle import settle
 from recorder.stage import Stage, Standing
-from recorder.steps import Player
+from recorder.steps import Player, failure_of
 from recorder.take import Finished, Take, TakeError, TakenStep, UnsteadyError, finish, unkeyed
 from recorder.timeline import Timeline
 from recorder.tools import PLUGIN
-from recorder.versions import outside_tool, server_minor
+from recorder.versions import server_minor
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import ProcessRunner, Runner
 from sluiceway.recordings import Places
@@ -38,13 +39,15 @@ GRACE_SECONDS = 5.0
 NODES: Final = {"helm": 1}
 """How many nodes stand in for a tool that waits until pods are ready; kubectl's recordings are made without."""
 
+_MAY_FAIL = "\nNothing was saved. If the step is meant to fail, add `may_fail: true` to it."
+
 
 @dataclass(frozen=True, slots=True)
 class Session:
     """What one recording is made with: a scenario, a tool's version, and where. ``kind`` is the cluster's.
 
     ``say`` gets each line that a tool wrote on stderr, and why a take was taken again. ``stopped`` tells whether to
-    give up before the next step.
+    give up before the next step. ``taking`` gets the number of each take as it begins.
     """
 
     scenario: Scenario
@@ -53,6 +56,7 @@ class Session:
     kind: str
     say: Callable[[str], None] = lambda _line: None
     stopped: Callable[[], bool] = lambda: False
+    taking: Callable[[int], None] = lambda _number: None
 
 
 def record(session: Session) -> Finished:
@@ -62,7 +66,8 @@ def record(session: Session) -> Finished:
     """
     before: Finished | None = None
     trouble = ""
-    for _ in range(TAKES):
+    for number in range(1, TAKES + 1):
+        session.taking(number)
         try:
             finished = finish(take(session))
         except UnsteadyError as error:
@@ -101,6 +106,7 @@ class _Taking:
         self.root = directory / "root"
         self.source = directory / "source"
         self.nodes = NODES.get(self.scenario.tool, 0)
+        self.tools = tools_of(self.scenario, session.version)
         self.standing = self._standing()
         self.timeline = Timeline(self.standing.since if self.standing else 0)
         self.steps: list[TakenStep] = []
@@ -115,13 +121,14 @@ class _Taking:
             self.standing.cluster.check()
             self.standing.admin.reset(self.scenario.namespaces)
         for number, step in enumerate(self.scenario.steps, 1):
-            if isinstance(step, Ask):
-                self._ask(step, number)
-            elif isinstance(step, Outside):
-                self._outside(step, number)
-            else:
-                world.change(step, self.source)
-                world.change(step, self.root)
+            with self.scenario.at("steps", number - 1):
+                if isinstance(step, Ask):
+                    self._ask(step, number)
+                elif isinstance(step, Outside):
+                    self._outside(step, number)
+                else:
+                    world.change(step, self.source)
+                    world.change(step, self.root)
         return Take(
             self.scenario,
             self.standing.cluster.kind if self.standing else "none",
@@ -191,24 +198,20 @@ class _Taking:
         seen = Player(self.root, self.scenario.repository, open_runner, self.directory).play(ask)
         if tape is not None:
             self.steps.append(TakenStep(ask, tape, files, seen))
+        elif not ask.may_fail and (failed := [f"{it['stack']}: {why}" for it in seen if (why := failure_of(it))]):
+            raise ScenarioError("\n  ".join([f"the arranged {ask.does} failed", *failed]) + _MAY_FAIL)
 
     def _outside(self, step: Outside, number: int) -> None:
-        tool, version = self._named(step.argv[0])
+        tool, version = self.tools[step.argv[0]]
         environment = self._environment(tool, version, number)
         self._begin(number)
-        done = _run_outside(step, number, Path(environment["PATH"]) / tool, self.root, environment)
+        done = _run_outside(step, Path(environment["PATH"]) / tool, self.root, environment)
         if done is None:
             return
         for line in done.stderr.decode("utf-8", "replace").splitlines():
             self.session.say(line)
-        if done.returncode:
-            raise ScenarioError(f"step {number}: {' '.join(step.argv)} ended with exit code {done.returncode}")
-
-    def _named(self, name: str) -> tuple[str, str]:
-        found = outside_tool(self.scenario.home / "scenarios", name, self.scenario.tool, self.session.version)
-        if found is None:
-            raise ScenarioError(f"{self.scenario.name}: {name} is no tool that scenarios/versions.yaml lists")
-        return found
+        if done.returncode and not step.may_fail:
+            raise ScenarioError(f"{step.argv[0]} ended with exit code {done.returncode}{_MAY_FAIL}")
 
     def _environment(self, tool: str, version: str, number: int) -> dict[str, str]:
         # A fresh HOME for each step, as a job on a fresh machine has: no discovery cache from a step before.
@@ -220,7 +223,7 @@ class _Taking:
 
 
 def _run_outside(
-    step: Outside, number: int, program: Path, directory: Path, environment: Mapping[str, str]
+    step: Outside, program: Path, directory: Path, environment: Mapping[str, str]
 ) -> subprocess.CompletedProcess[bytes] | None:
     """Run ``step``; return how it ended, None when it was killed as it says."""
     seconds = step.killed_after or OUTSIDE_SECONDS
@@ -237,9 +240,9 @@ def _run_outside(
     except subprocess.TimeoutExpired:
         if step.killed_after:
             return None
-        raise ScenarioError(f"step {number}: {step.argv[0]}: not within {seconds:g} seconds") from None
+        raise ScenarioError(f"{step.argv[0]}: not within {seconds:g} seconds") from None
     if step.killed_after:
-        raise ScenarioError(f"step {number}: {step.argv[0]} ended before it was killed, after {seconds:g} seconds")
+        raise ScenarioError(f"{step.argv[0]} ended before it was killed, after {seconds:g} seconds")
     return done
 
 

@@ -1,17 +1,20 @@
-"""A scenario: what is done to a cluster and asked of an adapter (``spec/recordings.md``, A scenario).
+"""A scenario: what is done to a cluster and asked of an adapter.
 
 One YAML file, ``scenarios/<tool>/<name>.yaml``. A step is a mapping whose first key names what it does.
 """
 
-import re
 from collections import Counter
-from collections.abc import Callable
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import Path, PurePosixPath
 from typing import Any, Final, Literal, get_args
 
+from recorder.admin import SYSTEM
 from recorder.located import Located, ScenarioError
+from sluiceway.adapters.options import DNS_LABEL
+from sluiceway.model.paths import Segment
 
 Does = Literal["check_version", "prepare", "preview", "drift", "diff", "deploy"]
 ASKS: Final[tuple[Does, ...]] = get_args(Does)
@@ -52,13 +55,15 @@ class Outside:
 
     argv: tuple[str, ...]
     killed_after: float | None = None
+    may_fail: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class Ask:
     """A step of Sluiceway on ``stack`` (empty: each stack in turn), recorded or only arranged.
 
-    A deploy approves whatever its fresh preview shows, unless ``hash`` says what was approved.
+    A deploy approves whatever its fresh preview shows, unless ``hash`` says what was approved. An arranged step
+    that fails stops the recording, unless it ``may_fail``.
     """
 
     name: str
@@ -67,6 +72,7 @@ class Ask:
     stack: str = ""
     hash: str = ""
     repair_drift: bool = False
+    may_fail: bool = False
 
 
 Step = Edit | Write | Remove | Outside | Ask
@@ -83,6 +89,7 @@ class Scenario:
     stacks: tuple[dict[str, Any], ...]
     namespaces: tuple[str, ...]
     steps: tuple[Step, ...]
+    document: Located | None = field(default=None, compare=False, repr=False, kw_only=True)
 
     @property
     def name(self) -> str:
@@ -111,13 +118,27 @@ class Scenario:
             isinstance(step, Outside) or (isinstance(step, Ask) and step.does not in _FILES) for step in self.steps
         )
 
+    def where(self, *path: Segment) -> str:
+        """Return ``file:line`` of the key or item at ``path``, such as ``"steps", 0``."""
+        return self.document.where(*path) if self.document else str(self.file)
+
+    @contextmanager
+    def at(self, *path: Segment) -> Iterator[None]:
+        """Put the file and line of ``path`` in front of a :class:`ScenarioError` that is raised inside."""
+        try:
+            yield
+        except ScenarioError as error:
+            raise ScenarioError(f"{self.where(*path)}: {error}") from None
+
     @classmethod
     def load(cls, file: Path) -> "Scenario":
         """Read ``file``; raise :class:`ScenarioError` with its line for whatever is not as it must be."""
+        if file.suffix != ".yaml":
+            raise ScenarioError(f"{file}:1: a scenario's file ends in .yaml: rename it to {file.stem}.yaml")
         keys = ("description", "example", "repository", "namespaces", "stacks", "steps")
         document = Located.load(file)
         parts = document.mapping(keys, required=("description", "example", "repository", "steps"))
-        steps = _named([_step(item) for item in parts["steps"].items()])
+        steps = _named(parts["steps"].items())
         if not any(isinstance(step, Ask) and step.recorded for step in steps):
             parts["steps"].fail("no step is recorded")
         return cls(
@@ -126,8 +147,9 @@ class Scenario:
             example=_inside(parts["example"]),
             repository=parts["repository"].text(),
             stacks=tuple(_stack(item) for item in parts["stacks"].items()) if "stacks" in parts else (),
-            namespaces=parts["namespaces"].texts() if "namespaces" in parts else (NAMESPACE,),
+            namespaces=_namespaces(parts["namespaces"]) if "namespaces" in parts else (NAMESPACE,),
             steps=steps,
+            document=document,
         )
 
 
@@ -157,26 +179,38 @@ def _remove(node: Located) -> Remove:
 
 
 def _outside(node: Located) -> Outside:
-    parts = node.mapping(("outside", "killed_after"))
+    parts = node.mapping(("outside", "killed_after", "may_fail"))
     argv = parts["outside"].texts() or parts["outside"].fail("a command is expected")
-    return Outside(argv, _seconds(parts["killed_after"]) if "killed_after" in parts else None)
+    return Outside(argv, _seconds(parts["killed_after"]) if "killed_after" in parts else None, _flag(parts, "may_fail"))
 
 
 def _seconds(node: Located) -> float:
-    text = node.text()
-    return float(text) if re.fullmatch(r"[1-9]\d?", text) else node.fail("a number of seconds is expected, 1 to 99")
+    return float(node.matching(r"[1-9]\d?", "a number of seconds is expected, 1 to 99"))
+
+
+def _name(node: Located) -> str:
+    # It follows the colon of --replay, and is a directory in a recording of format 1.
+    return node.matching(r"\w[^/\\:\x00-\x1f]*", "a name is expected: a letter or digit first, and no slash or colon")
+
+
+def _flag(parts: dict[str, Located], key: str) -> bool:
+    return key in parts and parts[key].one_of(("true", "false")) == "true"
 
 
 def _ask(does: Does, node: Located) -> Ask:
     only_deploys = ("hash", "repair_drift") if does == "deploy" else ()
-    parts = node.mapping((does, "name", "stack", *only_deploys))
+    parts = node.mapping((does, "name", "stack", "may_fail", *only_deploys))
+    recorded = parts[does].one_of(("recorded", "arranged")) == "recorded"
+    if recorded and "may_fail" in parts:
+        parts["may_fail"].fail("may_fail is for arranged steps: the failure of a recorded step goes into the snapshot")
     return Ask(
-        name=parts["name"].text() if "name" in parts else "",
+        name=_name(parts["name"]) if "name" in parts else "",
         does=does,
-        recorded=parts[does].one_of(("recorded", "arranged")) == "recorded",
+        recorded=recorded,
         stack=parts["stack"].text() if "stack" in parts else "",
         hash=parts["hash"].text() if "hash" in parts else "",
-        repair_drift="repair_drift" in parts and parts["repair_drift"].one_of(("true", "false")) == "true",
+        repair_drift=_flag(parts, "repair_drift"),
+        may_fail=_flag(parts, "may_fail"),
     )
 
 
@@ -189,6 +223,18 @@ _STEPS: Final[dict[str, Callable[[Located], Step]]] = {
 }
 
 
+def _namespaces(node: Located) -> tuple[str, ...]:
+    names: list[str] = []
+    for item in node.items():
+        name = item.matching(DNS_LABEL, "a namespace is expected: at most 63 lower-case letters, digits and -")
+        if name in names:
+            item.fail(f"the namespace {name} is listed twice")
+        if name.startswith(SYSTEM):
+            item.fail(f"the namespace {name} counts as the cluster's own and is never emptied: choose another name")
+        names.append(name)
+    return tuple(names)
+
+
 def _stack(node: Located) -> dict[str, Any]:
     entry = node.plain()
     if not isinstance(entry, dict) or "path" not in entry:
@@ -199,22 +245,26 @@ def _stack(node: Located) -> dict[str, Any]:
 def _inside(node: Located) -> str:
     text = node.text()
     path = PurePosixPath(text)
-    if path.is_absolute() or ".." in path.parts or not path.parts:
+    if path.is_absolute() or ".." in path.parts or not path.parts or "\0" in text:
         node.fail("a relative path inside the example is expected")
     return text
 
 
-def _named(steps: list[Step]) -> tuple[Step, ...]:
+def _named(nodes: list[Located]) -> tuple[Step, ...]:
     """Name each unnamed step after what it does. Names of recorded steps are unique: the second is numbered 2."""
     taken: Counter[str] = Counter()
     result: list[Step] = []
-    for step in steps:
-        if not isinstance(step, Ask):
-            result.append(step)
-            continue
-        name = step.name or step.does
-        taken[name] += step.recorded
-        result.append(replace(step, name=f"{name}-{taken[name]}" if step.recorded and taken[name] > 1 else name))
+    for node in nodes:
+        step = _step(node)
+        if isinstance(step, Ask):
+            name = step.name or step.does
+            taken[name] += step.recorded
+            if step.recorded and taken[name] > 1:
+                name = f"{name}-{taken[name]}"
+            if step.recorded and any(isinstance(it, Ask) and it.recorded and it.name == name for it in result):
+                node.fail(f"an earlier step is named {name} too: give one of them another name")
+            step = replace(step, name=name)
+        result.append(step)
     return tuple(result)
 
 

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+from recorder.located import told
 from recorder.scenario import Ask, ScenarioError
 from sluiceway.adapters.base import Adapter, Preview
 from sluiceway.adapters.registry import find_adapter
@@ -14,7 +15,7 @@ from sluiceway.discovery import Discovered, discover
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure, ToolDiff
 from sluiceway.model.rows import Row
-from sluiceway.model.stacks import Stack
+from sluiceway.model.stacks import Problem, Stack
 from sluiceway.processes import Runner
 from sluiceway.reports.document import row_document
 from sluiceway.runs.deploy import Approved, Decision, deploy_stack
@@ -24,6 +25,14 @@ from sluiceway.runs.preview import preview_stack
 OpenRunner = Callable[[Stack, float | None, Path], AbstractContextManager[Runner]]
 Seen = dict[str, Any]
 """What Sluiceway made of one stack in one step: its row as JSON without ``seconds``, and the saved plan's shape."""
+
+
+class WrongStacks(ScenarioError):
+    """``sluiceway.yaml``, or the files of its stacks, have these ``problems``."""
+
+    def __init__(self, problems: tuple[Problem, ...]) -> None:
+        super().__init__(told(problems))
+        self.problems = problems
 
 
 @dataclass
@@ -51,7 +60,7 @@ class Player:
     def _play(self, ask: Ask, private: Path) -> list[Seen]:
         bugs: list[Exception] = []
         shapes: dict[str, tuple[str, ...]] = {}
-        stacks = self._stacks()
+        stacks = stacks_in(self.root, self.find)
 
         def observe(stack: Stack, preview: Preview | Failure) -> None:
             if isinstance(preview, Preview):
@@ -70,16 +79,10 @@ class Player:
             observe=observe,
             report_bug=lambda _stack, error: bugs.append(error),
         )
-        seen = self._seen(job, ask, _chosen(ask, stacks), shapes)
+        seen = self._seen(job, ask, chosen(ask, stacks), shapes)
         if bugs:
             raise bugs[0]
         return seen
-
-    def _stacks(self) -> tuple[Stack, ...]:
-        found = discover(self.root, self.find)
-        if isinstance(found, Discovered):
-            return found.stacks
-        raise ScenarioError("; ".join(f"{wrong.file}:{wrong.line}: {wrong.key}: {wrong.problem}" for wrong in found))
 
     @contextmanager
     def _open_private(self) -> Iterator[Path]:
@@ -107,11 +110,31 @@ class Player:
         return row
 
 
-def _chosen(ask: Ask, stacks: tuple[Stack, ...]) -> tuple[Stack, ...]:
-    chosen = tuple(stack for stack in stacks if ask.stack in ("", stack.id))
-    if not chosen:
-        raise ScenarioError(f"step {ask.name}: there is no stack {ask.stack!r} in sluiceway.yaml")
-    return chosen
+def stacks_in(root: Path, find: Callable[[str], Adapter | None] = find_adapter) -> tuple[Stack, ...]:
+    """Return the stacks of the repo in ``root``; raise :class:`WrongStacks` when Sluiceway would refuse them."""
+    found = discover(root, find)
+    if not isinstance(found, Discovered):
+        raise WrongStacks(found)
+    return found.stacks
+
+
+def chosen(ask: Ask, stacks: tuple[Stack, ...]) -> tuple[Stack, ...]:
+    """Return the stacks that ``ask`` is for: at least one."""
+    if not stacks:
+        raise ScenarioError("there is no stack: list one under stacks, here or in the example's sluiceway.yaml")
+    found = tuple(stack for stack in stacks if ask.stack in ("", stack.id))
+    if not found:
+        raise ScenarioError(f"there is no stack {ask.stack!r}; known: {', '.join(stack.id for stack in stacks)}")
+    return found
+
+
+def failure_of(seen: Seen) -> str | None:
+    """Return why a step failed for a stack, None if it did not. A deploy that was refused or moved has failed."""
+    if reason := seen.get("reason") or seen.get("driftReason"):
+        return str(reason["text"])
+    if seen.get("outcome") not in (None, "deployed", "in-sync"):
+        return " ".join([f"it ended as {seen['outcome']}.", *seen["notes"][-1:]])
+    return None
 
 
 def _document(row: Row, shape: tuple[str, ...] | None) -> Seen:

@@ -65,7 +65,7 @@ def server_minor(scenarios: Path, tool: str, version: str) -> str | None:
     for start, minor in servers.items():
         if not re.fullmatch(r"v\d+(\.\d+){0,2}", start):
             minor.fail("a version or its beginning is expected as the key (v4, v4.2.0)")
-        _matching(minor, r"\d+\.\d+", "a minor of Kubernetes is expected (1.34)")
+        minor.matching(r"\d+\.\d+", "a minor of Kubernetes is expected (1.34)")
     best = max(servers, key=lambda it: (satisfies(version, it), numbers(it)[0] == numbers(version)[0], numbers(it)))
     return servers[best].text()
 
@@ -80,7 +80,7 @@ def all_tools(scenarios: Path) -> list[tuple[str, str]]:
     """Return every tool and version that the file names, those pinned under ``outside`` first."""
     pinned = _read(scenarios).get("outside")
     expected = "a tool with its whole version is expected (helm-3.18.0)"
-    names = [_matching(item, f".+-{_WHOLE}", expected).rpartition("-") for item in (pinned.items() if pinned else ())]
+    names = [item.matching(f".+-{_WHOLE}", expected).rpartition("-") for item in (pinned.items() if pinned else ())]
     listed = [(tool, version) for tool, each in all_versions(scenarios).items() for version in each]
     return [(tool, f"v{version}") for tool, _, version in names] + listed
 
@@ -105,7 +105,7 @@ def images(scenarios: Path) -> dict[str, str]:
     """Return kind's node image for each minor: Sluiceway's own, unless the file states another."""
     stated = _entries(_read(OURS).get("images")) | _entries(_read(scenarios).get("images"))
     expected = "an image with its digest is expected (kindest/node:v1.34.0@sha256:…)"
-    return {minor: _matching(image, r"[^\s@]+@sha256:[0-9a-f]{64}", expected) for minor, image in stated.items()}
+    return {minor: image.matching(r"[^\s@]+@sha256:[0-9a-f]{64}", expected) for minor, image in stated.items()}
 
 
 def afterwards(scenarios: Path) -> str | None:
@@ -127,9 +127,5 @@ def _entries(mapping: Located | None) -> dict[str, Located]:
 
 
 def _versions(listed: Located) -> tuple[str, ...]:
-    found = {_matching(item, f"v{_WHOLE}", "a whole version is expected (v1.34.0)") for item in listed.items()}
+    found = {item.matching(f"v{_WHOLE}", "a whole version is expected (v1.34.0)") for item in listed.items()}
     return tuple(sorted(found, key=numbers))
-
-
-def _matching(node: Located, pattern: str, problem: str) -> str:
-    return node.text() if re.fullmatch(pattern, node.text()) else node.fail(problem)

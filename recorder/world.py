@@ -1,5 +1,6 @@
-"""The files of a scenario: the example copied fresh, and the steps that change them (``spec/recordings.md``)."""
+"""The files of a scenario: the example copied fresh, and the steps that change them."""
 
+import os
 import shutil
 from pathlib import Path
 
@@ -18,7 +19,7 @@ def start(scenario: Scenario, root: Path) -> None:
     """Copy the scenario's example to ``root``, which must not exist, and write its stacks to ``sluiceway.yaml``."""
     example = scenario.home / "examples" / scenario.example
     if not example.is_dir():
-        raise ScenarioError(f"{scenario.file}: there is no example {scenario.example} in {example.parent}")
+        raise ScenarioError(f"{scenario.where('example')}: there is no example {scenario.example} in {example.parent}")
     shutil.copytree(example, root, symlinks=True, ignore=shutil.ignore_patterns(*_LEFT_OUT))
     if scenario.stacks:
         text = yaml.safe_dump({"stacks": list(scenario.stacks)}, sort_keys=False, allow_unicode=True)
@@ -28,12 +29,14 @@ def start(scenario: Scenario, root: Path) -> None:
 def change(step: Edit | Write | Remove, root: Path) -> None:
     """Do ``step`` to the files in ``root``; raise :class:`ScenarioError` when it can't be done as it says."""
     path = root / step.file
+    changed = path.parent if isinstance(step, Remove) else path
+    if not Path(os.path.realpath(changed)).is_relative_to(root.resolve()):
+        raise ScenarioError(f"{step.file}: a link leads out of the example")
     match step:
         case Edit():
             _edit(step, path)
         case Write():
-            path.parent.mkdir(parents=True, exist_ok=True)
-            path.write_text(step.text, "utf-8")
+            _write(step, path)
         case Remove():
             _remove(step, path)
             _drop_empty(path.parent, root)
@@ -42,11 +45,19 @@ def change(step: Edit | Write | Remove, root: Path) -> None:
 def _edit(step: Edit, path: Path) -> None:
     if not path.is_file():
         raise ScenarioError(f"edit {step.file}: there is no such file")
-    text = path.read_bytes().decode("utf-8")
-    found = text.count(step.old)
+    text = path.read_bytes()
+    found = text.count(step.old.encode())
     if found != 1:
         raise ScenarioError(f"edit {step.file}: the text to replace occurs {found} times, not once")
-    path.write_bytes(text.replace(step.old, step.new).encode("utf-8"))
+    path.write_bytes(text.replace(step.old.encode(), step.new.encode()))
+
+
+def _write(step: Write, path: Path) -> None:
+    try:
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(step.text, "utf-8")
+    except OSError as error:
+        raise ScenarioError(f"write {step.file}: no file can be made there ({error.strerror})") from None
 
 
 def _remove(step: Remove, path: Path) -> None:

@@ -48,7 +48,7 @@ def _check_files(reading: Reading, entry: Entry | Part, root: Path, find: Find) 
     if stack.env_file and (wrong := _outside(root, stack.env_file)):
         reading.add((*at, "envFile"), wrong)
     for problem in _file_problems(stack, root, find(stack.tool)):
-        key = _key_path(problem.key)
+        key = key_path(problem.key)
         reading.add((*at, *moved.get(key, key)), problem.problem, problem.file, problem.line)
 
 
@@ -92,7 +92,7 @@ def _outside(root: Path, path: str) -> str | None:
     return None if inside else "is a link that leads out of the repo: put what it leads to there"
 
 
-def _key_path(key: str) -> KeyPath:
+def key_path(key: str) -> KeyPath:
     """Read the key of a file problem (``options.valuesFiles[0]``), which is made of plain names and indexes."""
     return tuple(int(index) if index else name for name, index in re.findall(r"([^.\[\]]+)|\[(\d+)\]", key))
 

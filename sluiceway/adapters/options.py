@@ -164,10 +164,12 @@ Line = Annotated[
 ]
 """Text of one line."""
 
+DNS_LABEL = r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?"
+
 Namespace = Annotated[
     str,
     text_of(
-        r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?",
+        DNS_LABEL,
         "a DNS label: at most 63 lower-case letters, digits and `-`, a letter or digit first and last",
     ),
 ]

@@ -277,7 +277,7 @@ def test_someone_elses_command_that_fails_ends_the_scenario_and_its_words_go_to_
     said: list[str] = []
     with pytest.raises(ScenarioError) as error:
         take(session("  - outside: [kubectl, scale]\n  - check_version: recorded\n", say=said.append))
-    assert str(error.value) == "step 1: kubectl scale ended with exit code 3"
+    assert "a.yaml:5: kubectl ended with exit code 3\n" in str(error.value)
     assert said == ["CANARY refused"]
 
 
@@ -286,16 +286,21 @@ def test_someone_elses_command_that_hangs_ends_the_scenario(
 ) -> None:
     monkeypatch.setattr(recording, "OUTSIDE_SECONDS", 0.2)
     repo.kubectl(script="PATH=/usr/bin:/bin exec sleep 30")
-    with pytest.raises(ScenarioError, match=r"step 1: kubectl: not within 0.2 seconds"):
+    with pytest.raises(ScenarioError, match=r"a.yaml:5: kubectl: not within 0.2 seconds"):
         take(session("  - outside: [kubectl, wait]\n  - check_version: recorded\n"))
 
 
-@pytest.mark.parametrize("name", ["helm-2", "tofu", "kubectl-1.3"])
-def test_someone_elses_tool_must_be_listed(repo: Repo, session: Open, name: str) -> None:
-    repo.kubectl()
-    steps = f"  - outside: [{name}, version]\n  - check_version: recorded\n"
-    with pytest.raises(ScenarioError, match=rf"{name} is no tool that scenarios/versions.yaml lists"):
-        take(session(steps))
+@pytest.mark.parametrize("does", ["preview", "drift", "diff", "deploy"])
+def test_an_arranged_step_that_fails_stops_the_recording(repo: Repo, session: Open, does: str) -> None:
+    repo.kubectl(script="exit 3")
+    with pytest.raises(ScenarioError, match=rf"a.yaml:6: the arranged {does} failed\n  app: kubectl .* code 3"):
+        record(session(f"  - check_version: recorded\n  - {does}: arranged\n"))
+
+
+@pytest.mark.parametrize("step", ["deploy: arranged", "outside: [kubectl, scale]"])
+def test_a_step_that_may_fail_does_not_stop_it(repo: Repo, session: Open, step: str) -> None:
+    repo.kubectl(script="exit 3")
+    assert len(take(session(f"  - {step}\n    may_fail: true\n  - check_version: recorded\n")).steps) == 1
 
 
 def test_someone_elses_command_can_be_killed_on_its_way(repo: Repo, session: Open, tmp_path: Path) -> None:
@@ -306,7 +311,7 @@ def test_someone_elses_command_can_be_killed_on_its_way(repo: Repo, session: Ope
 
 def test_a_command_that_ends_before_it_is_killed_is_not_what_the_scenario_tells(repo: Repo, session: Open) -> None:
     repo.kubectl()
-    with pytest.raises(ScenarioError, match=r"step 1: kubectl ended before it was killed, after 5 seconds"):
+    with pytest.raises(ScenarioError, match=r"a.yaml:5: kubectl ended before it was killed, after 5 seconds"):
         take(session("  - outside: [kubectl, wait]\n    killed_after: 5\n  - check_version: recorded\n"))
 
 

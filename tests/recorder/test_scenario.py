@@ -15,12 +15,12 @@ namespaces: [shop, other]
 stacks:
   - path: app
     tool: kubectl
-    options: {namespace: shop, prune: true}
+    options: {namespace: shop, prune: yes}
 steps:
   - deploy: arranged
   - edit: app/settings.yaml
     old: CANARY
-    new: "12"
+    new: !!str 12
   - write: app/more.yaml
     text: |
       a: 1
@@ -116,7 +116,7 @@ def written(**changed: str) -> str:
     ("text", "line", "problem"),
     [
         (written(colour="red"), 5, "unknown key 'colour'; known here: description, example, repository, namespaces"),
-        (written() + "example: other\n", 5, "the key 'example' stands twice"),
+        (written() + "example: other\n", 5, "example: stands twice, first on line 2"),
         (written(repository=""), 1, "the key 'repository' is missing"),
         (written(description="[a]"), 1, "a text is expected"),
         (written(description="~"), 1, "a text is expected"),
@@ -138,7 +138,19 @@ def written(**changed: str) -> str:
         (written(steps="\n- outside: [a]\n  killed_after: soon"), 6, "a number of seconds is expected, 1 to 99"),
         (written(steps="\n- deploy: recorded\n  repair_drift: maybe"), 6, "one of true, false is expected"),
         ("- a list", 1, "a mapping is expected"),
-        ("a: [", 1, "expected the node content"),
+        ("a: b: c", 1, "is not YAML"),
+        ("a: &x 1\nb: &x 2", 2, "is not YAML"),
+        (written() + "---\na: b", 5, "holds a second document"),
+        (written(stacks="\n- path: a\n  path: b"), 7, "stacks[0].path: stands twice"),
+        (written(stacks="[{path: 2026-13-45}]"), 5, "a value here looks like a date"),
+        (written(stacks="[{path: !Ref a}]"), 5, "stacks[0].path: has the tag"),
+        (written(namespaces="[My_Shop]"), 5, "a namespace is expected"),
+        (written(namespaces="\n- a\n- a"), 7, "the namespace a is listed twice"),
+        (written(namespaces="[default]"), 5, "the namespace default counts as the cluster's own"),
+        (written(steps="\n- diff: recorded\n  name: ../a"), 6, "a name is expected"),
+        (written(steps="\n- diff: recorded\n  name: a:b"), 6, "a name is expected"),
+        (written(steps="\n- diff: recorded" * 3 + "\n  name: diff-2"), 7, "an earlier step is named diff-2 too"),
+        (written(steps="\n- diff: recorded\n  may_fail: true"), 6, "may_fail is for arranged steps"),
     ],
 )
 def test_what_is_wrong_is_named_with_its_line(repo: Repo, text: str, line: int, problem: str) -> None:
@@ -150,8 +162,8 @@ def test_what_is_wrong_is_named_with_its_line(repo: Repo, text: str, line: int, 
 
 def test_an_empty_file_and_one_that_is_no_text_are_errors(repo: Repo) -> None:
     file = repo.scenario("empty", "")
-    with pytest.raises(ScenarioError, match=r"empty.yaml: is empty"):
+    with pytest.raises(ScenarioError, match=r"empty.yaml:1: is empty"):
         Scenario.load(file)
     file.write_bytes(b"\xff\xfe")
-    with pytest.raises(ScenarioError, match=r"empty.yaml: can't be read"):
+    with pytest.raises(ScenarioError, match=r"empty.yaml:1: is saved as UTF-16"):
         Scenario.load(file)

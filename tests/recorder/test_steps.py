@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from recorder.scenario import Ask, Does, ScenarioError
-from recorder.steps import Player, Seen
+from recorder.steps import Player, Seen, failure_of
 from sluiceway.adapters.base import Adapter, Preview, Workplace
 from sluiceway.model.changes import Diff
 from sluiceway.model.reasons import Reason
@@ -76,7 +76,7 @@ def test_a_preview_is_asked_for_each_stack_in_turn(stage: Stage) -> None:
 def test_a_step_may_be_for_one_stack(stage: Stage) -> None:
     (tools,) = stage.play("preview", stack="tools")
     assert tools["stack"] == "tools"
-    with pytest.raises(ScenarioError, match=r"step preview: there is no stack 'absent' in sluiceway.yaml"):
+    with pytest.raises(ScenarioError, match=r"there is no stack 'absent'; known: app, tools"):
         stage.play("preview", stack="absent")
 
 
@@ -138,6 +138,22 @@ def test_the_tools_own_diff_is_asked_or_says_why_not(stage: Stage) -> None:
     assert tools["reason"]["detail"] == "conflict"
     stage.adapter.version = Reason("tool-missing", "fake can't be started")
     assert stage.play("diff", stack="app")[0]["reason"]["kind"] == "tool-missing"
+
+
+def test_each_way_in_which_a_step_fails_has_its_reason(stage: Stage) -> None:
+    def failure(does: Does, **terms: object) -> str | None:
+        return failure_of(stage.play(does, stack="app", **terms)[0])
+
+    stage.adapter.previews = {"app": [UPDATE]}
+    assert [failure(does) for does in ("check_version", "prepare", "preview", "deploy")] == [None] * 4
+    assert failure("deploy", hash="0123456789abcdef").startswith("it ended as moved. Nothing was deployed")
+    assert failure_of({"outcome": "refused", "notes": ["Another note.", "Why."]}) == "it ended as refused. Why."
+    stage.adapter.drifts = stage.adapter.unprepared = {"app": CONFLICT}
+    assert failure("prepare") == CONFLICT.reason.text
+    stage.adapter.unprepared = {}
+    assert failure("drift") == CONFLICT.reason.text
+    stage.adapter.version = CONFLICT.reason
+    assert failure("check_version") == CONFLICT.reason.text
 
 
 def test_a_bug_of_an_adapter_is_raised_and_no_row(stage: Stage) -> None:

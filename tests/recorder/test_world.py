@@ -43,7 +43,7 @@ def test_a_scenarios_stacks_replace_the_examples(tmp_path: Path) -> None:
 
 
 def test_an_example_that_is_not_there_is_named(tmp_path: Path) -> None:
-    with pytest.raises(ScenarioError, match=r"a.yaml: there is no example absent in .*examples"):
+    with pytest.raises(ScenarioError, match=r"a.yaml:2: there is no example absent in .*examples"):
         started(tmp_path, SCENARIO.replace("small", "absent", 1))
 
 

@@ -1,0 +1,65 @@
+"""Finds the mistakes of a scenario that show in its files: its steps are gone through without a tool or a cluster."""
+
+from collections.abc import Iterable
+from pathlib import Path
+
+from recorder import world
+from recorder.located import told
+from recorder.scenario import Ask, Outside, Scenario, ScenarioError
+from recorder.steps import WrongStacks, chosen, stacks_in
+from recorder.versions import all_versions, outside_tool
+from sluiceway.adapters.registry import BUILT_IN
+from sluiceway.discovery import key_path
+from sluiceway.private import private_directory
+
+
+def check(scenario: Scenario, versions: Iterable[str]) -> None:
+    """Raise :class:`ScenarioError`, with file and line, when ``scenario`` can't be played with ``versions``."""
+    with private_directory() as scratch:
+        root = scratch / "root"
+        world.start(scenario, root)
+        for index, step in enumerate(scenario.steps):
+            if isinstance(step, Ask):
+                _check_stacks(scenario, index, step, root)
+            elif not isinstance(step, Outside):
+                with scenario.at("steps", index):
+                    world.change(step, root)
+    for version in versions:
+        tools_of(scenario, version)
+
+
+def _check_stacks(scenario: Scenario, index: int, ask: Ask, root: Path) -> None:
+    try:
+        stacks = stacks_in(root)
+    except WrongStacks as wrong:
+        # After a step has changed sluiceway.yaml, its keys are no longer those of the scenario's own stacks.
+        changed = any(getattr(step, "file", "") == world.CONFIG for step in scenario.steps[:index])
+        lines = [
+            f"{scenario.where(*key_path(it.key))}: {it.key}: {it.problem} (at step {index + 1})"
+            if scenario.stacks and not changed and it.file == world.CONFIG
+            else f"{scenario.where('steps', index)}: {told([it])}"
+            for it in wrong.problems
+        ]
+        raise ScenarioError("\n".join(lines)) from None
+    with scenario.at("steps", index, "stack"):
+        for stack in chosen(ask, stacks):
+            # Only the scenario's tool is on PATH. Another package's adapter may well run it under another name.
+            if stack.tool != scenario.tool and stack.tool in {*BUILT_IN, *all_versions(scenario.home / "scenarios")}:
+                raise ScenarioError(
+                    f"the stack {stack.id} needs {stack.tool}, but scenarios/{scenario.tool}/ is for {scenario.tool}"
+                )
+
+
+def tools_of(scenario: Scenario, version: str) -> dict[str, tuple[str, str]]:
+    """Return the tool and version behind each name that ``scenario`` runs when it is recorded with ``version``."""
+    found = {scenario.tool: (scenario.tool, version)}
+    for index, step in enumerate(scenario.steps):
+        if isinstance(step, Outside) and (name := step.argv[0]) not in found:
+            tool = outside_tool(scenario.home / "scenarios", name, scenario.tool, version)
+            if tool is None:
+                raise ScenarioError(
+                    f"{scenario.where('steps', index)}: {name} is no tool that scenarios/versions.yaml lists "
+                    f"for use with {scenario.tool} {version}"
+                )
+            found[name] = tool
+    return found
