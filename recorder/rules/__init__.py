@@ -1,0 +1,1 @@
+"""Applies the recording rules that an adapter declares."""

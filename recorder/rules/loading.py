@@ -1,0 +1,78 @@
+"""Asks an adapter for its recording rules, and checks them before any tool runs."""
+
+import re
+from collections.abc import Iterator
+from pathlib import Path
+
+from recorder.located import ScenarioError
+from sluiceway.adapters.recording import AnyOrder, Fixed, HasRecordingRules, Numbered, RecordingRules
+from sluiceway.adapters.registry import find_adapter
+from sluiceway.recordings.paths import ROOT, TMP
+
+UNDECLARED = RecordingRules(kubernetes=True)
+"""The rules of an adapter that declares none, as those of kubectl and Helm."""
+
+_LISTS: dict[str, tuple[type, ...]] = {
+    "stand_ins": (Numbered, Fixed),
+    "order": (AnyOrder,),
+    **dict.fromkeys(("unordered_commands", "constants", "version_arguments", "state_files"), (str,)),
+}
+
+
+def rules_of(tool: str) -> RecordingRules:
+    """Return the rules of the adapter of ``tool``; raise :class:`ScenarioError` for the first mistake in them."""
+    adapter = find_adapter(tool)
+    if not isinstance(adapter, HasRecordingRules):
+        return UNDECLARED
+    rules = adapter.recording_rules() if callable(adapter.recording_rules) else None
+    if not isinstance(rules, RecordingRules):
+        raise ScenarioError(f"recording_rules() of {tool} must be a method that returns RecordingRules")
+    for mistake in _mistakes(rules):
+        raise ScenarioError(f"recording_rules() of {tool}: {mistake}")
+    return rules
+
+
+def _mistakes(rules: RecordingRules) -> Iterator[str]:
+    for name, kinds in _LISTS.items():
+        given = getattr(rules, name)
+        if not isinstance(given, list | tuple) or not all(isinstance(each, kinds) for each in given):
+            yield f"{name} must be a list of {' or '.join(kind.__name__ for kind in kinds)}"
+    for place, pattern in _patterns(rules):
+        try:
+            re.compile(pattern, re.MULTILINE).search("")
+        except re.error as error:
+            yield f"{place} is not a regular expression: {error}"
+        except (TypeError, ValueError):
+            yield f"{place} must be a str"
+    for rule in rules.stand_ins:
+        yield from (f"the stand-in {rule.name} {mistake}" for mistake in _stand_in_mistakes(rule))
+    if any(rule.stream not in (None, "stdout", "stderr") for rule in rules.order):
+        yield 'the stream of AnyOrder must be "stdout" or "stderr"; leave it out for both'
+    if any(not glob.parts or glob.is_absolute() or ".." in glob.parts for glob in map(Path, rules.state_files)):
+        yield "state_files must be globs inside the repo"
+
+
+def _patterns(rules: RecordingRules) -> Iterator[tuple[str, str]]:
+    yield from ((f"the pattern of the stand-in {rule.name}", rule.pattern) for rule in rules.stand_ins)
+    for index, rule in enumerate(rules.order):
+        yield from ((f"order[{index}].{name}", getattr(rule, name) or "") for name in ("command", "lines", "group"))
+    for name in ("unordered_commands", "constants"):
+        yield from ((f"{name}[{index}]", pattern) for index, pattern in enumerate(getattr(rules, name)))
+
+
+def _stand_in_mistakes(rule: Numbered | Fixed) -> Iterator[str]:
+    if not re.fullmatch(r"[\w-]+", rule.name) or f"<{rule.name}>" in (ROOT, TMP):
+        yield "needs another name: letters, digits and hyphens, and neither root nor tmp"
+    if re.search(rule.pattern, ""):
+        yield "has a pattern that matches the empty text"
+    if type(rule.text) not in (str, type(None)):
+        yield "needs a str as its text"
+    if isinstance(rule, Numbered) and rule.text is not None and not _shows_number(rule.text):
+        yield "needs {n} in its text, and no other field; Fixed gives every value the same text"
+
+
+def _shows_number(text: str) -> bool:
+    try:
+        return text.format(n=1) != text.format(n=2)
+    except (LookupError, ValueError):
+        return False
