@@ -5,7 +5,8 @@ from pathlib import Path
 
 from recorder import world
 from recorder.located import told
-from recorder.scenario import Ask, Outside, Scenario, ScenarioError
+from recorder.scenario import Ask, Outside, Publish, Scenario, ScenarioError
+from recorder.services.catalog import SERVICES
 from recorder.steps import WrongStacks, chosen, stacks_in
 from recorder.versions import all_versions, outside_tool
 from sluiceway.adapters.registry import BUILT_IN
@@ -15,17 +16,31 @@ from sluiceway.private import private_directory
 
 def check(scenario: Scenario, versions: Iterable[str]) -> None:
     """Raise :class:`ScenarioError`, with file and line, when ``scenario`` can't be played with ``versions``."""
+    _check_services(scenario)
     with private_directory() as scratch:
         root = scratch / "root"
         world.start(scenario, root)
         for index, step in enumerate(scenario.steps):
             if isinstance(step, Ask):
                 _check_stacks(scenario, index, step, root)
+            elif isinstance(step, Publish):
+                if not (root / step.chart / "Chart.yaml").is_file():
+                    raise ScenarioError(f"{scenario.where('steps', index)}: {step.chart} holds no Chart.yaml")
             elif not isinstance(step, Outside):
                 with scenario.at("steps", index):
                     world.change(step, root)
     for version in versions:
         tools_of(scenario, version)
+
+
+def _check_services(scenario: Scenario) -> None:
+    """Refuse the use of a service that is not started: the recording would hold a failed look-up of its name."""
+    for key, entries in (("stacks", scenario.stacks), ("steps", scenario.steps)):
+        for index, entry in enumerate(entries):
+            for name, service in SERVICES.items():
+                used = entry.to == name if isinstance(entry, Publish) else f"://{service.address}" in str(entry)
+                if used and name not in scenario.services:
+                    raise ScenarioError(f"{scenario.where(key, index)}: {name} is not started: add it to services")
 
 
 def _check_stacks(scenario: Scenario, index: int, ask: Ask, root: Path) -> None:
@@ -54,7 +69,8 @@ def tools_of(scenario: Scenario, version: str) -> dict[str, tuple[str, str]]:
     """Return the tool and version behind each name that ``scenario`` runs when it is recorded with ``version``."""
     found = {scenario.tool: (scenario.tool, version)}
     for index, step in enumerate(scenario.steps):
-        if isinstance(step, Outside) and (name := step.argv[0]) not in found:
+        name = step.argv[0] if isinstance(step, Outside) else "helm" if isinstance(step, Publish) else scenario.tool
+        if name not in found:
             tool = outside_tool(scenario.home / "scenarios", name, scenario.tool, version)
             if tool is None:
                 raise ScenarioError(

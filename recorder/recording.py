@@ -12,7 +12,9 @@ from typing import Final
 from recorder import world
 from recorder.checking import tools_of
 from recorder.recording_runner import RecordingRunner, Tape
-from recorder.scenario import Ask, Outside, Scenario, ScenarioError
+from recorder.scenario import Ask, Outside, Publish, Scenario, ScenarioError
+from recorder.services.charts import publish
+from recorder.services.starting import open_services
 from recorder.settle import settle
 from recorder.stage import Stage, Standing
 from recorder.steps import Player, failure_of
@@ -92,14 +94,18 @@ def _differing(one: Finished, other: Finished) -> list[str]:
 
 def take(session: Session) -> Take:
     """Play the scenario once, from a fresh copy of its example and empty namespaces."""
-    with tempfile.TemporaryDirectory(prefix="take-", dir=session.stage.directory) as directory:
-        return _Taking(session, Path(directory)).play()
+    with (
+        tempfile.TemporaryDirectory(prefix="take-", dir=session.stage.directory) as directory,
+        open_services(session.scenario.services, Path(directory, "services"), session.stopped) as variables,
+    ):
+        return _Taking(session, Path(directory), variables).play()
 
 
 class _Taking:
     """One take in the making, in a private directory of its own."""
 
-    def __init__(self, session: Session, directory: Path) -> None:
+    def __init__(self, session: Session, directory: Path, service_variables: Mapping[str, str]) -> None:
+        self.service_variables = service_variables
         self.session = session
         self.scenario = session.scenario
         self.directory = directory
@@ -125,7 +131,10 @@ class _Taking:
                 if isinstance(step, Ask):
                     self._ask(step, number)
                 elif isinstance(step, Outside):
+                    self._begin(number)
                     self._outside(step, number)
+                elif isinstance(step, Publish):
+                    self._publish(step, number)
                 else:
                     world.change(step, self.source)
                     world.change(step, self.root)
@@ -201,24 +210,29 @@ class _Taking:
         elif not ask.may_fail and (failed := [f"{it['stack']}: {why}" for it in seen if (why := failure_of(it))]):
             raise ScenarioError("\n  ".join([f"the arranged {ask.does} failed", *failed]) + _MAY_FAIL)
 
-    def _outside(self, step: Outside, number: int) -> None:
+    def _outside(self, step: Outside, number: int, advice: str = _MAY_FAIL) -> None:
         tool, version = self.tools[step.argv[0]]
         environment = self._environment(tool, version, number)
-        self._begin(number)
         done = _run_outside(step, Path(environment["PATH"]) / tool, self.root, environment)
         if done is None:
             return
         for line in done.stderr.decode("utf-8", "replace").splitlines():
             self.session.say(line)
         if done.returncode and not step.may_fail:
-            raise ScenarioError(f"{step.argv[0]} ended with exit code {done.returncode}{_MAY_FAIL}")
+            raise ScenarioError(f"{step.argv[0]} ended with exit code {done.returncode}{advice}")
+
+    def _publish(self, step: Publish, number: int) -> None:
+        def helm(*arguments: str) -> None:
+            self._outside(Outside(("helm", *arguments)), number, f": {step.chart} is not published")
+
+        publish(step.chart, step.to, self.directory / "services", helm)
 
     def _environment(self, tool: str, version: str, number: int) -> dict[str, str]:
         # A fresh HOME for each step, as a job on a fresh machine has: no discovery cache from a step before.
         home, temporary = self.directory / f"home-{number}", self.directory / "tmp"
         for each in (home, temporary):
             each.mkdir(mode=0o700, exist_ok=True)
-        variables = self.session.stage.variables(tool, version, home, temporary)
+        variables = {**self.session.stage.variables(tool, version, home, temporary), **self.service_variables}
         return variables | (self.standing.cluster.environment() if self.standing else {})
 
 

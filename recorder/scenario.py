@@ -13,6 +13,7 @@ from typing import Any, Final, Literal, get_args
 
 from recorder.admin import SYSTEM
 from recorder.located import Located, ScenarioError
+from recorder.services.catalog import SERVICES
 from sluiceway.adapters.options import DNS_LABEL
 from sluiceway.model.paths import Segment
 
@@ -59,6 +60,14 @@ class Outside:
 
 
 @dataclass(frozen=True, slots=True)
+class Publish:
+    """Publish the chart in the directory ``chart``, as it is now, ``to`` one of the scenario's services."""
+
+    chart: str
+    to: str
+
+
+@dataclass(frozen=True, slots=True)
 class Ask:
     """A step of Sluiceway on ``stack`` (empty: each stack in turn), recorded or only arranged.
 
@@ -75,7 +84,7 @@ class Ask:
     may_fail: bool = False
 
 
-Step = Edit | Write | Remove | Outside | Ask
+Step = Edit | Write | Remove | Outside | Publish | Ask
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,6 +98,7 @@ class Scenario:
     stacks: tuple[dict[str, Any], ...]
     namespaces: tuple[str, ...]
     steps: tuple[Step, ...]
+    services: tuple[str, ...] = ()
     document: Located | None = field(default=None, compare=False, repr=False, kw_only=True)
 
     @property
@@ -135,7 +145,7 @@ class Scenario:
         """Read ``file``; raise :class:`ScenarioError` with its line for whatever is not as it must be."""
         if file.suffix != ".yaml":
             raise ScenarioError(f"{file}:1: a scenario's file ends in .yaml: rename it to {file.stem}.yaml")
-        keys = ("description", "example", "repository", "namespaces", "stacks", "steps")
+        keys = ("description", "example", "repository", "namespaces", "services", "stacks", "steps")
         document = Located.load(file)
         parts = document.mapping(keys, required=("description", "example", "repository", "steps"))
         steps = _named(parts["steps"].items())
@@ -149,6 +159,7 @@ class Scenario:
             stacks=tuple(_stack(item) for item in parts["stacks"].items()) if "stacks" in parts else (),
             namespaces=_namespaces(parts["namespaces"]) if "namespaces" in parts else (NAMESPACE,),
             steps=steps,
+            services=_services(parts["services"]) if "services" in parts else (),
             document=document,
         )
 
@@ -182,6 +193,15 @@ def _outside(node: Located) -> Outside:
     parts = node.mapping(("outside", "killed_after", "may_fail"))
     argv = parts["outside"].texts() or parts["outside"].fail("a command is expected")
     return Outside(argv, _seconds(parts["killed_after"]) if "killed_after" in parts else None, _flag(parts, "may_fail"))
+
+
+def _publish(node: Located) -> Publish:
+    parts = node.mapping(("publish", "to"), required=("to",))
+    return Publish(_inside(parts["publish"]), parts["to"].one_of(("registry", "charts")))
+
+
+def _services(node: Located) -> tuple[str, ...]:
+    return tuple(sorted({item.one_of(tuple(SERVICES)) for item in node.items()}))
 
 
 def _seconds(node: Located) -> float:
@@ -219,6 +239,7 @@ _STEPS: Final[dict[str, Callable[[Located], Step]]] = {
     "write": _write,
     "remove": _remove,
     "outside": _outside,
+    "publish": _publish,
     **{does: partial(_ask, does) for does in ASKS},
 }
 

@@ -168,7 +168,7 @@ class LocalCluster:
 
     def _start_apiserver_on_free_port(self, token: str) -> None:
         for tries_left in reversed(range(PORT_TRIES)):
-            self._api = Api(_free_port(), _made(self._layout).ca_file, token)
+            self._api = Api(free_port(), _made(self._layout).ca_file, token)
             try:
                 self.start_apiserver()
                 break
@@ -228,7 +228,8 @@ def _tail(log: str) -> str:
     return "\n".join(log.splitlines()[-TAIL_LINES:])
 
 
-def _free_port() -> int:
+def free_port() -> int:
+    """Return a port on loopback that nobody listens on."""
     for _ in range(PORT_TRIES * len(PORTS)):
         port = secrets.choice(PORTS)
         with socket.socket() as probe, contextlib.suppress(OSError):

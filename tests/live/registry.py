@@ -1,28 +1,26 @@
 """Where charts are had, on loopback: a repository (an index and files) and an OCI registry, both over TLS.
 
-The registry is crane's. In front of it stands a server of ours, because crane knows neither TLS, without which Helm 4
-reads from no registry, nor a login. What lies below ``private`` wants one.
+The registry is the recorder's. In front of it stands a server that wants a login for what lies below ``private``.
 """
 
 import base64
-import http.client
+import http
 import ssl
 import subprocess
-import threading
-import time
 from collections.abc import Mapping
+from contextlib import ExitStack, closing
 from functools import partial
-from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+from http.server import SimpleHTTPRequestHandler
 from pathlib import Path
 from types import TracebackType
 from typing import Any, Self
 
 from recorder import tools
 from recorder.clusters.held import Held
+from recorder.services.proxy import Forwarding, listening
+from recorder.services.starting import start_process
 from tests.live.repo import CANARY
 
-CRANE = "crane"
-WANTED = ">=0.20.0"
 SECONDS = 30.0
 
 USER, PASSWORD = "robot", f"{CANARY}-p4ssw0rd"
@@ -36,8 +34,6 @@ data:
   version: CANARY-{{ .Chart.Version }}
 """.replace("CANARY", CANARY)
 
-_OF_THE_CONNECTION = frozenset({"connection", "host", "transfer-encoding"})
-
 
 class Charts:
     """The charts that were published: in the registry at ``host``, and below ``address`` as files.
@@ -50,21 +46,14 @@ class Charts:
         self._environment = {"HOME": str(directory), "SSL_CERT_FILE": str(certificate)}
         self._packages = directory / "packages"
         self._helm = helm
-        self._held = Held()
         self.files.mkdir()
-        try:
-            port = self._start_crane()
-            self._server = _Server(("127.0.0.1", 0), partial(_Handler, directory=str(self.files), crane=port))
-        except BaseException:
-            self._held.close()
-            raise
-        context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-        context.load_cert_chain(certificate, certificate.with_suffix(".key"))
-        # The thread of a connection shakes hands, not the one that takes them in.
-        self._server.socket = context.wrap_socket(self._server.socket, server_side=True, do_handshake_on_connect=False)
-        self._thread = threading.Thread(target=self._server.serve_forever, args=(0.05,))
-        self._thread.start()
-        self.host = f"127.0.0.1:{self._server.server_address[1]}"
+        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        tls.load_cert_chain(certificate, certificate.with_suffix(".key"))
+        with ExitStack() as stack:
+            crane = start_process("registry", stack.enter_context(closing(Held())))
+            port = stack.enter_context(listening(partial(_Handler, directory=str(self.files), crane=crane, tls=tls)))
+            self._held = stack.pop_all()
+        self.host = f"127.0.0.1:{port}"
         self.address = f"https://{self.host}"
 
     def __enter__(self) -> Self:
@@ -73,9 +62,6 @@ class Charts:
     def __exit__(
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
     ) -> None:
-        self._server.shutdown()
-        self._thread.join()
-        self._server.server_close()
         self._held.close()
 
     def publish(
@@ -112,41 +98,20 @@ class Charts:
         assert answer.returncode == 0, answer.stderr
         return answer.stdout + answer.stderr
 
-    def _start_crane(self) -> int:
-        """Start the registry, and return the port that it chose."""
-        argv = [str(tools.need(CRANE, WANTED).path), "registry", "serve", "--address=127.0.0.1:0"]
-        self._held.start(CRANE, argv, {})
-        log = self._held.directory / f"{CRANE}.log"
-        deadline = time.monotonic() + SECONDS
-        while time.monotonic() < deadline:
-            said = log.read_text(encoding="utf-8") if log.exists() else ""
-            if "serving on port " in said and said.endswith("\n"):
-                return int(said.split("serving on port ")[1].split()[0])
-            time.sleep(0.02)
-        raise TimeoutError(f"{CRANE} did not say its port")
-
 
 def missing() -> str:
     """Return where crane was looked for in vain; empty when it is there."""
-    found = tools.find(CRANE, WANTED)
+    found = tools.find("crane")
     return "" if isinstance(found, tools.Found) else f"an OCI registry: {found}"
 
 
-class _Server(ThreadingHTTPServer):
-    """A stranger to our certificate, and one who hangs up, are no trouble."""
-
-    def handle_error(self, request: Any, client_address: Any) -> None:
-        """Say nothing."""
-
-
-class _Handler(SimpleHTTPRequestHandler):
+class _Handler(Forwarding, SimpleHTTPRequestHandler):
     """Answers with files, and below ``/v2/`` with what crane answers."""
 
-    timeout = SECONDS
-
-    def __init__(self, *arguments: Any, directory: str, crane: int) -> None:
+    def __init__(self, client: Any, *arguments: Any, directory: str, crane: int, tls: ssl.SSLContext) -> None:
         self._crane = crane
-        super().__init__(*arguments, directory=directory)
+        with tls.wrap_socket(client, server_side=True, do_handshake_on_connect=False) as secured:
+            super().__init__(secured, *arguments, directory=directory)
 
     def do_GET(self) -> None:
         if self._may() and not self._passed_on():
@@ -162,9 +127,6 @@ class _Handler(SimpleHTTPRequestHandler):
 
     do_PATCH = do_PUT = do_POST  # noqa: N815 - the names that a handler has
 
-    def log_message(self, format: str, *args: Any) -> None:  # noqa: A002 - its name
-        """Log nothing."""
-
     def _may(self) -> bool:
         known = f"Basic {base64.b64encode(f'{USER}:{PASSWORD}'.encode()).decode()}"
         if f"/{PRIVATE}/" not in self.path or self.headers.get("Authorization") == known:
@@ -178,18 +140,5 @@ class _Handler(SimpleHTTPRequestHandler):
     def _passed_on(self) -> bool:
         if not self.path.startswith("/v2/"):
             return False
-        body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
-        headers = {key: value for key, value in self.headers.items() if key.lower() not in _OF_THE_CONNECTION}
-        connection = http.client.HTTPConnection("127.0.0.1", self._crane, timeout=SECONDS)
-        try:
-            connection.request(self.command, self.path, body, headers)
-            answer = connection.getresponse()
-            self.send_response_only(answer.status)
-            for key, value in answer.getheaders():
-                if key.lower() not in _OF_THE_CONNECTION:
-                    self.send_header(key, value)
-            self.end_headers()
-            self.wfile.write(answer.read())
-        finally:
-            connection.close()
+        self.forward(self._crane, self.path)
         return True

@@ -1,0 +1,1 @@
+"""What a recording needs beside the cluster: an OCI registry, a chart repository."""

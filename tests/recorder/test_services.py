@@ -1,0 +1,126 @@
+"""Services start empty, answer at their written addresses, and leave nothing behind: as containers and as processes."""
+
+import http.client
+import io
+import ssl
+import subprocess
+import sys
+import tarfile
+from contextlib import closing
+from pathlib import Path
+from urllib.parse import urlsplit
+
+import pytest
+
+from recorder.clusters import identity
+from recorder.clusters.base import ClusterError
+from recorder.services.charts import publish
+from recorder.services.proxy import Forwarding, listening, open_proxy
+from recorder.services.starting import open_services
+from recorder.tools import MissingToolError
+from tests.recorder import compose
+from tests.recorder.programs import Machine, until, write_program
+
+
+@pytest.fixture
+def docker(machine: Machine) -> Machine:
+    write_program(machine.bin / "docker", compose.script(machine.root))
+    return machine
+
+
+def ask(variables, url, method="GET", body=None):
+    parts = urlsplit(url)
+    proxy = urlsplit(variables[f"{parts.scheme}_proxy"]).netloc
+    if parts.scheme == "https":
+        trust = ssl.create_default_context(cafile=variables["SSL_CERT_FILE"])
+        connection, url = http.client.HTTPSConnection(proxy, timeout=20, context=trust), parts.path
+        connection.set_tunnel(parts.netloc)
+    else:
+        connection = http.client.HTTPConnection(proxy, timeout=20)
+    with closing(connection):
+        connection.request(method, url, body)
+        answer = connection.getresponse()
+        return answer.status, answer.read()
+
+
+@pytest.mark.parametrize(
+    ("way", "calls"), [("machine", []), ("docker", ["pull charts", "up charts", "port charts 8080", "down"])]
+)
+def test_a_service_answers_at_its_written_address_and_is_gone_afterwards(way, calls, request, tmp_path):
+    machine, directory = request.getfixturevalue(way), tmp_path / "with a blank"
+    with open_services(["charts"], directory) as variables:
+        assert ask(variables, "https://charts.test:8080/index.yaml")[0] == 404
+        (directory / "charts/index.yaml").write_text("entries")
+        assert ask(variables, "http://charts.test:8080/index.yaml") == (200, b"entries")
+        process = identity.read(next(machine.root.glob("*/running"), directory / "processes.json"))["charts"]
+    assert (machine.calls(), process.alive, directory.exists()) == (calls, False, False)
+
+
+def test_containers_that_started_half_way_are_removed(docker, tmp_path):
+    (docker.root / "fail").touch()
+    with pytest.raises(ClusterError, match=r"start charts: .*no space left"), open_services(["charts"], tmp_path / "s"):
+        pass
+    assert docker.calls() == ["pull charts", "up charts", "down"]
+
+
+def test_an_interrupt_does_not_wait_for_images(docker, tmp_path):
+    (docker.root / "slow").touch()
+    with pytest.raises(ClusterError, match="stopped"), open_services(["charts"], tmp_path / "s", docker.calls):
+        pass
+    assert docker.calls() == ["pull charts", "down"]
+
+
+def test_a_killed_recorder_leaves_no_container(docker, tmp_path):
+    program = """import os, pathlib, sys
+from recorder.services.starting import open_services
+with open_services(["charts"], pathlib.Path(sys.argv[1])): os.kill(os.getpid(), 9)"""
+    assert subprocess.run([sys.executable, "-c", program, tmp_path / "s"], timeout=60, check=False).returncode == -9
+    until(lambda: not (tmp_path / "s").exists())
+    assert (docker.calls()[-1], list(docker.root.glob("*/running"))) == ("down", [])
+
+
+def test_a_program_that_is_missing_or_ends_is_named(machine, tmp_path):
+    with pytest.raises(MissingToolError, match="crane"), open_services(["registry"], tmp_path / "s"):
+        pass
+    machine.says("crane", "0.22.1", script="echo broken; exit 1")
+    with pytest.raises(ClusterError, match=r"registry ended .*: broken"), open_services(["registry"], tmp_path / "s"):
+        pass
+
+
+class Echo(Forwarding):
+    rbufsize = -1
+
+    def do_PUT(self):  # noqa: N802 # the name that http.server calls
+        body = self.rfile.read(int(self.headers["Content-Length"]))
+        self.send_response(200)
+        self.end_headers()
+        self.wfile.write(f"{self.headers['Host']}{self.path}".encode() + body)
+
+
+def test_the_proxy_passes_everything_on_to_the_started_services_alone(tmp_path):
+    body = bytes(range(256)) * 4000
+    with listening(Echo) as port, open_proxy({"registry": port}, tmp_path) as variables:
+        for url in ("http://registry.test:5000/a", "https://registry.test:5000/a"):
+            assert ask(variables, url, "PUT", body) == (200, b"registry.test:5000/a" + body)
+        assert ask(variables, f"http://127.0.0.1:{port}/")[0] == 502
+        with pytest.raises(OSError, match=r"services are registry\.test:5000"):
+            ask(variables, f"https://127.0.0.1:{port}/")
+
+
+def test_a_chart_is_pushed_alike_whenever_it_was_packaged(tmp_path):
+    pushed = []
+
+    def helm(verb, subject, *flags):
+        if verb == "push":
+            pushed.append((Path(subject).read_bytes(), Path(subject).stat().st_mtime))
+            return
+        with tarfile.open(Path(flags[-1].partition("=")[2], "a-1.0.0.tgz"), "w:gz") as package:
+            for name, text in {"a/Chart.yaml": b"name: a", "a/Chart.lock": b"generated: %d" % len(pushed)}.items():
+                member = tarfile.TarInfo(name)
+                member.size, member.mtime = len(text), len(pushed)
+                package.addfile(member, io.BytesIO(text))
+
+    for _ in range(2):
+        publish("a", "registry", tmp_path, helm)
+    assert pushed[0] == pushed[1]
+    assert b"name: a" in pushed[0][0]
