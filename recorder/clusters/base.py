@@ -1,6 +1,6 @@
 """What a cluster of the recorder is, and the doors to them: ``open_cluster``, ``open_clusters``.
 
-The recorder makes its own clusters and reads no ``KUBECONFIG`` from outside at all (``spec/recordings.md``).
+The recorder makes its own clusters and reads no ``KUBECONFIG`` from outside at all.
 """
 
 from collections.abc import Iterator, Sequence

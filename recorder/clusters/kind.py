@@ -1,4 +1,4 @@
-"""A cluster of the kind CLI on Docker: the reference to record on (``spec/recordings.md``)."""
+"""A cluster of the kind CLI on Docker: the reference to record on."""
 
 import json
 import os
@@ -31,6 +31,9 @@ CREATE_SECONDS = 900.0
 COMMAND_SECONDS = 60.0
 """How long any other command may take, in seconds."""
 
+READY_SECONDS = 20
+"""How long the node may take to be ready when kind has ended its own wait, in seconds."""
+
 TAIL_LINES = 15
 """How much of kind's log an error shows, in lines."""
 
@@ -43,7 +46,7 @@ class KindCluster:
 
     A context manager: on entry it is ready to be used, on every way out it is deleted, also when this process is
     killed. ``directory`` is where its kubeconfig goes (it must not exist yet); a temporary one when it is not given.
-    Raises ``ClusterError`` when no Docker engine answers, a tool is missing, or kind fails.
+    Raises ``ClusterError`` when no Docker engine answers, a tool is missing, kind fails, or the node is not ready.
     """
 
     kind: Literal["kind"] = "kind"
@@ -88,7 +91,9 @@ class KindCluster:
         kind, kubectl = _need("kind", KIND_VERSION), _need("kubectl", self.minor)
         try:
             self._create(kind, image)
-            self.server_version = self._read_server_version(kubectl)
+            versions = json.loads(self._ask(kubectl, "version", "--output=json"))
+            self.server_version = versions["serverVersion"]["gitVersion"]
+            self._need_ready_node(kubectl)
         except BaseException:
             self.close()
             raise
@@ -133,14 +138,26 @@ class KindCluster:
         code = held.ended()[_CREATE]
         if code:
             # Nothing of a stack was in this cluster yet that its log could quote.
-            tail = "\n".join(held.log(_CREATE).splitlines()[-TAIL_LINES:])
+            lines = held.log(_CREATE).splitlines()
+            # kind says what failed first, and then all that the failed command printed.
+            errors = [line for line in lines[:-TAIL_LINES] if line.startswith("ERROR: ")]
+            tail = "\n".join(errors[:1] + lines[-TAIL_LINES:])
             raise ClusterError(f"kind could not make the cluster {self.name} (exit code {code}); its log ends:\n{tail}")
         self._server = ownership.server_of(self.kubeconfig, context=self.context)
 
-    def _read_server_version(self, kubectl: Path) -> str:
-        said = _output([str(kubectl), "version", "--output=json"], {**_environment(), **self.environment()})
-        version: str = json.loads(said)["serverVersion"]["gitVersion"]
-        return version
+    def _need_ready_node(self, kubectl: Path) -> None:
+        # When its --wait runs out, kind warns and exits with 0.
+        try:
+            self._ask(kubectl, "wait", "nodes", "--all", "--for=condition=Ready", f"--timeout={READY_SECONDS}s")
+        except ClusterError:
+            raise ClusterError(
+                f"kind made the cluster {self.name}, but its node is not ready: "
+                "see https://kind.sigs.k8s.io/docs/user/known-issues/, or use --cluster=local"
+            ) from None
+
+    def _ask(self, kubectl: Path, *arguments: str) -> str:
+        private = {"KUBERC": "off", "KUBECACHEDIR": str(self.directory / "cache")}
+        return _output([str(kubectl), *arguments], _environment() | self.environment() | private)
 
 
 def need_docker() -> None:

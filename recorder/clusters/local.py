@@ -1,7 +1,4 @@
-"""A Kubernetes control plane of plain processes on loopback: no Docker, no root, ready in seconds.
-
-``design.md`` (What a local control plane needs) and ``spec/recordings.md`` say what it is made of.
-"""
+"""A Kubernetes control plane of plain processes on loopback: no Docker, no root, ready in seconds."""
 
 import contextlib
 import secrets

@@ -1,4 +1,4 @@
-"""The refusal: whatever a kubeconfig leads to that the recorder did not make (``spec/recordings.md``)."""
+"""The refusal: whatever a kubeconfig leads to that the recorder did not make."""
 
 from pathlib import Path
 from typing import Any

@@ -87,6 +87,14 @@ def test_half_a_cluster_is_deleted_too(machine: Machine) -> None:
     assert machine.left_in_temporary() == []
 
 
+def test_what_failed_is_told_however_much_kubeadm_printed_after_it(machine: Machine) -> None:
+    machine.with_kind()
+    machine.says("kind", "kind v0.33.0", script='[ $1 = delete ] && exit; echo "ERROR: no node"; seq 100; exit 1')
+
+    with pytest.raises(ClusterError, match=r"its log ends:\nERROR: no node\n86\n"):
+        KindCluster("1.34").__enter__()
+
+
 def test_a_cluster_is_deleted_when_its_use_fails(machine: Machine) -> None:
     machine.with_kind()
 
