@@ -14,13 +14,17 @@ LIMIT_SECONDS = 90.0
 
 POLL_SECONDS = 0.1
 
-SYSTEM = ("default", "kube-", "local-path-storage")
+SYSTEM = {"default", "kube-node-lease", "kube-public", "kube-system", "local-path-storage"}
 _GIVEN = {("ConfigMap", "kube-root-ca.crt"), ("ServiceAccount", "default")}
 """What the controllers put into every namespace."""
 
 _TELLING = {"Event", "Lease"}
 """Kinds that only tell what happened, or that someone is there: they never come to rest."""
 
+_NO_PODS = {"key": "sluiceway-recorder/no-pods", "effect": "NoSchedule"}
+"""A taint beside the cordon, which every DaemonSet tolerates."""
+
+_NODES = "/api/v1/nodes"
 _NAMESPACES = "/api/v1/namespaces"
 _CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 
@@ -62,7 +66,7 @@ class Admin:
     def reset(self, namespaces: Iterable[str]) -> None:
         """Make ``namespaces`` the only ones besides the system's, each there and empty, and no CRD there."""
         wanted = list(namespaces)
-        there = [name for name in self._names(_NAMESPACES) if not name.startswith(SYSTEM)]
+        there = [name for name in self._names(_NAMESPACES) if name not in SYSTEM]
         crds = self._names(_CRDS)
         kinds = self._kinds() if crds else self.kinds
         for name in there:
@@ -74,14 +78,42 @@ class Admin:
             if name not in there:
                 self._create(name)
 
-    def objects(self, namespace: str) -> list[Object]:
-        """Return every object in ``namespace``, with its kind, except those that only tell what happened."""
-        return [item for _, item in self._objects(namespace, self.kinds)]
+    def allow_pods(self, *, allowed: bool) -> None:
+        """Uncordon the nodes, or cordon them: then workloads look as they do in a cluster without nodes."""
+        wait_until(
+            f"the nodes are {'uncordoned' if allowed else 'cordoned'}",
+            lambda: all(self._allow_pods_on(node, allowed=allowed) for node in self.kube.get(_NODES)["items"]),
+        )
+
+    def objects(self) -> dict[str, Object]:
+        """Return the CRDs, the scenario's namespaces and the objects of ``kinds`` in them, by path."""
+        found = {
+            f"{_CRDS}/{item['metadata']['name']}": {**item, "kind": "CustomResourceDefinition"}
+            for item in self.kube.get(_CRDS)["items"]
+        }
+        for namespace in self.kube.get(_NAMESPACES)["items"]:
+            if (name := namespace["metadata"]["name"]) not in SYSTEM:
+                found[f"{_NAMESPACES}/{name}"] = {**namespace, "kind": "Namespace"}
+                found |= {kind.path(name, item): item for kind, item in self._objects(name, self.kinds)}
+        return found
+
+    def patch(self, path: str, change: Object) -> bool:
+        """Merge ``change`` into the object at ``path``; return whether the server took it."""
+        return self.kube.send("PATCH", path, change, form="application/merge-patch+json") == http.client.OK
 
     @cached_property
     def kinds(self) -> list[Kind]:
         """The kinds that a namespace can hold, while there are no custom ones."""
         return self._kinds()
+
+    def _allow_pods_on(self, node: Object, *, allowed: bool) -> bool:
+        metadata, spec = node["metadata"], node["spec"]
+        if spec.get("unschedulable", False) != allowed:
+            return True
+        others = [taint for taint in spec.get("taints", []) if taint["key"] != _NO_PODS["key"]]
+        wanted = {"unschedulable": not allowed, "taints": others if allowed else [*others, _NO_PODS]}
+        change = {"metadata": {"resourceVersion": metadata["resourceVersion"]}, "spec": wanted}
+        return self.patch(f"{_NODES}/{metadata['name']}", change)
 
     def _names(self, path: str) -> list[str]:
         return [item["metadata"]["name"] for item in self.kube.get(path)["items"]]
@@ -108,7 +140,7 @@ class Admin:
             path = kind.path(namespace, item)
             self.kube.send("DELETE", path, {"propagationPolicy": "Background", "gracePeriodSeconds": 0})
             if item["metadata"].get("finalizers"):
-                self.kube.send("PATCH", path, {"metadata": {"finalizers": None}}, form="application/merge-patch+json")
+                self.patch(path, {"metadata": {"finalizers": None}})
         return not left
 
     def _remove(self, place: str, name: str) -> None:
@@ -121,8 +153,14 @@ class Admin:
         if status != http.client.CREATED:
             raise AdminError(f"the API server answered {status} to a new namespace {namespace}")
         wait_until(
-            f"namespace {namespace} is ready", lambda: sum(map(_is_given, self.objects(namespace))) == len(_GIVEN)
+            f"namespace {namespace} is ready",
+            lambda: is_furnished(item for _, item in self._objects(namespace, self.kinds)),
         )
+
+
+def is_furnished(objects: Iterable[Object]) -> bool:
+    """Tell whether the ``objects`` of a namespace hold what the controllers put into every new one."""
+    return sum(map(_is_given, objects)) == len(_GIVEN)
 
 
 def wait_until(what: str, done: Callable[[], bool]) -> None:

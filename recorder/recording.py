@@ -11,11 +11,11 @@ from typing import Final
 
 from recorder import world
 from recorder.checking import tools_of
+from recorder.pace import Pace
 from recorder.recording_runner import RecordingRunner, Tape
 from recorder.scenario import Ask, Outside, Publish, Scenario, ScenarioError
 from recorder.services.charts import publish
 from recorder.services.starting import open_services
-from recorder.settle import settle
 from recorder.stage import Stage, Standing
 from recorder.steps import Player, failure_of
 from recorder.take import Finished, Take, TakeError, TakenStep, UnsteadyError, finish, unkeyed
@@ -116,7 +116,7 @@ class _Taking:
         self.standing = self._standing()
         self.timeline = Timeline(self.standing.since if self.standing else 0)
         self.steps: list[TakenStep] = []
-        self.at_rest = True
+        self.pace = Pace(self.standing.admin if self.standing else None, self.timeline, pods=self.nodes > 0)
 
     def play(self) -> Take:
         """Do every step in order."""
@@ -126,6 +126,7 @@ class _Taking:
             # A scenario empties namespaces: only ever of a cluster that still is the recorder's own.
             self.standing.cluster.check()
             self.standing.admin.reset(self.scenario.namespaces)
+            self.standing.admin.allow_pods(allowed=self.nodes > 0)
         for number, step in enumerate(self.scenario.steps, 1):
             with self.scenario.at("steps", number - 1):
                 if isinstance(step, Ask):
@@ -165,17 +166,7 @@ class _Taking:
     def _begin(self, number: int) -> None:
         if self.session.stopped():
             raise TakeError(f"{self.scenario.name}: stopped before step {number}")
-        if self.standing is None:
-            return
-        if not self.at_rest:
-            settle(self.standing.admin, self.scenario.namespaces, ready=self.nodes > 0)
-        self.at_rest = False
-        self.timeline.begin(number)
-
-    def _align(self) -> None:
-        """Wait until a write lands in one second, where a server stamps it."""
-        if self.standing is not None:
-            self.timeline.align()
+        self.pace.before_step(number)
 
     def _check_out(self) -> None:
         """Make the root what a job finds: the files of the scenario, and nothing that a step before built there."""
@@ -200,7 +191,7 @@ class _Taking:
                 grace=GRACE_SECONDS,
                 write_grace=GRACE_SECONDS,
             ) as runner:
-                yield RecordingRunner(runner, self.root, private, tape, self._align)
+                yield RecordingRunner(runner, self.root, private, tape, self.pace.before_command)
                 if tape is not None:
                     tape.finish()
 

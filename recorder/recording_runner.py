@@ -47,19 +47,18 @@ class Tape:
 class RecordingRunner:
     """A ``Runner`` that hands everything on to ``inner`` and keeps it on ``tape``, which is None in arranged steps.
 
-    ``align`` is called before a command that writes, so that what it writes carries the time of one second.
+    ``before`` is called with each command, and returns when that may start.
     """
 
     inner: Runner
     root: Path
     private: Path
     tape: Tape | None
-    align: Callable[[], None]
+    before: Callable[[Command], None]
 
     def start(self, command: Command) -> Running:
-        """Start ``command``; a writing one just after a full second."""
-        if command.writes:
-            self.align()
+        """Start ``command`` when its time has come."""
+        self.before(command)
         if self.tape is None:
             return self.inner.start(command)
         return self.tape.start(

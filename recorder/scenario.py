@@ -250,7 +250,7 @@ def _namespaces(node: Located) -> tuple[str, ...]:
         name = item.matching(DNS_LABEL, "a namespace is expected: at most 63 lower-case letters, digits and -")
         if name in names:
             item.fail(f"the namespace {name} is listed twice")
-        if name.startswith(SYSTEM):
+        if name in SYSTEM:
             item.fail(f"the namespace {name} counts as the cluster's own and is never emptied: choose another name")
         names.append(name)
     return tuple(names)

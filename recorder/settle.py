@@ -1,31 +1,29 @@
-"""Waits until a cluster has come to rest, so that two readings of it are the same (``spec/recordings.md``)."""
+"""Waits until a cluster has come to rest, so that two readings of it are the same."""
 
-from collections.abc import Iterable
-from typing import Any
+from collections import deque
 
-from recorder.admin import Admin, wait_until
+from recorder.admin import Admin, Object, is_furnished, wait_until
 
 READINGS = 3
-"""How many readings in a row must show the same resource versions."""
+"""How many readings in a row must be the same."""
 
 
-def settle(admin: Admin, namespaces: Iterable[str], *, ready: bool = False) -> None:
-    """Wait until every controller has done its work in ``namespaces``. Raises ``AdminError`` when it takes too long.
+def settle(admin: Admin, *, ready: bool = False) -> dict[str, Object]:
+    """Wait until every controller has done its work, and return the objects as they are then, by path.
 
-    ``ready`` waits for the pods too, where there are nodes for them.
+    ``ready`` waits for the pods too, where there are nodes for them. Raises ``AdminError`` when it takes too long.
     """
-    names = list(namespaces)
-    readings: list[dict[str, str]] = []
+    readings: deque[dict[str, Object]] = deque(maxlen=READINGS)
 
     def at_rest() -> bool:
-        objects = [item for name in names for item in admin.objects(name)]
-        readings.append({item["metadata"]["uid"]: item["metadata"]["resourceVersion"] for item in objects})
-        return is_settled(objects, ready=ready) and readings[-READINGS:] == [readings[-1]] * READINGS
+        readings.append(objects := admin.objects())
+        return readings.count(objects) == READINGS and is_settled(list(objects.values()), ready=ready)
 
-    wait_until(f"namespace {', '.join(names)} is at rest", at_rest)
+    wait_until("the cluster is at rest, with its pods ready" if ready else "the cluster is at rest", at_rest)
+    return readings[-1]
 
 
-def is_settled(objects: list[dict[str, Any]], *, ready: bool = False) -> bool:
+def is_settled(objects: list[Object], *, ready: bool = False) -> bool:
     """Tell whether the controllers have seen ``objects`` as they are, made their replicas, and delete none of them.
 
     One that waits for a finalizer is at rest: nobody but its owner can go on. A rollout whose pods can't become ready
@@ -34,15 +32,24 @@ def is_settled(objects: list[dict[str, Any]], *, ready: bool = False) -> bool:
     """
     given = _given(objects)
     return all(
-        _is_seen(item) and _has_replicas(item, given) and (not ready or _has_ready_replicas(item)) for item in objects
+        _is_seen(item, objects) and _has_replicas(item, given) and (not ready or _has_ready_replicas(item))
+        for item in objects
     )
 
 
-def _is_seen(item: dict[str, Any]) -> bool:
-    metadata, status = item["metadata"], item.get("status", {})
+def _is_seen(item: Object, objects: list[Object]) -> bool:
+    kind, metadata, status = item["kind"], item["metadata"], item.get("status", {})
+    if kind == "Namespace":
+        inside = (it for it in objects if it["metadata"].get("namespace") == metadata["name"])
+        return "deletionTimestamp" in metadata or is_furnished(inside)
+    if kind == "CustomResourceDefinition":
+        ends = {("Established", "True"), ("NamesAccepted", "False")}
+        return any((it["type"], it["status"]) in ends for it in status.get("conditions") or [])
     if "deletionTimestamp" in metadata and not metadata.get("finalizers"):
         return False
-    if item["kind"] in _REPLICATED and "observedGeneration" not in status:
+    if kind == "Job":
+        return bool(status)
+    if kind in (*_REPLICATED, "DaemonSet") and "observedGeneration" not in status:
         return False
     observed = status.get("observedGeneration", metadata.get("generation"))
     return bool(observed == metadata.get("generation"))
@@ -51,7 +58,7 @@ def _is_seen(item: dict[str, Any]) -> bool:
 _REPLICATED = ("Deployment", "ReplicaSet", "StatefulSet")
 
 
-def _given(objects: list[dict[str, Any]]) -> dict[str, int]:
+def _given(objects: list[Object]) -> dict[str, int]:
     """Return how many replicas the ReplicaSets of each owner are given together, by the owner's uid."""
     given: dict[str, int] = {}
     for item in objects:
@@ -60,15 +67,18 @@ def _given(objects: list[dict[str, Any]]) -> dict[str, int]:
     return given
 
 
-def _has_replicas(item: dict[str, Any], given: dict[str, int]) -> bool:
-    if item["kind"] not in _REPLICATED:
+def _has_replicas(item: Object, given: dict[str, int]) -> bool:
+    # A StatefulSet makes its next pod only when the one before is ready.
+    if item["kind"] not in ("Deployment", "ReplicaSet"):
+        return True
+    if any(it["type"] == "ReplicaFailure" for it in item["status"].get("conditions", [])):
         return True
     own = item["spec"].get("replicas", 1)
     wanted = given.get(item["metadata"]["uid"]) if item["kind"] == "Deployment" else own
     return bool(item["status"].get("replicas", 0) == wanted)
 
 
-def _has_ready_replicas(item: dict[str, Any]) -> bool:
+def _has_ready_replicas(item: Object) -> bool:
     if item["kind"] not in _REPLICATED:
         return True
     wanted, status = item["spec"].get("replicas", 1), item["status"]

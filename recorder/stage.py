@@ -90,7 +90,7 @@ class Stage:
 
     def standing(self, kind: str, minor: str, *, nodes: int = 0) -> Standing:
         """Return the cluster of ``kind``, ``minor`` and ``nodes`` that stand in; made when first asked for."""
-        # kind always brings a node of its own.
+        # kind always brings a node of its own, which each take cordons or not.
         wanted = _Wanted(kind, minor, nodes if kind == "local" else 0)
         with self._lock:
             lock = self._locks.setdefault(wanted, threading.Lock())

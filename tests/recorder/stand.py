@@ -72,13 +72,17 @@ class SaidAdmin(Admin):
 
     kube: Requests = field(default_factory=Nobody)
     account: list[str] = field(default_factory=list)
+    pods: bool | None = None
 
     def reset(self, namespaces: Iterable[str]) -> None:
         self.account.append(f"reset {' '.join(namespaces)}")
 
-    def objects(self, namespace: str) -> list[dict[str, Any]]:
-        self.account.append(f"look at {namespace}")
-        return []
+    def allow_pods(self, *, allowed: bool) -> None:
+        self.pods = allowed
+
+    def objects(self) -> dict[str, dict[str, Any]]:
+        self.account.append("look")
+        return {}
 
 
 @dataclass

@@ -113,7 +113,7 @@ def test_an_object_that_waits_for_a_finalizer_is_released() -> None:
 
 
 def test_missing_namespaces_are_made_and_others_go() -> None:
-    tiny = Tiny({"extra": {**GIVEN, "configmaps/a": {}}})
+    tiny = Tiny({"extra": {**GIVEN, "configmaps/a": {}}, "kube-metrics": {}, "defaults": {}})
     Admin(tiny).reset(["shop", "other"])
     assert tiny.namespaces == {"shop": GIVEN, "other": GIVEN}
 
@@ -136,7 +136,8 @@ def test_the_systems_own_namespaces_are_never_touched() -> None:
 
 def test_objects_are_all_but_those_that_only_tell_what_happened() -> None:
     admin = Admin(Tiny({"shop": {**GIVEN, "events/web.1": {}, "deployments/web": {}}}))
-    assert [(item["kind"], item["metadata"]["name"]) for item in admin.objects("shop")] == [
+    assert [(item["kind"], item["metadata"]["name"]) for item in admin.objects().values()] == [
+        ("Namespace", "shop"),
         ("ConfigMap", "kube-root-ca.crt"),
         ("ServiceAccount", "default"),
         ("Deployment", "web"),

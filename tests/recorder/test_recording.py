@@ -1,6 +1,7 @@
 """Recording: takes, their environment, what is waited for, and when it is given up."""
 
 from collections.abc import Callable, Iterator, Mapping
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -156,7 +157,8 @@ def test_the_cluster_is_settled_after_whatever_may_have_written_and_steps_have_s
     repo.kubectl()
     steps = "  - outside: [kubectl, scale]\n  - remove: app\n  - write: app/b.yaml\n    text: '{}'\n"
     made = take(session(steps + "  - outside: [kubectl, scale]\n  - check_version: recorded\n"))
-    assert stage.admin.account == ["reset shop", *["look at shop"] * 3, *["look at shop"] * 3]
+    assert stage.admin.account == ["reset shop", *["look"] * 6]
+    assert stage.admin.pods is False
     assert [step for _, step in made.timeline.starts] == [1, 4, 5]
     assert len({second for second, _ in made.timeline.starts}) == 3
     assert clock.time % 1 == pytest.approx(0.02, abs=0.001)
@@ -187,11 +189,16 @@ def test_someone_else_sees_what_someone_else_built(repo: Repo, session: Open, tm
     assert (tmp_path / "seen").read_text().split() == ["settings.yaml", "built.tgz", "settings.yaml"]
 
 
+def settled(waited: list[bool], _admin: object, *, ready: bool) -> dict[str, object]:
+    waited.append(ready)
+    return {}
+
+
 def test_helm_is_recorded_on_nodes_with_its_plugin_and_says_which(
     repo: Repo, session: Open, stage: SaidStage, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     waited: list[bool] = []
-    monkeypatch.setattr(recording, "settle", lambda _admin, _names, *, ready: waited.append(ready))
+    monkeypatch.setattr("recorder.pace.settle", partial(settled, waited))
     repo.helm(HELM_4)
     repo.plugin()
     steps = "  - outside: [helm, list]\n  - outside: [helm, list]\n  - check_version: recorded\n"
@@ -206,7 +213,7 @@ def test_kubectl_is_recorded_without_nodes_and_waits_for_no_pod(
     repo: Repo, session: Open, stage: SaidStage, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     waited: list[bool] = []
-    monkeypatch.setattr(recording, "settle", lambda _admin, _names, *, ready: waited.append(ready))
+    monkeypatch.setattr("recorder.pace.settle", partial(settled, waited))
     repo.kubectl()
     take(session("  - outside: [kubectl, scale]\n  - check_version: recorded\n"))
     assert stage.asked == [("local", "1.34", 0)]

@@ -37,8 +37,8 @@ def tool() -> Tool:
     return Tool()
 
 
-def recording(tool: Tool, tape: Tape | None, align: Callable[[], None] = lambda: None) -> Runner:
-    return RecordingRunner(tool, Path("/repo"), Path("/private"), tape, align)
+def recording(tool: Tool, tape: Tape | None, before: Callable[[Command], None] = lambda _: None) -> Runner:
+    return RecordingRunner(tool, Path("/repo"), Path("/private"), tape, before)
 
 
 def command(*words: str, writes: bool = False) -> Command:
@@ -82,11 +82,11 @@ def test_a_command_that_was_given_up_is_waited_for_at_the_end(tool: Tool) -> Non
 
 
 @pytest.mark.parametrize("tape", [Tape(), None])
-def test_only_a_command_that_writes_waits_for_the_second(tool: Tool, tape: Tape | None) -> None:
-    runner = recording(tool, tape, lambda: tool.account.append("aligned"))
+def test_each_command_waits_for_its_time(tool: Tool, tape: Tape | None) -> None:
+    runner = recording(tool, tape, lambda it: tool.account.append(f"before {it.argv[1]}"))
     runner.run(command("diff"))
     runner.run(command("apply", writes=True))
-    assert tool.account == ["diff", "aligned", "apply"]
+    assert tool.account == ["before diff", "diff", "before apply", "apply"]
 
 
 def test_an_arranged_step_keeps_nothing(tool: Tool) -> None:

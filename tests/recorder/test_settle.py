@@ -29,6 +29,11 @@ def replica_set(uid: str, given: int, made: int) -> dict[str, Any]:
     )
 
 
+CRD = "CustomResourceDefinition"
+GIVEN = [
+    thing(*it, metadata={"namespace": "shop"})
+    for it in (("ConfigMap", "kube-root-ca.crt"), ("ServiceAccount", "default"))
+]
 SEEN = {"observedGeneration": 2, "replicas": 2}
 
 
@@ -47,6 +52,18 @@ SEEN = {"observedGeneration": 2, "replicas": 2}
         ([deployment(2, {"observedGeneration": 2, "replicas": 3}), replica_set("old", 2, 2), replica_set("new", 1, 1)],
          True),
         ([deployment(0, {"observedGeneration": 2}), replica_set("r", 0, 0)], True),
+        ([deployment(2, {"observedGeneration": 2, "conditions": [{"type": "ReplicaFailure"}]})], True),
+        ([thing("StatefulSet", metadata={"generation": 2}, spec={"replicas": 3}, status=SEEN)], True),
+        ([thing("DaemonSet", metadata={"generation": 1}, status={"numberReady": 0})], False),
+        ([thing("Job", status={})], False),
+        ([thing("Job", status={"active": 1})], True),
+        ([thing(CRD, status={"conditions": None})], False),
+        ([thing(CRD, status={"conditions": [{"type": "Established", "status": "False"}]})], False),
+        ([thing(CRD, status={"conditions": [{"type": "Established", "status": "True"}]})], True),
+        ([thing(CRD, status={"conditions": [{"type": "NamesAccepted", "status": "False"}]})], True),
+        ([thing("Namespace", "shop"), *GIVEN], True),
+        ([thing("Namespace", "new"), *GIVEN], False),
+        ([thing("Namespace", "old", metadata={"deletionTimestamp": "now"})], True),
         ([thing("Service", metadata={"deletionTimestamp": "now"})], False),
         ([thing("Service", metadata={"deletionTimestamp": "now", "finalizers": ["example.com/hold"]})], True),
     ],
@@ -92,10 +109,9 @@ class Readings(Admin):
     readings: list[list[dict[str, Any]]] = field(default_factory=list)
     taken: int = 0
 
-    def objects(self, namespace: str) -> list[dict[str, Any]]:
-        assert namespace == "shop"
+    def objects(self) -> dict[str, dict[str, Any]]:
         self.taken += 1
-        return self.readings[min(self.taken, len(self.readings)) - 1]
+        return {it["metadata"]["name"]: it for it in self.readings[min(self.taken, len(self.readings)) - 1]}
 
 
 @pytest.fixture(autouse=True)
@@ -105,24 +121,24 @@ def quick(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_three_readings_in_a_row_must_show_the_same_versions() -> None:
     seen = Readings(readings=[[thing("ConfigMap", version=version)] for version in ("1", "1", "2", "2", "2")])
-    settle(seen, ["shop"])
+    settle(seen)
     assert seen.taken == 5
 
 
 def test_an_object_that_comes_or_goes_starts_the_count_again() -> None:
     seen = Readings(readings=[[], [], [thing("ConfigMap")], [thing("ConfigMap")], [thing("ConfigMap")]])
-    settle(seen, ["shop"])
+    settle(seen)
     assert seen.taken == 5
 
 
 def test_a_cluster_that_never_comes_to_rest_is_an_error_in_time(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(admin_module, "LIMIT_SECONDS", 0)
-    with pytest.raises(AdminError, match="namespace shop is at rest: not within 0 seconds"):
-        settle(Readings(readings=[[deployment(2, {})]]), ["shop"])
+    with pytest.raises(AdminError, match="the cluster is at rest: not within 0 seconds"):
+        settle(Readings(readings=[[deployment(2, {})]]))
 
 
 def test_a_rollout_is_waited_for_where_there_are_nodes() -> None:
     begun, over = [deployment(2, SEEN), ready_set(2, 0)], [deployment(2, READY), ready_set(2, 2)]
     seen = Readings(readings=[begun] * 4 + [over])
-    settle(seen, ["shop"], ready=True)
-    assert seen.taken == 5
+    settle(seen, ready=True)
+    assert seen.taken == 7
