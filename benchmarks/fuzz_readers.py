@@ -8,15 +8,14 @@ import os
 import re
 import tempfile
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from fnmatch import fnmatch
 from functools import cache
 from itertools import zip_longest
 from pathlib import Path
 from typing import Any
 
-import yaml
-
+from recorder.writing import dump
 from sluiceway import environment
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.chart import charts, ranges
@@ -37,7 +36,9 @@ from sluiceway.adapters.kubernetes.path_globs import PathGlob
 from sluiceway.config import reading
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
-from sluiceway.recordings.format import MANIFEST, Recording, RecordingError, to_document
+from sluiceway.recordings import Asked, RecordedCommand, RecordedStep, Recording, RecordingError
+from sluiceway.recordings.format import as_text
+from sluiceway.recordings.reading import parse
 
 ROOT = Path(__file__).resolve().parents[1]
 LONGEST_SEED = 4096
@@ -54,12 +55,41 @@ class Reader:
     quotes: bool = False
 
 
-def _files(*patterns: str) -> Callable[[], Iterable[bytes]]:
-    def seeds() -> Iterator[bytes]:
-        for pattern in patterns:
-            yield from sorted({path.read_bytes()[:LONGEST_SEED] for path in ROOT.glob(pattern) if path.is_file()})
+def _files(*patterns: str, recorded: Callable[[], Iterable[bytes]] = tuple) -> Callable[[], Iterable[bytes]]:
+    def seeds() -> list[bytes]:
+        texts = [path.read_bytes() for pattern in patterns for path in ROOT.glob(pattern) if path.is_file()]
+        return sorted({text[:LONGEST_SEED] for text in (*texts, *recorded())})
 
     return seeds
+
+
+@cache
+def _recordings(tool: str) -> list[Recording]:
+    return [Recording.load(path) for path in sorted(ROOT.glob(f"recordings/{tool}/*/*.yaml"))]
+
+
+def _printed(tool: str, *verbs: str) -> Callable[[], set[bytes]]:
+    """Return what gives the recorded stdout of ``tool``'s commands with one of ``verbs``; without any, all stderr."""
+    return lambda: (
+        {
+            command.stdout if verbs else command.stderr
+            for recording in _recordings(tool)
+            for step in recording.steps
+            for command in step.commands
+            if not verbs or command.asked.argv[1] in verbs
+        }
+        - {b""}
+    )
+
+
+def _sources(tool: str, pattern: str) -> Callable[[], set[bytes]]:
+    return lambda: {
+        data
+        for recording in _recordings(tool)
+        for step in recording.steps
+        for name, data in step.files.items()
+        if fnmatch(name, pattern)
+    }
 
 
 def _texts(found: object) -> Iterator[str]:
@@ -213,19 +243,17 @@ def room() -> Path:
 
 
 def _recording(data: bytes) -> Iterator[str]:
-    (room() / MANIFEST).write_bytes(data)
+    """Write any bytes into a recording and read them back, then read the bytes themselves as a recording."""
+    file = room() / "fuzzed.yaml"
+    text = as_text(data)
+    step = RecordedStep(text, "preview", (RecordedCommand(Asked((text,), text, {"A": text}), 1, data),), {"a": data})
+    written = Recording(file, text, text, text, text, {}, (step,))
+    assert parse(dump(written).encode(), file) == written, "a recording is read otherwise than it was written"  # noqa: S101
+    file.write_bytes(data)
     try:
-        recording = Recording.load(room())
-        for step in recording.steps:
-            recording.step(step.name)
-        written = yaml.safe_dump(to_document(recording), allow_unicode=True)
-        (room() / MANIFEST).write_text(written, "utf-8")
-        assert Recording.load(room()) == recording, "a recording is read otherwise than it was written"  # noqa: S101
+        Recording.load(file)
     except RecordingError as error:
         yield from _texts(error)
-        return
-    with suppress(RecordingError):  # which lists the steps: names, which may be any text
-        recording.step("another")
 
 
 def _config(data: bytes) -> Iterator[str]:
@@ -277,8 +305,8 @@ def _env_file(data: bytes) -> Iterator[str]:
 def _objects_seeds() -> Iterator[bytes]:
     """Yield single objects of kubectl's answers: those with managed fields that are short enough."""
     met = set()
-    for path in sorted(ROOT.glob("recordings/kubectl/*/*/*/*-get.stdout")):
-        for live in answers.read_stream(path.read_bytes()):
+    for printed in _printed("kubectl", "get")():
+        for live in answers.read_stream(printed):
             written = json.dumps(live.tree, default=str, separators=(",", ":")).encode()
             if "managedFields" in live.metadata and len(written) <= LONGEST_SEED:
                 met.add(written)
@@ -287,21 +315,21 @@ def _objects_seeds() -> Iterator[bytes]:
 
 def _inventory_seeds() -> Iterator[bytes]:
     met = set()
-    for path in ROOT.glob("recordings/kubectl/*/*/*/*-get.stdout"):
-        for live in answers.read_stream(path.read_bytes()):
+    for printed in _printed("kubectl", "get")():
+        for live in answers.read_stream(printed):
             objects = live.tree.get("data", {}).get("objects") if live.name.startswith("sluiceway-") else None
             met |= {objects.encode()} if isinstance(objects, str) else set()
     yield from sorted(met)
 
 
 def _recording_seeds() -> Iterator[bytes]:
-    """Yield recordings that are short enough: each with as many of its steps, and of a step's commands, as fit."""
-    for path in sorted(ROOT.glob("recordings/*/*/*/recording.yaml")):
-        document = yaml.safe_load(path.read_bytes())
-        while len(written := yaml.safe_dump(document, sort_keys=False).encode()) > LONGEST_SEED:
-            last = document["steps"][-1]["commands"]
-            (last if len(last) > 1 or len(document["steps"]) == 1 else document["steps"]).pop()
-        yield written
+    """Yield recordings that are short enough: one for each of the first commands of a step, without files."""
+    for recording in _recordings("*"):
+        step = recording.steps[-1]
+        for command in step.commands[:2]:
+            written = dump(replace(recording, steps=(replace(step, files={}, commands=(command, command)),))).encode()
+            if len(written) <= LONGEST_SEED:
+                yield written
 
 
 def _yaml_seeds() -> Iterator[bytes]:
@@ -311,31 +339,29 @@ def _yaml_seeds() -> Iterator[bytes]:
 
 
 def _chart_seeds() -> Iterator[bytes]:
-    for seed in _files("recordings/helm/*/*/files/*/charts/*/Chart.yaml")():
+    for seed in _files(recorded=_sources("helm", "charts/*/Chart.yaml"))():
         yield seed
         yield seed + b"\n----\n" + re.sub(rb"(?m)^name: .*", b"name: base", seed)
 
 
-_HELM, _LOSSES = "recordings/helm/*/*/*/*-", "tests/adapters/helm/losses/*/*/"
+_LOSSES = "tests/adapters/helm/losses/*/*/"
 
 READERS = (
-    Reader("kubectl-diff", _kubectl_diff, _files("recordings/kubectl/*/*/*/*-diff.stdout")),
+    Reader("kubectl-diff", _kubectl_diff, _files(recorded=_printed("kubectl", "diff"))),
     Reader("kubectl-objects", _kubectl_objects, _objects_seeds),
     Reader("managed-fields", _managed_fields, _objects_seeds),
     Reader("inventory", _inventory, _inventory_seeds),
-    Reader(
-        "kubectl-stderr", _kubectl_stderr, _files("tests/adapters/kubectl/stderr/*", "recordings/kubectl/**/*.stderr")
-    ),
-    Reader("manifests", _manifests, _files("examples/**/*.yaml", "recordings/kubectl/*/*/files/*/*/*.yaml")),
+    Reader("kubectl-stderr", _kubectl_stderr, _files("tests/adapters/kubectl/stderr/*", recorded=_printed("kubectl"))),
+    Reader("manifests", _manifests, _files("examples/**/*.yaml", recorded=_sources("kubectl", "*/*.yaml"))),
     Reader("yaml", _yaml, _yaml_seeds),
-    Reader("helm-structured", _structured, _files(f"{_LOSSES}*.json", f"{_HELM}diff.stdout")),
-    Reader("helm-diff", _helm_diff, _files(f"{_LOSSES}*.txt", f"{_HELM}diff.stdout")),
-    Reader("helm-release", _release, _files(f"{_LOSSES}release.yaml", f"{_HELM}get.stdout", f"{_HELM}history.stdout")),
-    Reader("helm-render", _render, _files(f"{_LOSSES}render.yaml", f"{_HELM}template.stdout")),
-    Reader("helm-stderr", _helm_stderr, _files("tests/adapters/helm/stderr/*", "recordings/helm/**/*.stderr")),
+    Reader("helm-structured", _structured, _files(f"{_LOSSES}*.json", recorded=_printed("helm", "diff"))),
+    Reader("helm-diff", _helm_diff, _files(f"{_LOSSES}*.txt", recorded=_printed("helm", "diff"))),
+    Reader("helm-release", _release, _files(f"{_LOSSES}release.yaml", recorded=_printed("helm", "get", "history"))),
+    Reader("helm-render", _render, _files(f"{_LOSSES}render.yaml", recorded=_printed("helm", "template"))),
+    Reader("helm-stderr", _helm_stderr, _files("tests/adapters/helm/stderr/*", recorded=_printed("helm"))),
     Reader("recording", _recording, _recording_seeds),
     Reader(
-        "config", _config, _files("examples/*/sluiceway.yaml", "recordings/*/*/*/files/*/sluiceway.yaml"), quotes=True
+        "config", _config, _files("examples/*/sluiceway.yaml", recorded=_sources("*", "sluiceway.yaml")), quotes=True
     ),
     Reader("version-range", _version_range, lambda: iter([b">=1.2 <2 || ~3.x\n1.2.3-rc.1+b", b"1 - 2, ^1\n1.0.0"])),
     Reader("path-glob", _path_glob, lambda: iter([b'spec[*]["a.*"].b[0]'])),

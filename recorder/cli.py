@@ -13,6 +13,7 @@ from recorder import building, cli_record, tools
 from recorder.building import BuildError
 from recorder.clusters import standing
 from recorder.clusters.base import MINORS, ClusterError, ClusterKind
+from recorder.convert import convert
 from recorder.tools import Found, Missing
 
 app = typer.Typer(
@@ -24,6 +25,7 @@ app = typer.Typer(
 cluster_app = typer.Typer(no_args_is_help=True, help="Clusters of the recorder's own, which stand until 'down'.")
 app.add_typer(cluster_app, name="cluster")
 cli_record.add_to(app)
+app.command()(convert)
 
 
 class Format(StrEnum):

@@ -40,7 +40,7 @@ def compare(scenarios: Sequence[Path], one: str, other: str) -> Iterator[Differe
 
 
 def _tree(scenario: Scenario, version: str) -> dict[str, dict[str, Any]]:
-    seen = replay(scenario, shelf.place(scenario, version)).seen
+    seen = replay(scenario, shelf.kept(scenario, version)).seen
     return {step: {each["stack"]: each for each in stacks} for step, stacks in seen.items()}
 
 

@@ -26,6 +26,7 @@ from recorder.versions import server_minor
 from sluiceway.processes import interrupt_all
 from sluiceway.processes.interrupts import forget_interrupt
 from sluiceway.recordings import Recording, RecordingError
+from sluiceway.recordings.reading import find
 
 READABLE: Final = (ScenarioError, RecordingError, TakeError, AdminError, ClusterError, MissingToolError)
 """Errors that say what is wrong and what to do."""
@@ -46,7 +47,7 @@ def plays(request: pytest.FixtureRequest, snapshot: SnapshotAssertion, record_mo
 
 def _replayed(test: ScenarioTest, workshop: "Workshop", record_mode: str) -> Replayed:
     try:
-        return replay(test.scenario, place(test))
+        return replay(test.scenario, shelf.kept(test.scenario, test.version))
     except RecordingError:
         # A scenario's commands depend on each other through the cluster: what is new is recorded with all the rest.
         if record_mode != "new_episodes":
@@ -75,7 +76,7 @@ class Workshop:
     def is_due(self, test: ScenarioTest, record_mode: str) -> bool:
         """Tell whether the test's recording is to be made anew, whatever it holds now."""
         if record_mode in ("once", "new_episodes"):
-            return not place(test).is_dir()
+            return find(place(test)) is None
         return record_mode in ("all", "rewrite")
 
     def recorded(self, test: ScenarioTest) -> Replayed:
@@ -86,10 +87,10 @@ class Workshop:
             finished = self._results[test].result()
         finally:
             test.add_report_section("call", "stderr of the tools", "\n".join(self._words[test]))
-        shelf.save(finished.files, place(test))
-        replayed = replay(test.scenario, place(test))
+        replayed = replay(test.scenario, finished.recording)
         if unkeyed(replayed.seen) != unkeyed(finished.seen):
             raise RecordingError(f"{place(test)}: its replay does not show what was seen while it was recorded")
+        shelf.save(finished.recording)
         return replayed
 
     def interrupt(self) -> None:

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
-from recorder import world
+from recorder import shelf, world
 from recorder.checking import tools_of
 from recorder.pace import Pace
 from recorder.recording_runner import RecordingRunner, Tape
@@ -62,7 +62,7 @@ class Session:
 
 
 def record(session: Session) -> Finished:
-    """Return the recording of the session's scenario: two takes in a row gave the same bytes.
+    """Return the scenario's recording: a take gave the bytes of the one before, or those kept.
 
     Raises ``TakeError`` when that did not happen in :data:`TAKES` takes, and whatever makes a take impossible.
     """
@@ -76,10 +76,15 @@ def record(session: Session) -> Finished:
             before, trouble = None, str(error)
             session.say(f"taken again: {trouble}")
             continue
-        if before is not None and (before.files, unkeyed(before.seen)) == (finished.files, unkeyed(finished.seen)):
+        if shelf.holds(finished.recording):
+            return finished
+        if before is not None and (before.recording, unkeyed(before.seen)) == (
+            finished.recording,
+            unkeyed(finished.seen),
+        ):
             return finished
         if before is not None:
-            trouble = f"two takes differ in {', '.join(_differing(before, finished))}"
+            trouble = f"two takes differ in {'; '.join(_differing(before, finished))}"
             session.say(f"taken again: {trouble}")
         before = finished
     raise TakeError(
@@ -88,8 +93,9 @@ def record(session: Session) -> Finished:
 
 
 def _differing(one: Finished, other: Finished) -> list[str]:
-    paths = sorted({*one.files, *other.files})
-    return [path for path in paths if one.files.get(path) != other.files.get(path)] or ["what Sluiceway showed"]
+    ours, theirs = dict(one.recording.printed()), dict(other.recording.printed())
+    places = [place for place in ours | theirs if ours.get(place) != theirs.get(place)]
+    return places or ["what Sluiceway showed" if one.recording == other.recording else "their commands"]
 
 
 def take(session: Session) -> Take:

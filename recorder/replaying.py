@@ -1,4 +1,4 @@
-"""Plays a scenario from its recording: no tool, no cluster, no network (``spec/recordings.md``)."""
+"""Plays a scenario from its recording: no tool, no cluster, no network."""
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -7,13 +7,13 @@ from pathlib import Path
 
 from recorder import world
 from recorder.scenario import Ask, Edit, Remove, Scenario, Write
+from recorder.shelf import how_to_record
 from recorder.steps import OpenRunner, Player, Seen
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
 from sluiceway.private import private_directory
 from sluiceway.processes import Runner
 from sluiceway.recordings import Recording, RecordingError, Replay
-from sluiceway.recordings.format import MANIFEST
 from sluiceway.relay import Concealed
 
 
@@ -26,15 +26,12 @@ class Replayed:
     relayed: list[str] = field(default_factory=list)
 
 
-def replay(scenario: Scenario, directory: Path) -> Replayed:
-    """Play ``scenario`` from the recording in ``directory``.
+def replay(scenario: Scenario, recording: Recording) -> Replayed:
+    """Play ``scenario`` from ``recording``.
 
-    Raises ``RecordingError`` when the recording is missing or of another scenario, when a command has no answer, and
-    when one is left over.
+    Raises ``RecordingError`` when the recording is of another scenario, when a command has no answer, and when one is
+    left over.
     """
-    if not (directory / MANIFEST).is_file():
-        raise RecordingError(f"{directory} holds no recording ({MANIFEST} is missing){_hint(scenario)}")
-    recording = Recording.load(directory)
     _refuse_outdated(scenario, recording)
     result = Replayed()
     with private_directory() as scratch:
@@ -51,11 +48,12 @@ def _step(scenario: Scenario, recording: Recording, ask: Ask, scratch: Path, res
     try:
         seen = player.play(ask)
     finally:
+        replay.close()
         result.rows += player.rows
         if replay.missing:
             raise RecordingError("\n".join(replay.missing))
     if left := replay.leftovers():
-        raise RecordingError("Recorded and not asked for:\n  " + "\n  ".join(left) + _hint(scenario))
+        raise RecordingError("Recorded and not asked for:\n  " + "\n  ".join(left) + how_to_record(scenario))
     return seen
 
 
@@ -72,12 +70,12 @@ def _refuse_outdated(scenario: Scenario, recording: Recording) -> None:
     asked = [(ask.name, ask.does) for ask in scenario.recorded]
     recorded = [(step.name, step.does) for step in recording.steps]
     if asked != recorded or scenario.repository != recording.repository:
-        raise RecordingError(f"{recording.directory} is of another {scenario.file.name}{_hint(scenario)}")
+        raise RecordingError(f"{recording.path} is of another {scenario.file.name}{how_to_record(scenario)}")
     for name, files in _files(scenario):
-        if world.files(recording.files(name)) != files:
+        if recording.step(name).files != files:
             raise RecordingError(
-                f"{recording.files(name)} is not what {scenario.file.name} now makes of "
-                f"examples/{scenario.example}{_hint(scenario)}"
+                f"{recording.path}: the files of step {name} are not what {scenario.file.name} now makes of "
+                f"examples/{scenario.example}{how_to_record(scenario)}"
             )
 
 
@@ -91,7 +89,3 @@ def _files(scenario: Scenario) -> Iterator[tuple[str, dict[str, bytes]]]:
                 world.change(step, root)
             elif isinstance(step, Ask) and step.recorded:
                 yield step.name, world.files(root)
-
-
-def _hint(scenario: Scenario) -> str:
-    return f"\n  record:   pytest --record-mode=rewrite scenarios -k {scenario.name}"

@@ -1,35 +1,63 @@
-"""Where recordings stand: read as a whole, written as a whole or not at all (``spec/recordings.md``, A recording)."""
+"""Where recordings stand: written as a whole or not at all, and only when they differ."""
 
 import shutil
-from collections.abc import Mapping
+from dataclasses import replace
 from pathlib import Path
 
 from recorder.scenario import Scenario
+from recorder.writing import dump
+from sluiceway.recordings import Recording, RecordingError
+from sluiceway.recordings.format import MANIFEST, SUFFIX
+from sluiceway.recordings.reading import load, parse
 
 
 def place(scenario: Scenario, version: str) -> Path:
-    """Return the directory of ``scenario``'s recording with the tool's ``version``."""
-    return scenario.home / "recordings" / scenario.tool / version / scenario.name
+    """Return the file of ``scenario``'s recording with the tool's ``version``."""
+    return scenario.home / "recordings" / scenario.tool / version / f"{scenario.name}{SUFFIX}"
 
 
-def read(directory: Path) -> dict[str, bytes]:
-    """Return every file under ``directory`` by its relative path; none where there is no such directory."""
-    paths = sorted(path for path in directory.rglob("*") if path.is_file())
-    return {path.relative_to(directory).as_posix(): path.read_bytes() for path in paths}
+def kept(scenario: Scenario, version: str) -> Recording:
+    """Return ``scenario``'s recording with ``version``; raise ``RecordingError`` that says how to record it."""
+    try:
+        return load(place(scenario, version))
+    except RecordingError as error:
+        raise RecordingError(f"{error}{how_to_record(scenario)}") from None
 
 
-def save(files: Mapping[str, bytes], directory: Path) -> None:
-    """Make ``files`` all that is in ``directory``: written aside, moved into place when whole."""
-    if read(directory) == files:
-        return
-    aside = directory.with_name(f".{directory.name}.new")
-    former = directory.with_name(f".{directory.name}.old")
-    for left_over in (aside, former):
-        shutil.rmtree(left_over, ignore_errors=True)
-    for path, data in files.items():
-        (aside / path).parent.mkdir(parents=True, exist_ok=True)
-        (aside / path).write_bytes(data)
-    if directory.exists():
-        directory.rename(former)
-    aside.rename(directory)
-    shutil.rmtree(former, ignore_errors=True)
+def how_to_record(scenario: Scenario) -> str:
+    """Return the last line of an error that a new recording mends."""
+    return f"\n  record:   pytest --record-mode=rewrite scenarios -k {scenario.name}"
+
+
+def holds(recording: Recording) -> bool:
+    """Tell whether ``recording``'s file says the same already, whichever cluster and server made either."""
+    try:
+        return recording.path.is_file() and _compared(load(recording.path)) == _compared(recording)
+    except RecordingError:
+        return False
+
+
+def _compared(recording: Recording) -> Recording:
+    return replace(recording, cluster="", versions={**recording.versions, "server": ""})
+
+
+def save(recording: Recording) -> None:
+    """Write ``recording``'s file, unless it :func:`holds` the same. It replaces a directory of format 1."""
+    if not holds(recording):
+        _write(recording)
+    directory = recording.path.with_suffix("")
+    if (directory / MANIFEST).is_file():
+        shutil.rmtree(directory)
+
+
+def _write(recording: Recording) -> None:
+    file, data = recording.path, dump(recording).encode()
+    if parse(data, file) != recording:
+        raise RecordingError(f"{file} would not read back as it was recorded")
+    file.parent.mkdir(parents=True, exist_ok=True)
+    aside = file.with_name(f".{file.name}.new")
+    try:
+        aside.write_bytes(data)
+        aside.replace(file)
+    finally:
+        aside.unlink(missing_ok=True)

@@ -1,22 +1,19 @@
-"""A take: one playing of a scenario against a cluster, made into the files of a recording (``spec/recordings.md``)."""
+"""A take: one playing of a scenario against a cluster, made into a recording."""
 
 import json
 import re
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field
-from pathlib import Path
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
 from typing import Any
 
-import yaml
-
-from recorder import volatile
+from recorder import shelf, volatile
 from recorder.recording_runner import Taken, Tape
 from recorder.scenario import Ask, Scenario
 from recorder.standins import StandIns
 from recorder.timeline import Timeline
 from sluiceway.processes import Outcome
 from sluiceway.recordings import Places, RecordedCommand, RecordedStep, Recording
-from sluiceway.recordings.format import MANIFEST, to_document
+from sluiceway.recordings.format import as_bytes, as_text
 
 # The two sides of one object in a diff carry different resource versions only when someone wrote between kubectl's
 # two reads: a dry run keeps the version.
@@ -55,9 +52,9 @@ class Take:
 
 @dataclass(frozen=True, slots=True)
 class Finished:
-    """The files of a recording, by path, and what Sluiceway showed while it was made, by step."""
+    """A recording, and what Sluiceway showed while it was made, by step."""
 
-    files: Mapping[str, bytes]
+    recording: Recording
     seen: Mapping[str, list[dict[str, Any]]]
 
 
@@ -74,15 +71,17 @@ def finish(take: Take) -> Finished:
     for step in take.steps:
         for command in step.tape.commands:
             _check(step, command)
-    texts = {path: text for step in take.steps for path, text in _texts(take, step)}
+    steps = [_recorded(take, step) for step in take.steps]
+    scenario = take.scenario
+    place = shelf.place(scenario, take.versions[scenario.tool])
+    raw = Recording(
+        place, scenario.name, scenario.description, scenario.repository, take.cluster, take.versions, tuple(steps)
+    )
     shown = {step.ask.name: json.dumps(step.seen) for step in take.steps}
-    stand_ins = StandIns(take.timeline, [*texts.values(), *shown.values()])
-    texts = {path: stand_ins.replace(text) for path, text in texts.items()}
-    _refuse_volatile(take, texts)
-    files = {path: text.encode("utf-8", "surrogateescape") for path, text in texts.items()}
-    files |= {f"files/{step.ask.name}/{path}": data for step in take.steps for path, data in step.files.items()}
-    files[MANIFEST] = _manifest(take, texts)
-    return Finished(files, {name: json.loads(stand_ins.replace(text)) for name, text in shown.items()})
+    stand_ins = StandIns(take.timeline, [*(as_text(text) for _, text in raw.printed()), *shown.values()])
+    recording = replace(raw, steps=tuple(_with_stand_ins(step, stand_ins) for step in steps))
+    _refuse_volatile(recording)
+    return Finished(recording, {name: json.loads(stand_ins.replace(text)) for name, text in shown.items()})
 
 
 def _check(step: TakenStep, command: Taken) -> None:
@@ -98,53 +97,30 @@ def _check(step: TakenStep, command: Taken) -> None:
 
 
 def _printed(outcome: Outcome) -> tuple[str, str]:
-    return outcome.stdout.decode("utf-8", "surrogateescape"), outcome.stderr
+    return as_text(outcome.stdout), outcome.stderr
 
 
-def _texts(take: Take, step: TakenStep) -> Iterator[tuple[str, str]]:
-    """Yield what each command printed, by file, private paths hidden; nothing for a stream that stayed empty."""
-    for number, command in enumerate(step.tape.commands, 1):
-        assert command.outcome is not None  # noqa: S101 - finish checked it
-        for stream, text in zip(("stdout", "stderr"), _printed(command.outcome), strict=True):
-            if text:
-                yield _file(step, number, command, stream), take.own.hide(command.places.hide(text))
+def _recorded(take: Take, step: TakenStep) -> RecordedStep:
+    commands = tuple(_command(take, command) for command in step.tape.commands)
+    return RecordedStep(step.ask.name, step.ask.does, commands, step.files)
 
 
-def _file(step: TakenStep, number: int, command: Taken, stream: str) -> str:
-    verb = next((word for word in command.asked.argv[1:] if re.fullmatch(r"[a-z][a-z-]*", word)), "run")
-    return f"{step.ask.name}/{number}-{verb}.{stream}"
+def _command(take: Take, command: Taken) -> RecordedCommand:
+    assert command.outcome is not None  # noqa: S101 - finish checked it
+    stdout, stderr = (as_bytes(take.own.hide(command.places.hide(text))) for text in _printed(command.outcome))
+    return RecordedCommand(command.asked, command.outcome.exit_code, stdout, stderr)
 
 
-def _refuse_volatile(take: Take, texts: Mapping[str, str]) -> None:
-    for path, text in texts.items():
-        step = next(step for step in take.steps if path.startswith(f"{step.ask.name}/"))
-        stated = b"\n".join(step.files.values()).decode("utf-8", "replace")
-        for line, what in volatile.find(text, stated=stated):
-            raise TakeError(f"{path}, line {line}: {what} has no stand-in")
+def _with_stand_ins(step: RecordedStep, stand_ins: StandIns) -> RecordedStep:
+    def stable(text: bytes) -> bytes:
+        return as_bytes(stand_ins.replace(as_text(text)))
+
+    commands = (replace(each, stdout=stable(each.stdout), stderr=stable(each.stderr)) for each in step.commands)
+    return replace(step, commands=tuple(commands))
 
 
-def _manifest(take: Take, texts: Mapping[str, str]) -> bytes:
-    recording = Recording(
-        Path(),
-        take.scenario.name,
-        take.scenario.description,
-        take.scenario.repository,
-        take.cluster,
-        take.versions,
-        tuple(_recorded(step, texts) for step in take.steps),
-    )
-    return yaml.safe_dump(to_document(recording), sort_keys=False, allow_unicode=True, width=120).encode()
-
-
-def _recorded(step: TakenStep, texts: Mapping[str, str]) -> RecordedStep:
-    return RecordedStep(
-        step.ask.name,
-        step.ask.does,
-        tuple(_command(step, number, command, texts) for number, command in enumerate(step.tape.commands, 1)),
-    )
-
-
-def _command(step: TakenStep, number: int, command: Taken, texts: Mapping[str, str]) -> RecordedCommand:
-    files = [_file(step, number, command, stream) for stream in ("stdout", "stderr")]
-    stdout, stderr = (file if file in texts else "" for file in files)
-    return RecordedCommand(command.asked, command.outcome.exit_code if command.outcome else None, stdout, stderr)
+def _refuse_volatile(recording: Recording) -> None:
+    stated = as_text(b"\n".join({data for step in recording.steps for data in step.files.values()}))
+    for place, text in recording.printed():
+        for line, what in volatile.find(as_text(text), stated=stated):
+            raise TakeError(f"{place}, line {line}: {what} has no stand-in")

@@ -63,7 +63,9 @@ _SHARED: Final[dict[str, tuple[Any, Any]]] = {
     "replay": (
         Annotated[
             str | None,
-            typer.Option(metavar="DIR[:STEP]", help="Answer every tool command from a recording: no tool, no cluster."),
+            typer.Option(
+                metavar="FILE[:STEP]", help="Answer every tool command from a recording: no tool, no cluster."
+            ),
         ],
         None,
     ),

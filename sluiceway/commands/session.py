@@ -3,7 +3,7 @@
 import os
 import sys
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import AbstractContextManager, closing, contextmanager
+from contextlib import AbstractContextManager, closing, contextmanager, nullcontext
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
@@ -220,6 +220,7 @@ def session(settings: Settings, output: Output, does: str) -> Iterator[Session]:
         # What a tool wrote must stand in one stream: in a job's log, `diff` itself is a tool's words.
         stream = sys.stdout if settings.github and does == "diff" else sys.stderr
         with (
+            closing(project.place.replay) if project.place.replay else nullcontext(),
             private_directory() as private,
             JobLog(cast("TextIO", live or stream), github=settings.github) as log,
             closing(live or (Quiet() if settings.quiet else Plain(log))) as progress,

@@ -1,15 +1,15 @@
-"""The format of a recording: what ``recording.yaml`` holds, as values."""
+"""What a recording holds, as values."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any
 
 from sluiceway.processes import Command
 from sluiceway.recordings.paths import Places
 
+SUFFIX = ".yaml"
 MANIFEST = "recording.yaml"
-FORMAT = 1
+"""The file that makes a directory a recording of format 1."""
 
 
 class RecordingError(Exception):
@@ -39,24 +39,25 @@ class Asked:
 
 @dataclass(frozen=True, slots=True)
 class RecordedCommand:
-    """One command and how it ended. ``exit_code`` is None when the tool could not be started.
-
-    ``stdout`` and ``stderr`` are files relative to the recording's directory, empty where nothing was printed.
-    """
+    """One command and how it ended. ``exit_code`` is None when the tool could not be started."""
 
     asked: Asked
     exit_code: int | None = 0
-    stdout: str = ""
-    stderr: str = ""
+    stdout: bytes = field(default=b"", repr=False)
+    stderr: bytes = field(default=b"", repr=False)
 
 
 @dataclass(frozen=True, slots=True)
 class RecordedStep:
-    """One recorded step of a scenario. ``does`` is its kind (``preview``), ``name`` is unique in the recording."""
+    """One recorded step of a scenario. ``does`` is its kind (``preview``), ``name`` is unique in the recording.
+
+    ``files`` are all files of the repository as the step saw them, by relative path.
+    """
 
     name: str
     does: str
     commands: tuple[RecordedCommand, ...] = ()
+    files: Mapping[str, bytes] = field(default_factory=dict, repr=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,7 +68,7 @@ class Recording:
     ``versions`` are those of client and server by name.
     """
 
-    directory: Path
+    path: Path = field(compare=False)
     scenario: str
     description: str
     repository: str
@@ -76,17 +77,11 @@ class Recording:
     steps: tuple[RecordedStep, ...]
 
     @classmethod
-    def load(cls, directory: Path) -> "Recording":
-        """Read ``directory/recording.yaml``; raise :class:`RecordingError` when it can't be."""
-        import yaml  # noqa: PLC0415 # only a replay reads YAML here
+    def load(cls, path: Path) -> "Recording":
+        """Read the recording at ``path``, as :func:`~sluiceway.recordings.reading.load` does."""
+        from sluiceway.recordings.reading import load  # noqa: PLC0415 # only a replay reads YAML here
 
-        manifest = directory / MANIFEST
-        if not manifest.is_file():
-            raise RecordingError(f"{directory} holds no recording ({MANIFEST} is missing)")
-        try:
-            return _recording(directory, yaml.load(manifest.read_text("utf-8"), yaml.CSafeLoader))
-        except (yaml.YAMLError, ArithmeticError, AttributeError, LookupError, RecursionError, TypeError, ValueError):
-            raise RecordingError(f"{manifest} can't be read as a recording of format {FORMAT}") from None
+        return load(path)
 
     def step(self, name: str) -> RecordedStep:
         """Return the step called ``name``; raise :class:`RecordingError` that lists the steps there are."""
@@ -94,63 +89,22 @@ class Recording:
             if step.name == name:
                 return step
         known = ", ".join(step.name for step in self.steps)
-        raise RecordingError(f"{self.directory} has no recorded step {name!r}; it has: {known}")
+        raise RecordingError(f"{self.path} has no recorded step {name!r}; it has: {known}")
 
-    def files(self, step: str) -> Path:
-        """Return the directory that holds the root as ``step`` saw it."""
-        return self.directory / "files" / step
-
-
-def _recording(directory: Path, document: Any) -> Recording:
-    steps = tuple(
-        RecordedStep(_text(step["name"]), _text(step["does"]), tuple(_command(item) for item in step["commands"]))
-        for step in document["steps"]
-    )
-    if document["format"] != FORMAT or not steps:
-        raise ValueError
-    return Recording(
-        directory,
-        document["scenario"],
-        document["description"],
-        document["repository"],
-        document["cluster"],
-        dict(document["versions"]),
-        steps,
-    )
+    def printed(self) -> Iterator[tuple[str, bytes]]:
+        """Yield each text that a tool printed, after its place in words."""
+        for step in self.steps:
+            for number, command in enumerate(step.commands, 1):
+                for stream, text in (("stdout", command.stdout), ("stderr", command.stderr)):
+                    if text:
+                        yield f"step {step.name}, command {number}, {stream}", text
 
 
-def _command(item: Any) -> RecordedCommand:
-    env = {_text(name): _text(value) for name, value in item.get("env", {}).items()}
-    asked = Asked(tuple(_text(word) for word in item["argv"]), _text(item["cwd"]), env)
-    return RecordedCommand(asked, item["exit"], _text(item.get("stdout", "")), _text(item.get("stderr", "")))
+def as_text(data: bytes) -> str:
+    """Return ``data`` as text that :func:`as_bytes` turns back into it, UTF-8 or not."""
+    return data.decode("utf-8", "surrogateescape")
 
 
-def _text(node: Any) -> str:
-    if not isinstance(node, str):
-        raise TypeError
-    return node
-
-
-def to_document(recording: Recording) -> dict[str, Any]:
-    """Return what ``recording.yaml`` holds, keys in the order that a person reads them."""
-    return {
-        "format": FORMAT,
-        "scenario": recording.scenario,
-        "description": recording.description,
-        "repository": recording.repository,
-        "cluster": recording.cluster,
-        "versions": dict(recording.versions),
-        "steps": [
-            {"name": step.name, "does": step.does, "commands": [_item(command) for command in step.commands]}
-            for step in recording.steps
-        ],
-    }
-
-
-def _item(command: RecordedCommand) -> dict[str, Any]:
-    item: dict[str, Any] = {"argv": list(command.asked.argv), "cwd": command.asked.cwd}
-    if command.asked.env:
-        item["env"] = dict(command.asked.env)
-    item["exit"] = command.exit_code
-    item.update({name: file for name, file in (("stdout", command.stdout), ("stderr", command.stderr)) if file})
-    return item
+def as_bytes(text: str) -> bytes:
+    """Return the bytes that :func:`as_text` made ``text`` of."""
+    return text.encode("utf-8", "surrogateescape")

@@ -9,7 +9,7 @@ from sluiceway.recordings.format import Asked, RecordedStep, Recording
 
 def no_answer(recording: Recording, step: RecordedStep, asked: Asked, stack_id: str) -> str:
     """Return why ``asked`` has no answer in ``step``, and how to record one."""
-    place = f"step {step.name} of {recording.directory}" + (f", stack {stack_id}" if stack_id else "")
+    place = f"step {step.name} of {recording.path}" + (f", stack {stack_id}" if stack_id else "")
     times = sum(command.asked == asked for command in step.commands)
     reason = (
         [f"recorded: {times} {'times' if times > 1 else 'time'}, and asked for once more"]
@@ -63,4 +63,4 @@ def _elsewhere(recording: Recording, step: RecordedStep, asked: Asked) -> Iterat
         if other.name != step.name and any(command.asked == asked for command in other.commands)
     ]
     if others:
-        yield f"other:    recorded in step {', '.join(others)} (--replay {recording.directory}:{others[0]})"
+        yield f"other:    recorded in step {', '.join(others)} (--replay {recording.path}:{others[0]})"

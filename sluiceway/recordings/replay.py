@@ -2,17 +2,28 @@
 
 import re
 import threading
+import weakref
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Self
 
 from sluiceway.model.stacks import Stack
+from sluiceway.private import private_directory
 from sluiceway.processes import STDOUT_LIMIT_MIB, Command, Outcome, Runner
 from sluiceway.processes.streams import MIB, Lines, Relayable
-from sluiceway.recordings.format import Asked, RecordedCommand, RecordedStep, Recording, RecordingError
+from sluiceway.recordings.format import (
+    Asked,
+    RecordedCommand,
+    RecordedStep,
+    Recording,
+    RecordingError,
+    as_bytes,
+    as_text,
+)
 from sluiceway.recordings.paths import Places
+from sluiceway.recordings.reading import find, load
 
 _TIME = re.compile(r"<time-step-(\d+)>")
 """What a recording holds in the place of a time."""
@@ -23,6 +34,8 @@ class Replay:
 
     ``missing`` keeps the text of every command that had no answer, for a caller whose exceptions are caught on the
     way. ``timed`` answers have times, made up, where the recording holds stand-ins for them.
+
+    ``root`` holds the repository's files as the step saw them, until ``close()`` is called or the replay is dropped.
     """
 
     def __init__(self, recording: Recording, step: RecordedStep, *, timed: bool = False) -> None:
@@ -32,24 +45,36 @@ class Replay:
         self.missing: list[str] = []
         self._used: set[int] = set()
         self._lock = threading.Lock()
+        held = ExitStack()
+        self.close = weakref.finalize(self, held.close)
+        if recording.path.is_dir():
+            self.root = recording.path / "files" / step.name
+        else:
+            self.root = held.enter_context(private_directory()) / "root"
+            self._write_files()
+
+    def _write_files(self) -> None:
+        paths = {self.root / name: data for name, data in self.step.files.items()}
+        try:
+            for directory in {self.root, *(path.parent for path in paths)}:
+                directory.mkdir(parents=True, exist_ok=True)
+            for path, data in paths.items():
+                path.write_bytes(data)
+        except OSError as error:
+            raise RecordingError(f"the files of {self.recording.path} can't be written: {error.strerror}") from None
 
     @classmethod
     def open(cls, text: str, *, does: str = "", timed: bool = False) -> Self:
-        """Open ``DIR`` or ``DIR:STEP``; without a step, the first that ``does`` what is asked, else the first.
+        """Open ``PATH`` or ``PATH:STEP``; without a step, the first that ``does`` what is asked, else the first.
 
         Raises :class:`RecordingError` when there is no such recording or step.
         """
-        directory, name = _split(text)
-        recording = Recording.load(directory)
+        path, name = _split(text)
+        recording = load(path)
         if name:
             return cls(recording, recording.step(name), timed=timed)
         step = next((step for step in recording.steps if step.does == does), recording.steps[0])
         return cls(recording, step, timed=timed)
-
-    @property
-    def root(self) -> Path:
-        """The repository's files as the step saw them: to be read, never written."""
-        return self.recording.files(self.step.name)
 
     @property
     def repository(self) -> str:
@@ -103,9 +128,9 @@ class Replay:
 
 
 def _split(text: str) -> tuple[Path, str]:
-    directory, colon, step = text.rpartition(":")
-    if colon and not Path(text).is_dir():
-        return Path(directory), step
+    path, colon, step = text.rpartition(":")
+    if colon and find(Path(text)) is None:
+        return Path(path), step
     return Path(text), ""
 
 
@@ -154,13 +179,11 @@ class _Replayed:
         if line is not None:
             self.replayer.relay(line)
 
-    def _printed(self, file: str) -> bytes:
-        if not file:
-            return b""
-        printed = (self.replayer.replay.recording.directory / file).read_bytes().decode("utf-8", "surrogateescape")
+    def _printed(self, recorded: bytes) -> bytes:
+        printed = as_text(recorded)
         if self.replayer.replay.timed:
             printed = _TIME.sub(lambda step: f"2026-11-30T12:30:{int(step[1]):02}Z", printed)
-        return self.places.fill(printed).encode("utf-8", "surrogateescape")
+        return as_bytes(self.places.fill(printed))
 
 
 def _pass_on(printed: bytes, emit: Callable[[str], None], *, keep_colour: bool = False) -> None:

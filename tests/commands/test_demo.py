@@ -103,4 +103,4 @@ def test_a_stop_may_show_a_failure(program: Program, tour: Tour, monkeypatch: py
 def test_a_recording_that_is_not_there_is_named(tour: Tour, tmp_path: Path) -> None:
     ended = tour(recordings=tmp_path / "nowhere")
     assert ended.code == 2
-    assert "holds no recording" in ended.err
+    assert "there is no recording at" in ended.err

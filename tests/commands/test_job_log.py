@@ -1,6 +1,8 @@
-import shutil
+from dataclasses import replace
 from pathlib import Path
 
+from recorder import shelf
+from sluiceway.recordings import Recording
 from tests.commands.conftest import Program
 
 RECORDED = Path(__file__).parents[2] / "recordings" / "helm"
@@ -18,7 +20,8 @@ def test_outside_of_a_job_it_is_said_where_the_job_log_is(program: Program) -> N
 
 
 def test_words_of_a_values_file_hide_no_kind_or_name(program: Program, tmp_path: Path) -> None:
-    recording = shutil.copytree(RECORDED / "v4.3.0/log-diff", tmp_path / "recording")
-    for file in recording.glob("files/*/charts/web/values-shop.yaml"):
-        file.write_text("words: [Config, settings, changed]\n")
+    kept, recording = Recording.load(RECORDED / "v4.3.0/log-diff"), tmp_path / "words.yaml"
+    values = {"charts/web/values-shop.yaml": b"words: [Config, settings, changed]\n"}
+    steps = tuple(replace(step, files={**step.files, **values}) for step in kept.steps)
+    shelf.save(replace(kept, path=recording, steps=steps))
     assert "shop, web-settings, ConfigMap (v1) has ***:" in program("diff", "charts/web", f"--replay={recording}").out

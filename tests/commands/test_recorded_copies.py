@@ -5,9 +5,9 @@ from base64 import b64encode
 from pathlib import Path
 
 import pytest
-import yaml
 
 from sluiceway.cli import run
+from sluiceway.recordings import Recording
 
 RECORDINGS = Path(__file__).parents[2] / "recordings"
 # In two pieces: the word marks values, and stands in no file that people read.
@@ -30,10 +30,9 @@ def steps() -> list[tuple[Path, str, str]]:
     """Return the last preview or drift check of each recording of the newest tools: recording, step, command."""
     found = []
     newest = [max(tool.iterdir()) for tool in sorted(RECORDINGS.iterdir())]
-    for path in (path for place in newest for path in sorted(place.glob("*/recording.yaml"))):
-        recorded = yaml.load(path.read_text(encoding="utf-8"), yaml.CSafeLoader)
-        asked = [step for step in recorded["steps"] if step["does"] in {"preview", "drift"}]
-        found += [(path.parent, step["name"], step["does"]) for step in asked[-1:]]
+    for path in (path for place in newest for path in sorted(place.glob("*.yaml"))):
+        asked = [step for step in Recording.load(path).steps if step.does in {"preview", "drift"}]
+        found += [(path, step.name, step.does) for step in asked[-1:]]
     return found
 
 

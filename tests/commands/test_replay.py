@@ -96,7 +96,7 @@ def test_a_bug_in_a_replay_is_still_a_bug(program: Program, recording: Path) -> 
 
 @pytest.mark.parametrize(
     ("text", "said"),
-    [("{}:second", "no recorded step 'second'; it has: first, shown"), ("{}/files", "holds no recording")],
+    [("{}:second", "no recorded step 'second'; it has: first, shown"), ("{}/files", "there is no recording at")],
 )
 def test_what_can_not_be_opened(program: Program, recording: Path, text: str, said: str) -> None:
     ended = program("preview", "--replay", text.format(recording))

@@ -27,5 +27,5 @@ def stage() -> Iterator[Stage]:
 def test_a_scenario_recorded_again_is_the_one_that_is_kept(stage: Stage, name: str, version: str) -> None:
     scenario = Scenario.load(HOME / "scenarios" / "kubectl" / f"{name}.yaml")
     finished = record(Session(scenario, version, stage, "local"))
-    kept = shelf.read(shelf.place(scenario, version))
-    assert sorted(path for path in {*kept, *finished.files} if kept.get(path) != finished.files.get(path)) == []
+    assert dict(finished.recording.printed()) == dict(shelf.kept(scenario, version).printed())
+    assert shelf.holds(finished.recording)

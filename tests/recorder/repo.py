@@ -2,8 +2,11 @@
 
 import json
 import textwrap
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
+
+from recorder import shelf
+from sluiceway.recordings import Recording
 
 VERSION = "v1.34.0"
 OTHER = "v1.37.1"
@@ -67,7 +70,15 @@ class Repo:
         return self.write(f"scenarios/{tool}/{name}.yaml", textwrap.dedent(text))
 
     def recording(self, name: str = "version", version: str = VERSION) -> Path:
-        return self.root / "recordings" / "kubectl" / version / name
+        return self.root / "recordings" / "kubectl" / version / f"{name}.yaml"
+
+    def says(self, said: str, version: str = VERSION) -> None:
+        """Let the recorded kubectl of ``version`` say another one."""
+        kept = Recording.load(self.recording(version=version))
+        command = replace(
+            kept.steps[0].commands[0], stdout=json.dumps({"clientVersion": {"gitVersion": said}}).encode()
+        )
+        shelf.save(replace(kept, steps=(replace(kept.steps[0], commands=(command,)),)))
 
     def kubectl(self, version: str = VERSION, *, says: str = "", script: str = "") -> Path:
         """Write a kubectl of ``version`` that ``says`` another one; or a shell ``script`` for all but its version."""

@@ -1,6 +1,5 @@
 """The commands ``record`` and ``compare``."""
 
-import json
 from pathlib import Path
 
 import pytest
@@ -34,14 +33,11 @@ def record(repo: Repo, *words: str) -> int:
     return run(repo, "record", *words, "--snapshots").exit_code
 
 
-def says(repo: Repo, version: str, said: str) -> None:
-    """Let the recorded kubectl of ``version`` say another one."""
-    file = repo.recording(version=version) / "check_version/1-version.stdout"
-    file.write_text(json.dumps({"clientVersion": {"gitVersion": said}}))
-
-
 def recorded(repo: Repo) -> list[str]:
-    return sorted(path.relative_to(repo.root / "recordings").as_posix() for path in repo.root.glob("recordings/*/*/*"))
+    return sorted(
+        path.relative_to(repo.root / "recordings").with_suffix("").as_posix()
+        for path in repo.root.glob("recordings/*/*/*")
+    )
 
 
 def test_record_makes_every_recording_anew(repo: Repo) -> None:
@@ -80,7 +76,7 @@ def test_compare_says_when_nothing_differs(repo: Repo) -> None:
 
 def test_compare_shows_each_place_that_differs(repo: Repo) -> None:
     assert record(repo) == 0
-    says(repo, OTHER, TOO_OLD)
+    repo.says(TOO_OLD, OTHER)
     result = run(repo, "compare", VERSION, OTHER, "version")
     assert result.exit_code == 1
     assert 'version: check_version.app.reason.kind: nothing → "tool-too-old"\n' in result.stdout
@@ -90,7 +86,7 @@ def test_compare_shows_each_place_that_differs(repo: Repo) -> None:
 def test_compare_tells_of_a_version_that_is_not_recorded(repo: Repo) -> None:
     result = run(repo, "compare", VERSION, "v1.99.0")
     assert result.exit_code == 2
-    assert f"recordings/kubectl/{VERSION}/version holds no recording" in result.stderr
+    assert f"there is no recording at {repo.recording()}" in result.stderr
     with pytest.raises(RecordingError):
         list(compare([repo.root / "scenarios/kubectl/version.yaml"], VERSION, OTHER))
 

@@ -49,10 +49,10 @@ def nothing_but_files(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @cache
-def played(file: Path, version: str) -> tuple[Scenario, Path, Replayed]:
+def played(file: Path, version: str) -> tuple[Scenario, Recording, Replayed]:
     scenario = Scenario.load(file)
-    directory = shelf.place(scenario, version)
-    return scenario, directory, replay(scenario, directory)
+    recording = shelf.kept(scenario, version)
+    return scenario, recording, replay(scenario, recording)
 
 
 def surfaces(rows: list[Row]) -> Iterator[tuple[str, str]]:
@@ -88,31 +88,15 @@ def test_every_scenario_of_the_record_is_there(tool: str) -> None:
 
 def test_there_is_no_recording_and_no_snapshot_without_a_scenario() -> None:
     expected = {(file.parent.name, version, file.stem) for file, version in PLAYED}
-    recorded = {path.parts[-3:] for path in HOME.glob("recordings/*/*/*")}
+    recorded = {path.with_suffix("").parts[-3:] for path in HOME.glob("recordings/*/*/*")}
     assert recorded == expected
     shown = {(path.parts[-4], path.stem, path.parent.name) for path in HOME.glob("scenarios/*/snapshots/*/*.json")}
     assert shown == expected
 
 
 @each_played
-def test_a_recording_holds_exactly_the_files_that_it_names(file: Path, version: str) -> None:
-    scenario, directory, _ = played(file, version)
-    recording = Recording.load(directory)
-    named = {"recording.yaml"} | {
-        name
-        for step in recording.steps
-        for command in step.commands
-        for name in (command.stdout, command.stderr)
-        if name
-    }
-    assert {path for path in shelf.read(directory) if not path.startswith("files/")} == named
-    assert {path.name for path in (directory / "files").iterdir()} == {ask.name for ask in scenario.recorded}
-
-
-@each_played
 def test_a_recording_says_which_cluster_and_versions_made_it(file: Path, version: str) -> None:
-    scenario, directory, _ = played(file, version)
-    recording = Recording.load(directory)
+    scenario, recording, _ = played(file, version)
     assert recording.cluster in (("kind", "local") if scenario.needs_cluster else ("none",))
     assert recording.versions[scenario.tool] == version
     if scenario.needs_cluster:
@@ -127,14 +111,13 @@ def test_a_recording_says_which_cluster_and_versions_made_it(file: Path, version
 
 @each_played
 def test_nothing_in_a_recording_is_of_one_run_or_one_machine(file: Path, version: str) -> None:
-    _, directory, _ = played(file, version)
-    files = {path: data.decode("utf-8", "replace") for path, data in shelf.read(directory).items()}
-    stated = "\n".join(text for path, text in files.items() if path.startswith("files/"))
+    _, recording, _ = played(file, version)
+    stated = b"\n".join(data for step in recording.steps for data in step.files.values()).decode("utf-8", "replace")
     here = [str(Path.home()), socket.gethostname(), str(HOME)]
-    for path, text in files.items():
-        if not path.startswith("files/"):
-            assert list(volatile.find(text, stated=stated)) == [], path
-            assert not any(re.search(rf"(?<![\w-]){re.escape(name)}(?![\w-])", text) for name in here), path
+    asked = repr([command.asked for step in recording.steps for command in step.commands])
+    for place, text in [("commands", asked), *((place, data.decode()) for place, data in recording.printed())]:
+        assert list(volatile.find(text, stated=stated)) == [], place
+        assert not any(re.search(rf"(?<![\w-]){re.escape(name)}(?![\w-])", text) for name in here), place
 
 
 @each_played
@@ -177,10 +160,10 @@ PRINTED = {
 def test_the_canaries_are_where_they_should_be_missed(tool: str) -> None:
     """Without this the tests above could pass on nothing: the values do stand in what the tools print."""
     printed = "".join(
-        text.read_text("utf-8", "replace")
+        text.decode()
         for file, version in PLAYED
         if file.parent.name == tool
-        for text in shelf.place(Scenario.load(file), version).glob("*/*.std*")
+        for _, text in played(file, version)[1].printed()
     )
     assert [canary for canary in PRINTED[tool] if canary not in printed] == []
 

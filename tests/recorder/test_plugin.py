@@ -12,6 +12,7 @@ import pytest
 import yaml
 
 import recorder.items  # noqa: F401 # loaded once, so that a class is the same one in every pytest of this file
+from sluiceway.recordings import Recording
 from tests.recorder.repo import OTHER, SCENARIO, VERSION, Repo
 
 PREVIEW = SCENARIO.replace("check_version", "preview")
@@ -41,8 +42,8 @@ def record(pytester: pytest.Pytester, mode: str, *arguments: str, **outcome: int
 
 
 def answer(repo: Repo, version: str = VERSION) -> str:
-    path = repo.recording(version=version) / "check_version" / "1-version.stdout"
-    return str(json.loads(path.read_text())["clientVersion"]["gitVersion"])
+    [(_, printed)] = Recording.load(repo.recording(version=version)).printed()
+    return str(json.loads(printed)["clientVersion"]["gitVersion"])
 
 
 def snapshot(repo: Repo, version: str = VERSION, name: str = "version") -> Path:
@@ -75,7 +76,7 @@ def test_without_a_mode_a_missing_recording_is_a_failing_test_for_each_version(
     repo.versions(VERSION, OTHER)
     result = run(pytester, outcome={"failed": 2})
     for version in (VERSION, OTHER):
-        result.stdout.fnmatch_lines([f"*recordings/kubectl/{version}/version holds no recording*"])
+        result.stdout.fnmatch_lines([f"there is no recording at *recordings/kubectl/{version}/version.yaml"])
     result.stdout.fnmatch_lines(["*record: *pytest --record-mode=rewrite scenarios -k version"])
     assert not (repo.root / "recordings").exists()
 
@@ -91,9 +92,7 @@ def test_mode_none_only_replays(pytester: pytest.Pytester, repo: Repo) -> None:
 def test_mode_once_records_what_has_no_recording_and_nothing_else(pytester: pytest.Pytester, repo: Repo) -> None:
     record(pytester, "once", passed=1)
     repo.kubectl(script="exit 1")
-    repo.recording().joinpath("check_version/1-version.stdout").write_text(
-        '{"clientVersion": {"gitVersion": "v1.34.5"}}'
-    )
+    repo.says("v1.34.5")
     record(pytester, "once", passed=1)
     assert answer(repo) == "v1.34.5"
 
@@ -105,20 +104,18 @@ def test_mode_new_episodes_records_a_scenario_that_asks_for_something_new(
     repo.scenario("version", SCENARIO + "  - check_version: recorded\n    name: again\n")
     record(pytester, "once", failed=1)
     record(pytester, "new_episodes", passed=1)
-    assert (repo.recording() / "again/1-version.stdout").is_file()
-    untouched = (repo.recording() / "recording.yaml").stat()
+    assert Recording.load(repo.recording()).step("again").commands
+    untouched = repo.recording().stat()
     record(pytester, "new_episodes", passed=1)
-    assert (repo.recording() / "recording.yaml").stat() == untouched
+    assert repo.recording().stat() == untouched
 
 
 @pytest.mark.parametrize("mode", ["all", "rewrite"])
 def test_modes_all_and_rewrite_record_anew_and_whole(pytester: pytest.Pytester, repo: Repo, mode: str) -> None:
     record(pytester, "once", passed=1)
-    repo.write("recordings/kubectl/v1.34.0/version/stale", "x")
-    manifest = repo.recording() / "recording.yaml"
+    manifest = repo.recording()
     manifest.write_text(manifest.read_text().replace("says its version", "said"))
     record(pytester, mode, passed=1)
-    assert not (repo.recording() / "stale").exists()
     assert "says its version" in manifest.read_text()
 
 
@@ -135,7 +132,7 @@ def test_a_subset_records_only_itself(pytester: pytest.Pytester, repo: Repo) -> 
     repo.scenario("other", SCENARIO)
     record(pytester, "rewrite", "-k", f"version.yaml and {OTHER}", passed=1)
     assert [path.relative_to(repo.root).as_posix() for path in repo.root.glob("recordings/*/*/*")] == [
-        f"recordings/kubectl/{OTHER}/version"
+        f"recordings/kubectl/{OTHER}/version.yaml"
     ]
 
 
@@ -338,7 +335,7 @@ def test_importing_the_package_loads_nothing() -> None:
 
 def test_a_recording_says_what_made_it(pytester: pytest.Pytester, repo: Repo) -> None:
     record(pytester, "once", passed=1)
-    document = yaml.safe_load((repo.recording() / "recording.yaml").read_text())
+    document = yaml.safe_load(repo.recording().read_text())
     assert (document["cluster"], document["versions"], document["repository"]) == (
         "none",
         {"kubectl": VERSION},

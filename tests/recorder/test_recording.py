@@ -5,10 +5,9 @@ from functools import partial
 from pathlib import Path
 
 import pytest
-import yaml
 
 from recorder import admin as admin_module
-from recorder import recording
+from recorder import recording, shelf
 from recorder.clusters.base import ClusterError
 from recorder.recording import Session, record, take
 from recorder.scenario import Scenario, ScenarioError
@@ -16,6 +15,7 @@ from recorder.take import Finished, TakeError
 from recorder.tools import MissingToolError
 from tests.recorder.repo import HELM, HELM_4, OTHER, VERSION, Repo
 from tests.recorder.stand import Clock, SaidStage, in_cache
+from tests.recorder.test_writing import sample
 
 STEPS = """\
 description: A stack in sync.
@@ -61,10 +61,6 @@ def session(repo: Repo, stage: SaidStage) -> Open:
     return opened
 
 
-def text(finished: Finished, file: str) -> str:
-    return finished.files[file].decode()
-
-
 def counting(tmp_path: Path, answers: Mapping[int, str], last: str) -> str:
     """Return a script whose diff prints another text at each call, to stderr and so without any meaning."""
     cases = "".join(f"{number}) echo '{answer}' >&2;; " for number, answer in answers.items())
@@ -79,16 +75,24 @@ def test_two_takes_that_are_alike_make_a_recording(repo: Repo, session: Open, st
     repo.kubectl()
     finished = record(session("  - preview: recorded\n"))
     assert stage.admin.account == ["reset shop", "reset shop"]
-    document = yaml.safe_load(finished.files["recording.yaml"])
-    assert (document["cluster"], document["versions"]) == ("local", {"kubectl": VERSION, "server": "v1.34.9"})
-    assert [command["argv"][1] for command in document["steps"][0]["commands"]][:2] == ["version", "diff"]
+    made = finished.recording
+    assert (made.cluster, made.versions) == ("local", {"kubectl": VERSION, "server": "v1.34.9"})
+    assert [command.asked.argv[1] for command in made.steps[0].commands][:2] == ["version", "diff"]
     assert finished.seen["preview"][0]["state"] == "in-sync"
+
+
+def test_one_take_is_enough_when_it_gives_what_is_kept(repo: Repo, session: Open, stage: SaidStage) -> None:
+    repo.kubectl()
+    shelf.save(record(session("  - preview: recorded\n")).recording)
+    stage.admin.account.clear()
+    record(session("  - preview: recorded\n"))
+    assert stage.admin.account == ["reset shop"]
 
 
 def test_takes_that_differ_are_taken_again(repo: Repo, session: Open, stage: SaidStage, tmp_path: Path) -> None:
     repo.kubectl(script=counting(tmp_path, {1: "one", 2: "two"}, "three"))
     finished = record(session("  - preview: recorded\n"))
-    assert text(finished, "preview/2-diff.stderr") == "three\n"
+    assert finished.recording.steps[0].commands[1].stderr == b"three\n"
     assert len(stage.admin.account) == 4
 
 
@@ -109,16 +113,14 @@ def test_a_recording_that_is_never_the_same_is_given_up_and_says_where(
     with pytest.raises(TakeError) as error:
         record(session("  - preview: recorded\n"))
     assert str(error.value) == (
-        f"a {VERSION}: no two of 10 takes in a row were alike; two takes differ in preview/2-diff.stderr"
+        f"a {VERSION}: no two of 10 takes in a row were alike; two takes differ in step preview, command 2, stderr"
     )
     assert len(stage.admin.account) == 10
 
 
 def test_what_sluiceway_showed_must_be_alike_too(repo: Repo, session: Open, monkeypatch: pytest.MonkeyPatch) -> None:
     repo.kubectl()
-    takes = iter(
-        [Finished({"a": b""}, {"p": []}), Finished({"a": b""}, {"p": [{}]}), Finished({"a": b""}, {"p": [{}]})]
-    )
+    takes = iter([Finished(sample(), {"p": []}), Finished(sample(), {"p": [{}]}), Finished(sample(), {"p": [{}]})])
     monkeypatch.setattr(recording, "finish", lambda _: next(takes))
     assert record(session("  - preview: recorded\n")).seen == {"p": [{}]}
 
@@ -205,7 +207,7 @@ def test_helm_is_recorded_on_nodes_with_its_plugin_and_says_which(
     finished = record(session(steps, tool="helm", version=HELM_4))
     assert set(stage.asked) == {("local", "1.37", 1)}
     assert set(waited) == {True}
-    versions = yaml.safe_load(finished.files["recording.yaml"])["versions"]
+    versions = finished.recording.versions
     assert versions == {"helm": HELM_4, "helm-diff": "v3.15.11", "server": "v1.37.9"}
 
 
@@ -246,8 +248,8 @@ def test_a_version_check_needs_no_cluster_and_waits_for_no_second(
 ) -> None:
     repo.kubectl()
     finished = record(session("  - check_version: recorded\n", kind="none"))
-    assert yaml.safe_load(finished.files["recording.yaml"])["cluster"] == "none"
-    assert yaml.safe_load(finished.files["recording.yaml"])["versions"] == {"kubectl": VERSION}
+    assert finished.recording.cluster == "none"
+    assert finished.recording.versions == {"kubectl": VERSION}
     assert (stage.asked, clock) == ([], Clock())
 
 

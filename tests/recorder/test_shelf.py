@@ -1,48 +1,56 @@
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 from recorder import shelf
+from sluiceway.recordings import Recording, Replay
+from tests.recorder.test_writing import sample
 
 
-def test_a_recording_is_saved_whole_and_read_back(tmp_path: Path) -> None:
-    files = {"recording.yaml": b"a", "files/preview/app/a.yaml": b"\xff"}
-    shelf.save(files, tmp_path / "kubectl/v1/update")
-    assert shelf.read(tmp_path / "kubectl/v1/update") == files
+@pytest.fixture
+def kept(tmp_path):
+    recording = sample(path=tmp_path / "tool/v1.0.0/update-1.2.yaml")
+    shelf.save(recording)
+    return recording
 
 
-def test_another_recording_replaces_it_whole_and_leaves_nothing_beside_it(tmp_path: Path) -> None:
-    shelf.save({"a": b"1", "old/b": b"2"}, tmp_path / "update")
-    shelf.save({"a": b"3"}, tmp_path / "update")
-    assert shelf.read(tmp_path / "update") == {"a": b"3"}
-    assert [path.name for path in tmp_path.iterdir()] == ["update"]
+def test_a_recording_is_read_back_with_or_without_its_suffix(kept):
+    assert Recording.load(kept.path) == Recording.load(kept.path.with_suffix("")) == kept
 
 
-def test_the_same_recording_is_not_touched(tmp_path: Path) -> None:
-    shelf.save({"a": b"1"}, tmp_path / "update")
-    before = (tmp_path / "update/a").stat()
-    shelf.save({"a": b"1"}, tmp_path / "update")
-    assert (tmp_path / "update/a").stat().st_ino == before.st_ino
+def test_another_recording_replaces_it_and_leaves_nothing_beside_it(kept):
+    shelf.save(sample(b"other", kept.path))
+    assert Recording.load(kept.path) == sample(b"other")
+    assert list(kept.path.parent.iterdir()) == [kept.path]
 
 
-def test_what_can_not_be_written_whole_is_not_saved_at_all(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    shelf.save({"a": b"1"}, tmp_path / "update")
-    write = Path.write_bytes
+def test_the_same_steps_from_another_cluster_leave_the_file_as_it_is(kept):
+    shelf.save(replace(kept, cluster="kind", versions={**kept.versions, "server": "v1.34.11"}))
+    assert Recording.load(kept.path) == kept
 
-    def full(path: Path, data: bytes) -> int:
-        if path.name == "b":
-            raise OSError(28, "No space left on device")
-        return write(path, data)
+
+def test_an_edited_file_is_replaced(kept):
+    kept.path.write_text(kept.path.read_text().replace("exit: 1", "exit: 2"))
+    shelf.save(kept)
+    assert Recording.load(kept.path) == kept
+
+
+def test_what_can_not_be_written_whole_is_not_saved_at_all(kept, monkeypatch):
+    def full(path, _data):
+        path.write_text("half")
+        raise OSError(28, "No space left on device")
 
     monkeypatch.setattr(Path, "write_bytes", full)
     with pytest.raises(OSError, match="No space left"):
-        shelf.save({"a": b"2", "b": b"3"}, tmp_path / "update")
-    assert shelf.read(tmp_path / "update") == {"a": b"1"}
+        shelf.save(sample(b"other", kept.path))
+    assert Recording.load(kept.path) == kept
+    assert list(kept.path.parent.iterdir()) == [kept.path]
 
 
-def test_what_a_killed_recorder_left_behind_is_no_part_of_the_next(tmp_path: Path) -> None:
-    (tmp_path / ".update.new").mkdir()
-    (tmp_path / ".update.new/stale").write_bytes(b"x")
-    shelf.save({"a": b"1"}, tmp_path / "update")
-    assert shelf.read(tmp_path / "update") == {"a": b"1"}
-    assert [path.name for path in tmp_path.iterdir()] == ["update"]
+@pytest.mark.parametrize("suffix", ["", ".yaml"])
+def test_a_replay_has_the_files_of_its_step_until_it_is_closed(kept, suffix):
+    replay = Replay.open(f"{kept.path.with_suffix(suffix)}:deploy")
+    assert {file.name: file.read_bytes() for file in replay.root.iterdir()} == {"a": b"1\n"}
+    replay.close()
+    assert not replay.root.parent.exists()

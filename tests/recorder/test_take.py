@@ -2,14 +2,13 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
-import yaml
 
 from recorder.recording_runner import Taken, Tape
 from recorder.scenario import Ask, Scenario
 from recorder.take import Finished, Take, TakeError, TakenStep, UnsteadyError, finish
 from recorder.timeline import Timeline
 from sluiceway.processes import Outcome
-from sluiceway.recordings import Asked, Places
+from sluiceway.recordings import Asked, Places, RecordedCommand, RecordedStep
 
 START = datetime(2026, 11, 30, 12, 30, 0, tzinfo=UTC).timestamp()
 UID = "2f1a7f0e-9d6c-4d1b-8a57-0c2a4f0e1b11"
@@ -39,68 +38,37 @@ def take(*commands: Taken, name: str = "preview", seen: list[dict[str, object]] 
     )
 
 
-def manifest(finished: Finished) -> dict[str, object]:
-    document = yaml.safe_load(finished.files["recording.yaml"])
-    assert isinstance(document, dict)
-    return document
+def first(finished: Finished) -> RecordedCommand:
+    return finished.recording.steps[0].commands[0]
 
 
 def test_a_recording_says_what_it_is_and_holds_the_commands_in_order() -> None:
-    finished = finish(take(command("version"), command("diff", "-f", "<set>", outcome=printed("a\n", "b\n", 1))))
-    assert manifest(finished) == {
-        "format": 1,
-        "scenario": "update",
-        "description": "What is shown.",
-        "repository": "octo-org/shop",
-        "cluster": "local",
-        "versions": {"kubectl": "v1.34.0", "server": "v1.34.4"},
-        "steps": [
-            {
-                "name": "preview",
-                "does": "preview",
-                "commands": [
-                    {"argv": ["kubectl", "version"], "cwd": "<root>/app", "env": {"KUBERC": "off"}, "exit": 0},
-                    {
-                        "argv": ["kubectl", "diff", "-f", "<set>"],
-                        "cwd": "<root>/app",
-                        "env": {"KUBERC": "off"},
-                        "exit": 1,
-                        "stdout": "preview/2-diff.stdout",
-                        "stderr": "preview/2-diff.stderr",
-                    },
-                ],
-            }
-        ],
-    }
-
-
-def test_each_stream_is_a_file_of_its_own_and_an_empty_one_is_none() -> None:
-    finished = finish(take(command("version"), command("diff", outcome=printed("a\n", "b\n", 1))))
-    del (files := dict(finished.files))["recording.yaml"]
-    assert files == {
-        "preview/2-diff.stdout": b"a\n",
-        "preview/2-diff.stderr": b"b\n",
-        "files/preview/app/a.yaml": b"a: CANARY",
-    }
+    version, diff = command("version"), command("diff", "-f", "<set>", outcome=printed("a\n", "b\n", 1))
+    made = finish(take(version, diff)).recording
+    assert made.path == Path("/repo/recordings/kubectl/v1.34.0/update.yaml")
+    assert (made.scenario, made.description, made.repository) == ("update", "What is shown.", "octo-org/shop")
+    assert (made.cluster, made.versions) == ("local", {"kubectl": "v1.34.0", "server": "v1.34.4"})
+    commands = RecordedCommand(version.asked), RecordedCommand(diff.asked, 1, b"a\n", b"b\n")
+    assert made.steps == (RecordedStep("preview", "preview", commands, {"app/a.yaml": b"a: CANARY"}),)
 
 
 def test_private_paths_and_volatile_things_have_stand_ins_also_in_what_was_seen() -> None:
     text = f"/own/private-x1/manifests.yaml /own/tmp/LIVE-77/a\nuid: {UID}\n"
     seen: list[dict[str, object]] = [{"time": "2026-11-30T12:30:02Z", "owner": UID}]
     finished = finish(take(command("diff", outcome=printed(text)), seen=seen))
-    assert finished.files["preview/1-diff.stdout"] == b"<set> <tmp>/tmp/LIVE-77/a\nuid: <uid-1>\n"
+    assert first(finished).stdout == b"<set> <tmp>/tmp/LIVE-77/a\nuid: <uid-1>\n"
     assert finished.seen == {"preview": [{"time": "<time-step-1>", "owner": "<uid-1>"}]}
 
 
 def test_output_that_is_no_text_is_kept_byte_for_byte() -> None:
     finished = finish(take(command("diff", outcome=Outcome("exited", 0, b"\xff\xfe\r\n"))))
-    assert finished.files["preview/1-diff.stdout"] == b"\xff\xfe\r\n"
+    assert first(finished).stdout == b"\xff\xfe\r\n"
 
 
 def test_a_tool_that_could_not_be_started_is_a_behaviour_too() -> None:
     finished = finish(take(command("version", outcome=Outcome("not-started", stderr="not found on PATH"))))
-    assert b"exit: null" in finished.files["recording.yaml"]
-    assert finished.files["preview/1-version.stderr"] == b"not found on PATH"
+    assert first(finished).exit_code is None
+    assert first(finished).stderr == b"not found on PATH"
 
 
 RACED = f'   name: a\n-  resourceVersion: "12"\n+  resourceVersion: "13"\n   uid: {UID}\n'
@@ -113,7 +81,7 @@ def test_an_object_that_was_written_while_it_was_read_is_a_race() -> None:
 
 def test_the_same_version_on_both_sides_is_no_race() -> None:
     calm = '-  generation: 1\n+  generation: 2\n   resourceVersion: "12"\n+  resourceVersion: "1"\n'
-    assert finish(take(command("diff", outcome=printed(calm)))).files
+    assert finish(take(command("diff", outcome=printed(calm)))).recording
 
 
 @pytest.mark.parametrize("ended", ["timed-out", "too-large", "interrupted"])
@@ -137,10 +105,10 @@ def test_output_that_holds_a_placeholder_can_not_be_filled_in_again() -> None:
 def test_a_volatile_thing_without_stand_in_is_refused_by_place_and_kind() -> None:
     with pytest.raises(TakeError) as error:
         finish(take(command("diff", outcome=printed("fine\nopen /home/canary/.kube/config\n"))))
-    assert str(error.value) == "preview/1-diff.stdout, line 2: a path of a machine has no stand-in"
+    assert str(error.value) == "step preview, command 1, stdout, line 2: a path of a machine has no stand-in"
 
 
 def test_what_the_manifests_state_is_no_volatile_thing() -> None:
     made = take(command("diff", outcome=printed("path: /home/app/\n")))
     made.steps[0].files = {"app/a.yaml": b"path: /home/app/\n"}
-    assert finish(made).files["preview/1-diff.stdout"] == b"path: /home/app/\n"
+    assert first(finish(made)).stdout == b"path: /home/app/\n"

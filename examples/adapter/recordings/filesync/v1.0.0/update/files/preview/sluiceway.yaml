@@ -1,5 +1,0 @@
-stacks:
-  - path: www
-    tool: filesync
-    options:
-      target: ../served

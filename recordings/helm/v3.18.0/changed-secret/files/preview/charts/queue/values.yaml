@@ -1,2 +1,0 @@
-length: 100
-address: CANARY-queue-address

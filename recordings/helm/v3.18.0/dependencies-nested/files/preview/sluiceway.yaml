@@ -1,7 +1,0 @@
-stacks:
-- path: charts/worker
-  tool: helm
-  options:
-    release: worker
-    namespace: shop
-    chart: ./

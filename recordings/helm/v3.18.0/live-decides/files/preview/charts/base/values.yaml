@@ -1,1 +1,0 @@
-owner: CANARY-base-owner

@@ -1,7 +1,0 @@
-apiVersion: example.com/v1
-kind: Secret
-metadata:
-  name: {{ .Release.Name }}-other
-spec:
-  colour: CANARY-other-colour
-  serial: 9007199254740992

@@ -1,7 +1,0 @@
-stacks:
-- path: charts/notice
-  tool: helm
-  options:
-    release: notice
-    namespace: shop
-    chart: ./

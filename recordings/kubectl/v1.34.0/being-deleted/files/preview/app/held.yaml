@@ -1,7 +1,0 @@
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: held
-  finalizers: [example.com/hold]
-data:
-  value: CANARY-held

@@ -1,0 +1,1585 @@
+format: 2
+scenario: client-side-applied
+description: Someone once applied the directory client-side. What is taken out of the code is removed by a server-side apply, or goes back to its default, although its dry run shows nothing.
+repository: octo-org/shop
+cluster: local
+versions: {kubectl: v1.34.0, server: v1.34.4}
+digest: sha256:933847f90047e948753c00fcd061caf70f967f8ff19acb4de3bfa0ba36385d9c
+steps:
+- preview: preview
+  files:
+    app/credentials.yaml: |
+      apiVersion: v1
+      kind: Secret
+      metadata:
+        name: credentials
+      type: Opaque
+      data:
+        # CANARY-credentials-password and CANARY-credentials-token
+        password: Q0FOQVJZLWNyZWRlbnRpYWxzLXBhc3N3b3Jk
+        token: Q0FOQVJZLWNyZWRlbnRpYWxzLXRva2Vu
+    app/service.json: |
+      {
+        "apiVersion": "v1",
+        "kind": "Service",
+        "metadata": {
+          "name": "web",
+          "labels": {"app.kubernetes.io/name": "web"},
+          "annotations": {"example.com/note": "CANARY-service-note"}
+        },
+        "spec": {
+          "selector": {"app.kubernetes.io/name": "web"},
+          "ports": [{"name": "http", "port": 80, "targetPort": "http"}]
+        }
+      }
+    app/settings.yaml: |
+      apiVersion: v1
+      kind: ConfigMap
+      metadata:
+        name: settings
+      data:
+        greeting: hello from CANARY-settings-greeting
+        page.html: |
+          <h1>CANARY-settings-page</h1>
+          <p>A value of several lines.</p>
+    app/web.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: web
+      spec:
+        selector:
+          matchLabels:
+            app.kubernetes.io/name: web
+        template:
+          metadata:
+            labels:
+              app.kubernetes.io/name: web
+          spec:
+            containers:
+              - name: web
+                image: docker.io/library/nginx:1.29.1
+                ports:
+                  - name: http
+                    containerPort: 80
+                env:
+                  - name: GREETING
+                    valueFrom:
+                      configMapKeyRef:
+                        name: settings
+                        key: greeting
+                  - name: BANNER
+                    value: CANARY-web-banner
+                  - name: PASSWORD
+                    valueFrom:
+                      secretKeyRef:
+                        name: credentials
+                        key: password
+                resources:
+                  requests:
+                    cpu: 50m
+                    memory: 64Mi
+    sluiceway.yaml: |
+      stacks:
+      - path: app
+        tool: kubectl
+        options:
+          namespace: shop
+    tools/deployment.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: clock
+      spec:
+        replicas: 1
+        selector:
+          matchLabels:
+            app: clock
+        template:
+          metadata:
+            labels:
+              app: clock
+          spec:
+            containers:
+              - name: clock
+                image: docker.io/library/busybox
+                command: ["sh", "-c", "while true; do date; sleep 60; done"]
+                env:
+                  - name: BANNER
+                    value: CANARY-clock-banner
+                ports:
+                  - name: http
+                    containerPort: 8080
+    tools/kustomization.yaml: |
+      apiVersion: kustomize.config.k8s.io/v1beta1
+      kind: Kustomization
+      namePrefix: shop-
+      labels:
+        - pairs:
+            app.kubernetes.io/part-of: shop
+      images:
+        - name: docker.io/library/busybox
+          newTag: 1.37.0
+      resources:
+        - deployment.yaml
+        - service.yaml
+    tools/service.yaml: |
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: clock
+      spec:
+        selector:
+          app: clock
+        ports:
+          - name: http
+            port: 80
+            targetPort: http
+  commands:
+  - run: kubectl version --client --output=json
+    env: {KUBERC: 'off'}
+    stdout: &version |
+      {
+        "clientVersion": {
+          "major": "1",
+          "minor": "34",
+          "gitVersion": "v1.34.0",
+          "gitCommit": "f28b4c9efbca5c5c0af716d9f2d5702667ee8a45",
+          "gitTreeState": "clean",
+          "buildDate": "2025-08-27T10:17:33Z",
+          "goVersion": "go1.24.6",
+          "compiler": "gc",
+          "platform": "linux/amd64"
+        },
+        "kustomizeVersion": "v5.7.1"
+      }
+  - run: kubectl diff --server-side --namespace=shop -f <set>
+    in: <root>/app
+    env: {KUBECTL_EXTERNAL_DIFF: diff -N -U1000000, KUBERC: 'off', TMPDIR: <tmp>}
+    exit: 1
+    stdout: |
+      diff -N -U1000000 <tmp>/LIVE-1/apps.v1.Deployment.shop.web <tmp>/MERGED-2/apps.v1.Deployment.shop.web
+      --- <tmp>/LIVE-1/apps.v1.Deployment.shop.web
+      +++ <tmp>/MERGED-2/apps.v1.Deployment.shop.web
+      @@ -1,82 +1,82 @@
+       apiVersion: apps/v1
+       kind: Deployment
+       metadata:
+         annotations:
+           deployment.kubernetes.io/revision: "1"
+           kubectl.kubernetes.io/last-applied-configuration: |
+      -      {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"annotations":{},"labels":{"app.kubernetes.io/name":"web"},"name":"web","namespace":"shop"},"spec":{"replicas":2,"selector":{"matchLabels":{"app.kubernetes.io/name":"web"}},"template":{"metadata":{"labels":{"app.kubernetes.io/name":"web"}},"spec":{"containers":[{"env":[{"name":"GREETING","valueFrom":{"configMapKeyRef":{"key":"greeting","name":"settings"}}},{"name":"BANNER","value":"CANARY-web-banner"},{"name":"PASSWORD","valueFrom":{"secretKeyRef":{"key":"password","name":"credentials"}}}],"image":"docker.io/library/nginx:1.29.1","name":"web","ports":[{"containerPort":80,"name":"http"}],"resources":{"requests":{"cpu":"50m","memory":"64Mi"}}}]}}}}
+      +      {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"web","namespace":"shop"},"spec":{"selector":{"matchLabels":{"app.kubernetes.io/name":"web"}},"template":{"metadata":{"labels":{"app.kubernetes.io/name":"web"}},"spec":{"containers":[{"env":[{"name":"GREETING","valueFrom":{"configMapKeyRef":{"key":"greeting","name":"settings"}}},{"name":"BANNER","value":"CANARY-web-banner"},{"name":"PASSWORD","valueFrom":{"secretKeyRef":{"key":"password","name":"credentials"}}}],"image":"docker.io/library/nginx:1.29.1","name":"web","ports":[{"containerPort":80,"name":"http"}],"resources":{"requests":{"cpu":"50m","memory":"64Mi"}}}]}}}}
+         creationTimestamp: "<time-step-1>"
+      -  generation: 1
+      +  generation: 2
+         labels:
+           app.kubernetes.io/name: web
+         name: web
+         namespace: shop
+         resourceVersion: "<resource-version-1>"
+         uid: <uid-1>
+       spec:
+         progressDeadlineSeconds: 600
+         replicas: 2
+         revisionHistoryLimit: 10
+         selector:
+           matchLabels:
+             app.kubernetes.io/name: web
+         strategy:
+           rollingUpdate:
+             maxSurge: 25%
+             maxUnavailable: 25%
+           type: RollingUpdate
+         template:
+           metadata:
+             labels:
+               app.kubernetes.io/name: web
+           spec:
+             containers:
+             - env:
+               - name: GREETING
+                 valueFrom:
+                   configMapKeyRef:
+                     key: greeting
+                     name: settings
+               - name: BANNER
+                 value: CANARY-web-banner
+               - name: PASSWORD
+                 valueFrom:
+                   secretKeyRef:
+                     key: password
+                     name: credentials
+               image: docker.io/library/nginx:1.29.1
+               imagePullPolicy: IfNotPresent
+               name: web
+               ports:
+               - containerPort: 80
+                 name: http
+                 protocol: TCP
+               resources:
+                 requests:
+                   cpu: 50m
+                   memory: 64Mi
+               terminationMessagePath: /dev/termination-log
+               terminationMessagePolicy: File
+             dnsPolicy: ClusterFirst
+             restartPolicy: Always
+             schedulerName: default-scheduler
+             securityContext: {}
+             terminationGracePeriodSeconds: 30
+       status:
+         conditions:
+         - lastTransitionTime: "<time-step-1>"
+           lastUpdateTime: "<time-step-1>"
+           message: Deployment does not have minimum availability.
+           reason: MinimumReplicasUnavailable
+           status: "False"
+           type: Available
+         - lastTransitionTime: "<time-step-1>"
+           lastUpdateTime: "<time-step-1>"
+           message: ReplicaSet "web-5b55b864c7" is progressing.
+           reason: ReplicaSetUpdated
+           status: "True"
+           type: Progressing
+         observedGeneration: 1
+         replicas: 2
+         unavailableReplicas: 2
+         updatedReplicas: 2
+      diff -N -U1000000 <tmp>/LIVE-1/v1.ConfigMap.shop.settings <tmp>/MERGED-2/v1.ConfigMap.shop.settings
+      --- <tmp>/LIVE-1/v1.ConfigMap.shop.settings
+      +++ <tmp>/MERGED-2/v1.ConfigMap.shop.settings
+      @@ -1,17 +1,17 @@
+       apiVersion: v1
+       data:
+         greeting: hello from CANARY-settings-greeting
+         log-level: info
+         page.html: |
+           <h1>CANARY-settings-page</h1>
+           <p>A value of several lines.</p>
+       kind: ConfigMap
+       metadata:
+         annotations:
+           kubectl.kubernetes.io/last-applied-configuration: |
+      -      {"apiVersion":"v1","data":{"greeting":"hello from CANARY-settings-greeting","log-level":"info","page.html":"\u003ch1\u003eCANARY-settings-page\u003c/h1\u003e\n\u003cp\u003eA value of several lines.\u003c/p\u003e\n"},"kind":"ConfigMap","metadata":{"annotations":{},"name":"settings","namespace":"shop"}}
+      +      {"apiVersion":"v1","data":{"greeting":"hello from CANARY-settings-greeting","page.html":"\u003ch1\u003eCANARY-settings-page\u003c/h1\u003e\n\u003cp\u003eA value of several lines.\u003c/p\u003e\n"},"kind":"ConfigMap","metadata":{"name":"settings","namespace":"shop"}}
+         creationTimestamp: "<time-step-1>"
+         name: settings
+         namespace: shop
+         resourceVersion: "<resource-version-2>"
+         uid: <uid-2>
+      diff -N -U1000000 <tmp>/LIVE-1/v1.Secret.shop.credentials <tmp>/MERGED-2/v1.Secret.shop.credentials
+      --- <tmp>/LIVE-1/v1.Secret.shop.credentials
+      +++ <tmp>/MERGED-2/v1.Secret.shop.credentials
+      @@ -1,15 +1,15 @@
+       apiVersion: v1
+       data:
+         password: '***'
+         token: '***'
+       kind: Secret
+       metadata:
+         annotations:
+           kubectl.kubernetes.io/last-applied-configuration: |
+      -      {"apiVersion":"v1","data":{"password":"Q0FOQVJZLWNyZWRlbnRpYWxzLXBhc3N3b3Jk","token":"Q0FOQVJZLWNyZWRlbnRpYWxzLXRva2Vu"},"kind":"Secret","metadata":{"annotations":{},"name":"credentials","namespace":"shop"},"type":"Opaque"}
+      +      {"apiVersion":"v1","data":{"password":"Q0FOQVJZLWNyZWRlbnRpYWxzLXBhc3N3b3Jk","token":"Q0FOQVJZLWNyZWRlbnRpYWxzLXRva2Vu"},"kind":"Secret","metadata":{"name":"credentials","namespace":"shop"},"type":"Opaque"}
+         creationTimestamp: "<time-step-1>"
+         name: credentials
+         namespace: shop
+         resourceVersion: "<resource-version-3>"
+         uid: <uid-3>
+       type: Opaque
+  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <set> -f <tmp>/key.yaml
+    in: <root>/app
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: &get |
+      {
+          "apiVersion": "v1",
+          "items": [
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "password": "Q0FOQVJZLWNyZWRlbnRpYWxzLXBhc3N3b3Jk",
+                      "token": "Q0FOQVJZLWNyZWRlbnRpYWxzLXRva2Vu"
+                  },
+                  "kind": "Secret",
+                  "metadata": {
+                      "annotations": {
+                          "kubectl.kubernetes.io/last-applied-configuration": "{\"apiVersion\":\"v1\",\"data\":{\"password\":\"Q0FOQVJZLWNyZWRlbnRpYWxzLXBhc3N3b3Jk\",\"token\":\"Q0FOQVJZLWNyZWRlbnRpYWxzLXRva2Vu\"},\"kind\":\"Secret\",\"metadata\":{\"annotations\":{},\"name\":\"credentials\",\"namespace\":\"shop\"},\"type\":\"Opaque\"}\n"
+                      },
+                      "creationTimestamp": "<time-step-1>",
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:data": {
+                                      ".": {},
+                                      "f:password": {},
+                                      "f:token": {}
+                                  },
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          ".": {},
+                                          "f:kubectl.kubernetes.io/last-applied-configuration": {}
+                                      }
+                                  },
+                                  "f:type": {}
+                              },
+                              "manager": "kubectl-client-side-apply",
+                              "operation": "Update",
+                              "time": "<time-step-1>"
+                          }
+                      ],
+                      "name": "credentials",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-3>",
+                      "uid": "<uid-3>"
+                  },
+                  "type": "Opaque"
+              },
+              {
+                  "apiVersion": "v1",
+                  "kind": "Service",
+                  "metadata": {
+                      "annotations": {
+                          "example.com/note": "CANARY-service-note",
+                          "kubectl.kubernetes.io/last-applied-configuration": "{\"apiVersion\":\"v1\",\"kind\":\"Service\",\"metadata\":{\"annotations\":{\"example.com/note\":\"CANARY-service-note\"},\"labels\":{\"app.kubernetes.io/name\":\"web\"},\"name\":\"web\",\"namespace\":\"shop\"},\"spec\":{\"ports\":[{\"name\":\"http\",\"port\":80,\"targetPort\":\"http\"}],\"selector\":{\"app.kubernetes.io/name\":\"web\"}}}\n"
+                      },
+                      "creationTimestamp": "<time-step-1>",
+                      "labels": {
+                          "app.kubernetes.io/name": "web"
+                      },
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          ".": {},
+                                          "f:example.com/note": {},
+                                          "f:kubectl.kubernetes.io/last-applied-configuration": {}
+                                      },
+                                      "f:labels": {
+                                          ".": {},
+                                          "f:app.kubernetes.io/name": {}
+                                      }
+                                  },
+                                  "f:spec": {
+                                      "f:internalTrafficPolicy": {},
+                                      "f:ports": {
+                                          ".": {},
+                                          "k:{\"port\":80,\"protocol\":\"TCP\"}": {
+                                              ".": {},
+                                              "f:name": {},
+                                              "f:port": {},
+                                              "f:protocol": {},
+                                              "f:targetPort": {}
+                                          }
+                                      },
+                                      "f:selector": {},
+                                      "f:sessionAffinity": {},
+                                      "f:type": {}
+                                  }
+                              },
+                              "manager": "kubectl-client-side-apply",
+                              "operation": "Update",
+                              "time": "<time-step-1>"
+                          }
+                      ],
+                      "name": "web",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-4>",
+                      "uid": "<uid-4>"
+                  },
+                  "spec": {
+                      "clusterIP": "<cluster-ip-1>",
+                      "clusterIPs": [
+                          "<cluster-ip-1>"
+                      ],
+                      "internalTrafficPolicy": "Cluster",
+                      "ipFamilies": [
+                          "IPv4"
+                      ],
+                      "ipFamilyPolicy": "SingleStack",
+                      "ports": [
+                          {
+                              "name": "http",
+                              "port": 80,
+                              "protocol": "TCP",
+                              "targetPort": "http"
+                          }
+                      ],
+                      "selector": {
+                          "app.kubernetes.io/name": "web"
+                      },
+                      "sessionAffinity": "None",
+                      "type": "ClusterIP"
+                  },
+                  "status": {
+                      "loadBalancer": {}
+                  }
+              },
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "greeting": "hello from CANARY-settings-greeting",
+                      "log-level": "info",
+                      "page.html": "\u003ch1\u003eCANARY-settings-page\u003c/h1\u003e\n\u003cp\u003eA value of several lines.\u003c/p\u003e\n"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "annotations": {
+                          "kubectl.kubernetes.io/last-applied-configuration": "{\"apiVersion\":\"v1\",\"data\":{\"greeting\":\"hello from CANARY-settings-greeting\",\"log-level\":\"info\",\"page.html\":\"\\u003ch1\\u003eCANARY-settings-page\\u003c/h1\\u003e\\n\\u003cp\\u003eA value of several lines.\\u003c/p\\u003e\\n\"},\"kind\":\"ConfigMap\",\"metadata\":{\"annotations\":{},\"name\":\"settings\",\"namespace\":\"shop\"}}\n"
+                      },
+                      "creationTimestamp": "<time-step-1>",
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:data": {
+                                      ".": {},
+                                      "f:greeting": {},
+                                      "f:log-level": {},
+                                      "f:page.html": {}
+                                  },
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          ".": {},
+                                          "f:kubectl.kubernetes.io/last-applied-configuration": {}
+                                      }
+                                  }
+                              },
+                              "manager": "kubectl-client-side-apply",
+                              "operation": "Update",
+                              "time": "<time-step-1>"
+                          }
+                      ],
+                      "name": "settings",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-2>",
+                      "uid": "<uid-2>"
+                  }
+              },
+              {
+                  "apiVersion": "apps/v1",
+                  "kind": "Deployment",
+                  "metadata": {
+                      "annotations": {
+                          "deployment.kubernetes.io/revision": "1",
+                          "kubectl.kubernetes.io/last-applied-configuration": "{\"apiVersion\":\"apps/v1\",\"kind\":\"Deployment\",\"metadata\":{\"annotations\":{},\"labels\":{\"app.kubernetes.io/name\":\"web\"},\"name\":\"web\",\"namespace\":\"shop\"},\"spec\":{\"replicas\":2,\"selector\":{\"matchLabels\":{\"app.kubernetes.io/name\":\"web\"}},\"template\":{\"metadata\":{\"labels\":{\"app.kubernetes.io/name\":\"web\"}},\"spec\":{\"containers\":[{\"env\":[{\"name\":\"GREETING\",\"valueFrom\":{\"configMapKeyRef\":{\"key\":\"greeting\",\"name\":\"settings\"}}},{\"name\":\"BANNER\",\"value\":\"CANARY-web-banner\"},{\"name\":\"PASSWORD\",\"valueFrom\":{\"secretKeyRef\":{\"key\":\"password\",\"name\":\"credentials\"}}}],\"image\":\"docker.io/library/nginx:1.29.1\",\"name\":\"web\",\"ports\":[{\"containerPort\":80,\"name\":\"http\"}],\"resources\":{\"requests\":{\"cpu\":\"50m\",\"memory\":\"64Mi\"}}}]}}}}\n"
+                      },
+                      "creationTimestamp": "<time-step-1>",
+                      "generation": 1,
+                      "labels": {
+                          "app.kubernetes.io/name": "web"
+                      },
+                      "managedFields": [
+                          {
+                              "apiVersion": "apps/v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          "f:deployment.kubernetes.io/revision": {}
+                                      }
+                                  },
+                                  "f:status": {
+                                      "f:conditions": {
+                                          ".": {},
+                                          "k:{\"type\":\"Available\"}": {
+                                              ".": {},
+                                              "f:lastTransitionTime": {},
+                                              "f:lastUpdateTime": {},
+                                              "f:message": {},
+                                              "f:reason": {},
+                                              "f:status": {},
+                                              "f:type": {}
+                                          },
+                                          "k:{\"type\":\"Progressing\"}": {
+                                              ".": {},
+                                              "f:lastTransitionTime": {},
+                                              "f:lastUpdateTime": {},
+                                              "f:message": {},
+                                              "f:reason": {},
+                                              "f:status": {},
+                                              "f:type": {}
+                                          }
+                                      },
+                                      "f:observedGeneration": {},
+                                      "f:replicas": {},
+                                      "f:unavailableReplicas": {},
+                                      "f:updatedReplicas": {}
+                                  }
+                              },
+                              "manager": "kube-controller-manager",
+                              "operation": "Update",
+                              "subresource": "status",
+                              "time": "<time-step-1>"
+                          },
+                          {
+                              "apiVersion": "apps/v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          ".": {},
+                                          "f:kubectl.kubernetes.io/last-applied-configuration": {}
+                                      },
+                                      "f:labels": {
+                                          ".": {},
+                                          "f:app.kubernetes.io/name": {}
+                                      }
+                                  },
+                                  "f:spec": {
+                                      "f:progressDeadlineSeconds": {},
+                                      "f:replicas": {},
+                                      "f:revisionHistoryLimit": {},
+                                      "f:selector": {},
+                                      "f:strategy": {
+                                          "f:rollingUpdate": {
+                                              ".": {},
+                                              "f:maxSurge": {},
+                                              "f:maxUnavailable": {}
+                                          },
+                                          "f:type": {}
+                                      },
+                                      "f:template": {
+                                          "f:metadata": {
+                                              "f:labels": {
+                                                  ".": {},
+                                                  "f:app.kubernetes.io/name": {}
+                                              }
+                                          },
+                                          "f:spec": {
+                                              "f:containers": {
+                                                  "k:{\"name\":\"web\"}": {
+                                                      ".": {},
+                                                      "f:env": {
+                                                          ".": {},
+                                                          "k:{\"name\":\"BANNER\"}": {
+                                                              ".": {},
+                                                              "f:name": {},
+                                                              "f:value": {}
+                                                          },
+                                                          "k:{\"name\":\"GREETING\"}": {
+                                                              ".": {},
+                                                              "f:name": {},
+                                                              "f:valueFrom": {
+                                                                  ".": {},
+                                                                  "f:configMapKeyRef": {}
+                                                              }
+                                                          },
+                                                          "k:{\"name\":\"PASSWORD\"}": {
+                                                              ".": {},
+                                                              "f:name": {},
+                                                              "f:valueFrom": {
+                                                                  ".": {},
+                                                                  "f:secretKeyRef": {}
+                                                              }
+                                                          }
+                                                      },
+                                                      "f:image": {},
+                                                      "f:imagePullPolicy": {},
+                                                      "f:name": {},
+                                                      "f:ports": {
+                                                          ".": {},
+                                                          "k:{\"containerPort\":80,\"protocol\":\"TCP\"}": {
+                                                              ".": {},
+                                                              "f:containerPort": {},
+                                                              "f:name": {},
+                                                              "f:protocol": {}
+                                                          }
+                                                      },
+                                                      "f:resources": {
+                                                          ".": {},
+                                                          "f:requests": {
+                                                              ".": {},
+                                                              "f:cpu": {},
+                                                              "f:memory": {}
+                                                          }
+                                                      },
+                                                      "f:terminationMessagePath": {},
+                                                      "f:terminationMessagePolicy": {}
+                                                  }
+                                              },
+                                              "f:dnsPolicy": {},
+                                              "f:restartPolicy": {},
+                                              "f:schedulerName": {},
+                                              "f:securityContext": {},
+                                              "f:terminationGracePeriodSeconds": {}
+                                          }
+                                      }
+                                  }
+                              },
+                              "manager": "kubectl-client-side-apply",
+                              "operation": "Update",
+                              "time": "<time-step-1>"
+                          }
+                      ],
+                      "name": "web",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-1>",
+                      "uid": "<uid-1>"
+                  },
+                  "spec": {
+                      "progressDeadlineSeconds": 600,
+                      "replicas": 2,
+                      "revisionHistoryLimit": 10,
+                      "selector": {
+                          "matchLabels": {
+                              "app.kubernetes.io/name": "web"
+                          }
+                      },
+                      "strategy": {
+                          "rollingUpdate": {
+                              "maxSurge": "25%",
+                              "maxUnavailable": "25%"
+                          },
+                          "type": "RollingUpdate"
+                      },
+                      "template": {
+                          "metadata": {
+                              "labels": {
+                                  "app.kubernetes.io/name": "web"
+                              }
+                          },
+                          "spec": {
+                              "containers": [
+                                  {
+                                      "env": [
+                                          {
+                                              "name": "GREETING",
+                                              "valueFrom": {
+                                                  "configMapKeyRef": {
+                                                      "key": "greeting",
+                                                      "name": "settings"
+                                                  }
+                                              }
+                                          },
+                                          {
+                                              "name": "BANNER",
+                                              "value": "CANARY-web-banner"
+                                          },
+                                          {
+                                              "name": "PASSWORD",
+                                              "valueFrom": {
+                                                  "secretKeyRef": {
+                                                      "key": "password",
+                                                      "name": "credentials"
+                                                  }
+                                              }
+                                          }
+                                      ],
+                                      "image": "docker.io/library/nginx:1.29.1",
+                                      "imagePullPolicy": "IfNotPresent",
+                                      "name": "web",
+                                      "ports": [
+                                          {
+                                              "containerPort": 80,
+                                              "name": "http",
+                                              "protocol": "TCP"
+                                          }
+                                      ],
+                                      "resources": {
+                                          "requests": {
+                                              "cpu": "50m",
+                                              "memory": "64Mi"
+                                          }
+                                      },
+                                      "terminationMessagePath": "/dev/termination-log",
+                                      "terminationMessagePolicy": "File"
+                                  }
+                              ],
+                              "dnsPolicy": "ClusterFirst",
+                              "restartPolicy": "Always",
+                              "schedulerName": "default-scheduler",
+                              "securityContext": {},
+                              "terminationGracePeriodSeconds": 30
+                          }
+                      }
+                  },
+                  "status": {
+                      "conditions": [
+                          {
+                              "lastTransitionTime": "<time-step-1>",
+                              "lastUpdateTime": "<time-step-1>",
+                              "message": "Deployment does not have minimum availability.",
+                              "reason": "MinimumReplicasUnavailable",
+                              "status": "False",
+                              "type": "Available"
+                          },
+                          {
+                              "lastTransitionTime": "<time-step-1>",
+                              "lastUpdateTime": "<time-step-1>",
+                              "message": "ReplicaSet \"web-5b55b864c7\" is progressing.",
+                              "reason": "ReplicaSetUpdated",
+                              "status": "True",
+                              "type": "Progressing"
+                          }
+                      ],
+                      "observedGeneration": 1,
+                      "replicas": 2,
+                      "unavailableReplicas": 2,
+                      "updatedReplicas": 2
+                  }
+              },
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "ca.crt": "<certificate-1>"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "annotations": {
+                          "kubernetes.io/description": "Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."
+                      },
+                      "creationTimestamp": "<time-step-0>",
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:data": {
+                                      ".": {},
+                                      "f:ca.crt": {}
+                                  },
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          ".": {},
+                                          "f:kubernetes.io/description": {}
+                                      }
+                                  }
+                              },
+                              "manager": "kube-controller-manager",
+                              "operation": "Update",
+                              "time": "<time-step-0>"
+                          }
+                      ],
+                      "name": "kube-root-ca.crt",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-5>",
+                      "uid": "<uid-5>"
+                  }
+              }
+          ],
+          "kind": "List",
+          "metadata": {
+              "resourceVersion": ""
+          }
+      }
+  - run: kubectl apply --server-side --dry-run=server --namespace=shop --output=json -f <tmp>/probe.yaml
+    in: <root>/app
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: |
+      {
+          "apiVersion": "apps/v1",
+          "kind": "Deployment",
+          "metadata": {
+              "creationTimestamp": "<time-step-4>",
+              "generation": 1,
+              "name": "sluiceway-probe-0",
+              "namespace": "shop",
+              "uid": "<uid-6>"
+          },
+          "spec": {
+              "progressDeadlineSeconds": 600,
+              "replicas": 1,
+              "revisionHistoryLimit": 10,
+              "selector": {
+                  "matchLabels": {
+                      "app.kubernetes.io/name": "web"
+                  }
+              },
+              "strategy": {
+                  "rollingUpdate": {
+                      "maxSurge": "25%",
+                      "maxUnavailable": "25%"
+                  },
+                  "type": "RollingUpdate"
+              },
+              "template": {
+                  "metadata": {
+                      "labels": {
+                          "app.kubernetes.io/name": "web"
+                      }
+                  },
+                  "spec": {
+                      "containers": [
+                          {
+                              "env": [
+                                  {
+                                      "name": "GREETING",
+                                      "valueFrom": {
+                                          "configMapKeyRef": {
+                                              "key": "greeting",
+                                              "name": "settings"
+                                          }
+                                      }
+                                  },
+                                  {
+                                      "name": "BANNER",
+                                      "value": "CANARY-web-banner"
+                                  },
+                                  {
+                                      "name": "PASSWORD",
+                                      "valueFrom": {
+                                          "secretKeyRef": {
+                                              "key": "password",
+                                              "name": "credentials"
+                                          }
+                                      }
+                                  }
+                              ],
+                              "image": "docker.io/library/nginx:1.29.1",
+                              "imagePullPolicy": "IfNotPresent",
+                              "name": "web",
+                              "ports": [
+                                  {
+                                      "containerPort": 80,
+                                      "name": "http",
+                                      "protocol": "TCP"
+                                  }
+                              ],
+                              "resources": {
+                                  "requests": {
+                                      "cpu": "50m",
+                                      "memory": "64Mi"
+                                  }
+                              },
+                              "terminationMessagePath": "/dev/termination-log",
+                              "terminationMessagePolicy": "File"
+                          }
+                      ],
+                      "dnsPolicy": "ClusterFirst",
+                      "restartPolicy": "Always",
+                      "schedulerName": "default-scheduler",
+                      "securityContext": {},
+                      "terminationGracePeriodSeconds": 30
+                  }
+              }
+          },
+          "status": {}
+      }
+- deploy: deploy
+  commands:
+  - run: kubectl version --client --output=json
+    env: {KUBERC: 'off'}
+    stdout: *version
+  - run: kubectl diff --server-side --namespace=shop -f <set>
+    in: <root>/app
+    env: {KUBECTL_EXTERNAL_DIFF: diff -N -U1000000, KUBERC: 'off', TMPDIR: <tmp>}
+    exit: 1
+    stdout: |
+      diff -N -U1000000 <tmp>/LIVE-3/apps.v1.Deployment.shop.web <tmp>/MERGED-4/apps.v1.Deployment.shop.web
+      --- <tmp>/LIVE-3/apps.v1.Deployment.shop.web
+      +++ <tmp>/MERGED-4/apps.v1.Deployment.shop.web
+      @@ -1,82 +1,82 @@
+       apiVersion: apps/v1
+       kind: Deployment
+       metadata:
+         annotations:
+           deployment.kubernetes.io/revision: "1"
+           kubectl.kubernetes.io/last-applied-configuration: |
+      -      {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"annotations":{},"labels":{"app.kubernetes.io/name":"web"},"name":"web","namespace":"shop"},"spec":{"replicas":2,"selector":{"matchLabels":{"app.kubernetes.io/name":"web"}},"template":{"metadata":{"labels":{"app.kubernetes.io/name":"web"}},"spec":{"containers":[{"env":[{"name":"GREETING","valueFrom":{"configMapKeyRef":{"key":"greeting","name":"settings"}}},{"name":"BANNER","value":"CANARY-web-banner"},{"name":"PASSWORD","valueFrom":{"secretKeyRef":{"key":"password","name":"credentials"}}}],"image":"docker.io/library/nginx:1.29.1","name":"web","ports":[{"containerPort":80,"name":"http"}],"resources":{"requests":{"cpu":"50m","memory":"64Mi"}}}]}}}}
+      +      {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"web","namespace":"shop"},"spec":{"selector":{"matchLabels":{"app.kubernetes.io/name":"web"}},"template":{"metadata":{"labels":{"app.kubernetes.io/name":"web"}},"spec":{"containers":[{"env":[{"name":"GREETING","valueFrom":{"configMapKeyRef":{"key":"greeting","name":"settings"}}},{"name":"BANNER","value":"CANARY-web-banner"},{"name":"PASSWORD","valueFrom":{"secretKeyRef":{"key":"password","name":"credentials"}}}],"image":"docker.io/library/nginx:1.29.1","name":"web","ports":[{"containerPort":80,"name":"http"}],"resources":{"requests":{"cpu":"50m","memory":"64Mi"}}}]}}}}
+         creationTimestamp: "<time-step-1>"
+      -  generation: 1
+      +  generation: 2
+         labels:
+           app.kubernetes.io/name: web
+         name: web
+         namespace: shop
+         resourceVersion: "<resource-version-1>"
+         uid: <uid-1>
+       spec:
+         progressDeadlineSeconds: 600
+         replicas: 2
+         revisionHistoryLimit: 10
+         selector:
+           matchLabels:
+             app.kubernetes.io/name: web
+         strategy:
+           rollingUpdate:
+             maxSurge: 25%
+             maxUnavailable: 25%
+           type: RollingUpdate
+         template:
+           metadata:
+             labels:
+               app.kubernetes.io/name: web
+           spec:
+             containers:
+             - env:
+               - name: GREETING
+                 valueFrom:
+                   configMapKeyRef:
+                     key: greeting
+                     name: settings
+               - name: BANNER
+                 value: CANARY-web-banner
+               - name: PASSWORD
+                 valueFrom:
+                   secretKeyRef:
+                     key: password
+                     name: credentials
+               image: docker.io/library/nginx:1.29.1
+               imagePullPolicy: IfNotPresent
+               name: web
+               ports:
+               - containerPort: 80
+                 name: http
+                 protocol: TCP
+               resources:
+                 requests:
+                   cpu: 50m
+                   memory: 64Mi
+               terminationMessagePath: /dev/termination-log
+               terminationMessagePolicy: File
+             dnsPolicy: ClusterFirst
+             restartPolicy: Always
+             schedulerName: default-scheduler
+             securityContext: {}
+             terminationGracePeriodSeconds: 30
+       status:
+         conditions:
+         - lastTransitionTime: "<time-step-1>"
+           lastUpdateTime: "<time-step-1>"
+           message: Deployment does not have minimum availability.
+           reason: MinimumReplicasUnavailable
+           status: "False"
+           type: Available
+         - lastTransitionTime: "<time-step-1>"
+           lastUpdateTime: "<time-step-1>"
+           message: ReplicaSet "web-5b55b864c7" is progressing.
+           reason: ReplicaSetUpdated
+           status: "True"
+           type: Progressing
+         observedGeneration: 1
+         replicas: 2
+         unavailableReplicas: 2
+         updatedReplicas: 2
+      diff -N -U1000000 <tmp>/LIVE-3/v1.ConfigMap.shop.settings <tmp>/MERGED-4/v1.ConfigMap.shop.settings
+      --- <tmp>/LIVE-3/v1.ConfigMap.shop.settings
+      +++ <tmp>/MERGED-4/v1.ConfigMap.shop.settings
+      @@ -1,17 +1,17 @@
+       apiVersion: v1
+       data:
+         greeting: hello from CANARY-settings-greeting
+         log-level: info
+         page.html: |
+           <h1>CANARY-settings-page</h1>
+           <p>A value of several lines.</p>
+       kind: ConfigMap
+       metadata:
+         annotations:
+           kubectl.kubernetes.io/last-applied-configuration: |
+      -      {"apiVersion":"v1","data":{"greeting":"hello from CANARY-settings-greeting","log-level":"info","page.html":"\u003ch1\u003eCANARY-settings-page\u003c/h1\u003e\n\u003cp\u003eA value of several lines.\u003c/p\u003e\n"},"kind":"ConfigMap","metadata":{"annotations":{},"name":"settings","namespace":"shop"}}
+      +      {"apiVersion":"v1","data":{"greeting":"hello from CANARY-settings-greeting","page.html":"\u003ch1\u003eCANARY-settings-page\u003c/h1\u003e\n\u003cp\u003eA value of several lines.\u003c/p\u003e\n"},"kind":"ConfigMap","metadata":{"name":"settings","namespace":"shop"}}
+         creationTimestamp: "<time-step-1>"
+         name: settings
+         namespace: shop
+         resourceVersion: "<resource-version-2>"
+         uid: <uid-2>
+      diff -N -U1000000 <tmp>/LIVE-3/v1.Secret.shop.credentials <tmp>/MERGED-4/v1.Secret.shop.credentials
+      --- <tmp>/LIVE-3/v1.Secret.shop.credentials
+      +++ <tmp>/MERGED-4/v1.Secret.shop.credentials
+      @@ -1,15 +1,15 @@
+       apiVersion: v1
+       data:
+         password: '***'
+         token: '***'
+       kind: Secret
+       metadata:
+         annotations:
+           kubectl.kubernetes.io/last-applied-configuration: |
+      -      {"apiVersion":"v1","data":{"password":"Q0FOQVJZLWNyZWRlbnRpYWxzLXBhc3N3b3Jk","token":"Q0FOQVJZLWNyZWRlbnRpYWxzLXRva2Vu"},"kind":"Secret","metadata":{"annotations":{},"name":"credentials","namespace":"shop"},"type":"Opaque"}
+      +      {"apiVersion":"v1","data":{"password":"Q0FOQVJZLWNyZWRlbnRpYWxzLXBhc3N3b3Jk","token":"Q0FOQVJZLWNyZWRlbnRpYWxzLXRva2Vu"},"kind":"Secret","metadata":{"name":"credentials","namespace":"shop"},"type":"Opaque"}
+         creationTimestamp: "<time-step-1>"
+         name: credentials
+         namespace: shop
+         resourceVersion: "<resource-version-3>"
+         uid: <uid-3>
+       type: Opaque
+  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <set> -f <tmp>/key.yaml
+    in: <root>/app
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: *get
+  - run: kubectl apply --server-side --dry-run=server --namespace=shop --output=json -f <tmp>/probe.yaml
+    in: <root>/app
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: |
+      {
+          "apiVersion": "apps/v1",
+          "kind": "Deployment",
+          "metadata": {
+              "creationTimestamp": "<time-step-5>",
+              "generation": 1,
+              "name": "sluiceway-probe-0",
+              "namespace": "shop",
+              "uid": "<uid-7>"
+          },
+          "spec": {
+              "progressDeadlineSeconds": 600,
+              "replicas": 1,
+              "revisionHistoryLimit": 10,
+              "selector": {
+                  "matchLabels": {
+                      "app.kubernetes.io/name": "web"
+                  }
+              },
+              "strategy": {
+                  "rollingUpdate": {
+                      "maxSurge": "25%",
+                      "maxUnavailable": "25%"
+                  },
+                  "type": "RollingUpdate"
+              },
+              "template": {
+                  "metadata": {
+                      "labels": {
+                          "app.kubernetes.io/name": "web"
+                      }
+                  },
+                  "spec": {
+                      "containers": [
+                          {
+                              "env": [
+                                  {
+                                      "name": "GREETING",
+                                      "valueFrom": {
+                                          "configMapKeyRef": {
+                                              "key": "greeting",
+                                              "name": "settings"
+                                          }
+                                      }
+                                  },
+                                  {
+                                      "name": "BANNER",
+                                      "value": "CANARY-web-banner"
+                                  },
+                                  {
+                                      "name": "PASSWORD",
+                                      "valueFrom": {
+                                          "secretKeyRef": {
+                                              "key": "password",
+                                              "name": "credentials"
+                                          }
+                                      }
+                                  }
+                              ],
+                              "image": "docker.io/library/nginx:1.29.1",
+                              "imagePullPolicy": "IfNotPresent",
+                              "name": "web",
+                              "ports": [
+                                  {
+                                      "containerPort": 80,
+                                      "name": "http",
+                                      "protocol": "TCP"
+                                  }
+                              ],
+                              "resources": {
+                                  "requests": {
+                                      "cpu": "50m",
+                                      "memory": "64Mi"
+                                  }
+                              },
+                              "terminationMessagePath": "/dev/termination-log",
+                              "terminationMessagePolicy": "File"
+                          }
+                      ],
+                      "dnsPolicy": "ClusterFirst",
+                      "restartPolicy": "Always",
+                      "schedulerName": "default-scheduler",
+                      "securityContext": {},
+                      "terminationGracePeriodSeconds": 30
+                  }
+              }
+          },
+          "status": {}
+      }
+  - run: kubectl apply --server-side --namespace=shop -f <set>
+    in: <root>/app
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: |
+      secret/credentials serverside-applied
+      service/web serverside-applied
+      configmap/settings serverside-applied
+      deployment.apps/web serverside-applied
+- preview: after
+  commands:
+  - run: kubectl version --client --output=json
+    env: {KUBERC: 'off'}
+    stdout: *version
+  - run: kubectl diff --server-side --namespace=shop -f <set>
+    in: <root>/app
+    env: {KUBECTL_EXTERNAL_DIFF: diff -N -U1000000, KUBERC: 'off', TMPDIR: <tmp>}
+  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <set> -f <tmp>/key.yaml
+    in: <root>/app
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: |
+      {
+          "apiVersion": "v1",
+          "items": [
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "password": "Q0FOQVJZLWNyZWRlbnRpYWxzLXBhc3N3b3Jk",
+                      "token": "Q0FOQVJZLWNyZWRlbnRpYWxzLXRva2Vu"
+                  },
+                  "kind": "Secret",
+                  "metadata": {
+                      "annotations": {
+                          "kubectl.kubernetes.io/last-applied-configuration": "{\"apiVersion\":\"v1\",\"data\":{\"password\":\"Q0FOQVJZLWNyZWRlbnRpYWxzLXBhc3N3b3Jk\",\"token\":\"Q0FOQVJZLWNyZWRlbnRpYWxzLXRva2Vu\"},\"kind\":\"Secret\",\"metadata\":{\"name\":\"credentials\",\"namespace\":\"shop\"},\"type\":\"Opaque\"}\n"
+                      },
+                      "creationTimestamp": "<time-step-1>",
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:data": {
+                                      "f:password": {},
+                                      "f:token": {}
+                                  },
+                                  "f:type": {}
+                              },
+                              "manager": "kubectl",
+                              "operation": "Apply"
+                          },
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          "f:kubectl.kubernetes.io/last-applied-configuration": {}
+                                      }
+                                  }
+                              },
+                              "manager": "kubectl-last-applied",
+                              "operation": "Apply"
+                          }
+                      ],
+                      "name": "credentials",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-6>",
+                      "uid": "<uid-3>"
+                  },
+                  "type": "Opaque"
+              },
+              {
+                  "apiVersion": "v1",
+                  "kind": "Service",
+                  "metadata": {
+                      "annotations": {
+                          "example.com/note": "CANARY-service-note",
+                          "kubectl.kubernetes.io/last-applied-configuration": "{\"apiVersion\":\"v1\",\"kind\":\"Service\",\"metadata\":{\"annotations\":{\"example.com/note\":\"CANARY-service-note\"},\"labels\":{\"app.kubernetes.io/name\":\"web\"},\"name\":\"web\",\"namespace\":\"shop\"},\"spec\":{\"ports\":[{\"name\":\"http\",\"port\":80,\"targetPort\":\"http\"}],\"selector\":{\"app.kubernetes.io/name\":\"web\"}}}\n"
+                      },
+                      "creationTimestamp": "<time-step-1>",
+                      "labels": {
+                          "app.kubernetes.io/name": "web"
+                      },
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          "f:kubectl.kubernetes.io/last-applied-configuration": {}
+                                      }
+                                  }
+                              },
+                              "manager": "kubectl-last-applied",
+                              "operation": "Apply"
+                          },
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          "f:example.com/note": {}
+                                      },
+                                      "f:labels": {
+                                          "f:app.kubernetes.io/name": {}
+                                      }
+                                  },
+                                  "f:spec": {
+                                      "f:ports": {
+                                          "k:{\"port\":80,\"protocol\":\"TCP\"}": {
+                                              ".": {},
+                                              "f:name": {},
+                                              "f:port": {},
+                                              "f:targetPort": {}
+                                          }
+                                      },
+                                      "f:selector": {}
+                                  }
+                              },
+                              "manager": "kubectl",
+                              "operation": "Apply",
+                              "time": "<time-step-5>"
+                          }
+                      ],
+                      "name": "web",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-7>",
+                      "uid": "<uid-4>"
+                  },
+                  "spec": {
+                      "clusterIP": "<cluster-ip-1>",
+                      "clusterIPs": [
+                          "<cluster-ip-1>"
+                      ],
+                      "internalTrafficPolicy": "Cluster",
+                      "ipFamilies": [
+                          "IPv4"
+                      ],
+                      "ipFamilyPolicy": "SingleStack",
+                      "ports": [
+                          {
+                              "name": "http",
+                              "port": 80,
+                              "protocol": "TCP",
+                              "targetPort": "http"
+                          }
+                      ],
+                      "selector": {
+                          "app.kubernetes.io/name": "web"
+                      },
+                      "sessionAffinity": "None",
+                      "type": "ClusterIP"
+                  },
+                  "status": {
+                      "loadBalancer": {}
+                  }
+              },
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "greeting": "hello from CANARY-settings-greeting",
+                      "page.html": "\u003ch1\u003eCANARY-settings-page\u003c/h1\u003e\n\u003cp\u003eA value of several lines.\u003c/p\u003e\n"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "annotations": {
+                          "kubectl.kubernetes.io/last-applied-configuration": "{\"apiVersion\":\"v1\",\"data\":{\"greeting\":\"hello from CANARY-settings-greeting\",\"page.html\":\"\\u003ch1\\u003eCANARY-settings-page\\u003c/h1\\u003e\\n\\u003cp\\u003eA value of several lines.\\u003c/p\\u003e\\n\"},\"kind\":\"ConfigMap\",\"metadata\":{\"name\":\"settings\",\"namespace\":\"shop\"}}\n"
+                      },
+                      "creationTimestamp": "<time-step-1>",
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          "f:kubectl.kubernetes.io/last-applied-configuration": {}
+                                      }
+                                  }
+                              },
+                              "manager": "kubectl-last-applied",
+                              "operation": "Apply"
+                          },
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:data": {
+                                      "f:greeting": {},
+                                      "f:page.html": {}
+                                  }
+                              },
+                              "manager": "kubectl",
+                              "operation": "Apply",
+                              "time": "<time-step-5>"
+                          }
+                      ],
+                      "name": "settings",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-8>",
+                      "uid": "<uid-2>"
+                  }
+              },
+              {
+                  "apiVersion": "apps/v1",
+                  "kind": "Deployment",
+                  "metadata": {
+                      "annotations": {
+                          "deployment.kubernetes.io/revision": "1",
+                          "kubectl.kubernetes.io/last-applied-configuration": "{\"apiVersion\":\"apps/v1\",\"kind\":\"Deployment\",\"metadata\":{\"name\":\"web\",\"namespace\":\"shop\"},\"spec\":{\"selector\":{\"matchLabels\":{\"app.kubernetes.io/name\":\"web\"}},\"template\":{\"metadata\":{\"labels\":{\"app.kubernetes.io/name\":\"web\"}},\"spec\":{\"containers\":[{\"env\":[{\"name\":\"GREETING\",\"valueFrom\":{\"configMapKeyRef\":{\"key\":\"greeting\",\"name\":\"settings\"}}},{\"name\":\"BANNER\",\"value\":\"CANARY-web-banner\"},{\"name\":\"PASSWORD\",\"valueFrom\":{\"secretKeyRef\":{\"key\":\"password\",\"name\":\"credentials\"}}}],\"image\":\"docker.io/library/nginx:1.29.1\",\"name\":\"web\",\"ports\":[{\"containerPort\":80,\"name\":\"http\"}],\"resources\":{\"requests\":{\"cpu\":\"50m\",\"memory\":\"64Mi\"}}}]}}}}\n"
+                      },
+                      "creationTimestamp": "<time-step-1>",
+                      "generation": 3,
+                      "managedFields": [
+                          {
+                              "apiVersion": "apps/v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          "f:kubectl.kubernetes.io/last-applied-configuration": {}
+                                      }
+                                  }
+                              },
+                              "manager": "kubectl-last-applied",
+                              "operation": "Apply"
+                          },
+                          {
+                              "apiVersion": "apps/v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:spec": {
+                                      "f:selector": {},
+                                      "f:template": {
+                                          "f:metadata": {
+                                              "f:labels": {
+                                                  "f:app.kubernetes.io/name": {}
+                                              }
+                                          },
+                                          "f:spec": {
+                                              "f:containers": {
+                                                  "k:{\"name\":\"web\"}": {
+                                                      ".": {},
+                                                      "f:env": {
+                                                          "k:{\"name\":\"BANNER\"}": {
+                                                              ".": {},
+                                                              "f:name": {},
+                                                              "f:value": {}
+                                                          },
+                                                          "k:{\"name\":\"GREETING\"}": {
+                                                              ".": {},
+                                                              "f:name": {},
+                                                              "f:valueFrom": {
+                                                                  "f:configMapKeyRef": {}
+                                                              }
+                                                          },
+                                                          "k:{\"name\":\"PASSWORD\"}": {
+                                                              ".": {},
+                                                              "f:name": {},
+                                                              "f:valueFrom": {
+                                                                  "f:secretKeyRef": {}
+                                                              }
+                                                          }
+                                                      },
+                                                      "f:image": {},
+                                                      "f:name": {},
+                                                      "f:ports": {
+                                                          "k:{\"containerPort\":80,\"protocol\":\"TCP\"}": {
+                                                              ".": {},
+                                                              "f:containerPort": {},
+                                                              "f:name": {}
+                                                          }
+                                                      },
+                                                      "f:resources": {
+                                                          "f:requests": {
+                                                              "f:cpu": {},
+                                                              "f:memory": {}
+                                                          }
+                                                      }
+                                                  }
+                                              }
+                                          }
+                                      }
+                                  }
+                              },
+                              "manager": "kubectl",
+                              "operation": "Apply",
+                              "time": "<time-step-5>"
+                          },
+                          {
+                              "apiVersion": "apps/v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          "f:deployment.kubernetes.io/revision": {}
+                                      }
+                                  },
+                                  "f:status": {
+                                      "f:conditions": {
+                                          ".": {},
+                                          "k:{\"type\":\"Available\"}": {
+                                              ".": {},
+                                              "f:lastTransitionTime": {},
+                                              "f:lastUpdateTime": {},
+                                              "f:message": {},
+                                              "f:reason": {},
+                                              "f:status": {},
+                                              "f:type": {}
+                                          },
+                                          "k:{\"type\":\"Progressing\"}": {
+                                              ".": {},
+                                              "f:lastTransitionTime": {},
+                                              "f:lastUpdateTime": {},
+                                              "f:message": {},
+                                              "f:reason": {},
+                                              "f:status": {},
+                                              "f:type": {}
+                                          }
+                                      },
+                                      "f:observedGeneration": {},
+                                      "f:replicas": {},
+                                      "f:unavailableReplicas": {},
+                                      "f:updatedReplicas": {}
+                                  }
+                              },
+                              "manager": "kube-controller-manager",
+                              "operation": "Update",
+                              "subresource": "status",
+                              "time": "<time-step-5>"
+                          }
+                      ],
+                      "name": "web",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-9>",
+                      "uid": "<uid-1>"
+                  },
+                  "spec": {
+                      "progressDeadlineSeconds": 600,
+                      "replicas": 1,
+                      "revisionHistoryLimit": 10,
+                      "selector": {
+                          "matchLabels": {
+                              "app.kubernetes.io/name": "web"
+                          }
+                      },
+                      "strategy": {
+                          "rollingUpdate": {
+                              "maxSurge": "25%",
+                              "maxUnavailable": "25%"
+                          },
+                          "type": "RollingUpdate"
+                      },
+                      "template": {
+                          "metadata": {
+                              "labels": {
+                                  "app.kubernetes.io/name": "web"
+                              }
+                          },
+                          "spec": {
+                              "containers": [
+                                  {
+                                      "env": [
+                                          {
+                                              "name": "GREETING",
+                                              "valueFrom": {
+                                                  "configMapKeyRef": {
+                                                      "key": "greeting",
+                                                      "name": "settings"
+                                                  }
+                                              }
+                                          },
+                                          {
+                                              "name": "BANNER",
+                                              "value": "CANARY-web-banner"
+                                          },
+                                          {
+                                              "name": "PASSWORD",
+                                              "valueFrom": {
+                                                  "secretKeyRef": {
+                                                      "key": "password",
+                                                      "name": "credentials"
+                                                  }
+                                              }
+                                          }
+                                      ],
+                                      "image": "docker.io/library/nginx:1.29.1",
+                                      "imagePullPolicy": "IfNotPresent",
+                                      "name": "web",
+                                      "ports": [
+                                          {
+                                              "containerPort": 80,
+                                              "name": "http",
+                                              "protocol": "TCP"
+                                          }
+                                      ],
+                                      "resources": {
+                                          "requests": {
+                                              "cpu": "50m",
+                                              "memory": "64Mi"
+                                          }
+                                      },
+                                      "terminationMessagePath": "/dev/termination-log",
+                                      "terminationMessagePolicy": "File"
+                                  }
+                              ],
+                              "dnsPolicy": "ClusterFirst",
+                              "restartPolicy": "Always",
+                              "schedulerName": "default-scheduler",
+                              "securityContext": {},
+                              "terminationGracePeriodSeconds": 30
+                          }
+                      }
+                  },
+                  "status": {
+                      "conditions": [
+                          {
+                              "lastTransitionTime": "<time-step-1>",
+                              "lastUpdateTime": "<time-step-1>",
+                              "message": "Deployment does not have minimum availability.",
+                              "reason": "MinimumReplicasUnavailable",
+                              "status": "False",
+                              "type": "Available"
+                          },
+                          {
+                              "lastTransitionTime": "<time-step-1>",
+                              "lastUpdateTime": "<time-step-1>",
+                              "message": "ReplicaSet \"web-5b55b864c7\" is progressing.",
+                              "reason": "ReplicaSetUpdated",
+                              "status": "True",
+                              "type": "Progressing"
+                          }
+                      ],
+                      "observedGeneration": 3,
+                      "replicas": 1,
+                      "unavailableReplicas": 1,
+                      "updatedReplicas": 1
+                  }
+              },
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "ca.crt": "<certificate-1>"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "annotations": {
+                          "kubernetes.io/description": "Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."
+                      },
+                      "creationTimestamp": "<time-step-0>",
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:data": {
+                                      ".": {},
+                                      "f:ca.crt": {}
+                                  },
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          ".": {},
+                                          "f:kubernetes.io/description": {}
+                                      }
+                                  }
+                              },
+                              "manager": "kube-controller-manager",
+                              "operation": "Update",
+                              "time": "<time-step-0>"
+                          }
+                      ],
+                      "name": "kube-root-ca.crt",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-5>",
+                      "uid": "<uid-5>"
+                  }
+              }
+          ],
+          "kind": "List",
+          "metadata": {
+              "resourceVersion": ""
+          }
+      }

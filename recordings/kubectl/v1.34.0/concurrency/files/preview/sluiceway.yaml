@@ -1,6 +1,0 @@
-stacks:
-- path: many
-  tool: kubectl
-  options:
-    namespace: shop
-    concurrency: 8

@@ -1,6 +1,0 @@
-stacks:
-- path: app
-  tool: kubectl
-  options:
-    namespace: shop
-    forceConflicts: true

@@ -1,2 +1,0 @@
-namePrefix: never-
-resources: [install.yaml]

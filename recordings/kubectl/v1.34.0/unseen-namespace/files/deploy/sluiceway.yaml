@@ -1,3 +1,0 @@
-stacks:
-- path: platform
-  tool: kubectl

@@ -1,5 +1,0 @@
-stacks:
-- path: app
-  tool: kubectl
-  options:
-    namespace: shop

@@ -1,5 +1,0 @@
-stacks:
-- path: tools
-  tool: kubectl
-  options:
-    namespace: shop

@@ -1,0 +1,1282 @@
+format: 2
+scenario: own-kind
+description: A set defines a kind and has an object of it. Then the definition gets a field, which the object uses.
+repository: octo-org/shop
+cluster: local
+versions: {kubectl: v1.37.1, server: v1.37.2}
+digest: sha256:18df935a5635543b2cb8c33907bb9c8863cd463513025d4e4e78c0ad600911be
+steps:
+- deploy: deploy
+  files:
+    app/credentials.yaml: |
+      apiVersion: v1
+      kind: Secret
+      metadata:
+        name: credentials
+      type: Opaque
+      data:
+        # CANARY-credentials-password and CANARY-credentials-token
+        password: Q0FOQVJZLWNyZWRlbnRpYWxzLXBhc3N3b3Jk
+        token: Q0FOQVJZLWNyZWRlbnRpYWxzLXRva2Vu
+    app/service.json: |
+      {
+        "apiVersion": "v1",
+        "kind": "Service",
+        "metadata": {
+          "name": "web",
+          "labels": {"app.kubernetes.io/name": "web"},
+          "annotations": {"example.com/note": "CANARY-service-note"}
+        },
+        "spec": {
+          "selector": {"app.kubernetes.io/name": "web"},
+          "ports": [{"name": "http", "port": 80, "targetPort": "http"}]
+        }
+      }
+    app/settings.yaml: |
+      apiVersion: v1
+      kind: ConfigMap
+      metadata:
+        name: settings
+      data:
+        greeting: hello from CANARY-settings-greeting
+        log-level: info
+        page.html: |
+          <h1>CANARY-settings-page</h1>
+          <p>A value of several lines.</p>
+    app/web.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: web
+        labels:
+          app.kubernetes.io/name: web
+      spec:
+        replicas: 2
+        selector:
+          matchLabels:
+            app.kubernetes.io/name: web
+        template:
+          metadata:
+            labels:
+              app.kubernetes.io/name: web
+          spec:
+            containers:
+              - name: web
+                image: docker.io/library/nginx:1.29.1
+                ports:
+                  - name: http
+                    containerPort: 80
+                env:
+                  - name: GREETING
+                    valueFrom:
+                      configMapKeyRef:
+                        name: settings
+                        key: greeting
+                  - name: BANNER
+                    value: CANARY-web-banner
+                  - name: PASSWORD
+                    valueFrom:
+                      secretKeyRef:
+                        name: credentials
+                        key: password
+                resources:
+                  requests:
+                    cpu: 50m
+                    memory: 64Mi
+    platform/gear.yaml: |
+      apiVersion: example.com/v1
+      kind: Gear
+      metadata: {name: first}
+      spec: {colour: CANARY-colour}
+    platform/kind.yaml: |
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: gears.example.com}
+      spec:
+        group: example.com
+        scope: Namespaced
+        names: {kind: Gear, plural: gears}
+        versions:
+          - name: v1
+            served: true
+            storage: true
+            schema:
+              openAPIV3Schema:
+                type: object
+                properties:
+                  spec: {type: object, properties: {colour: {type: string}}}
+    sluiceway.yaml: |
+      stacks:
+      - path: platform
+        tool: kubectl
+        options:
+          namespace: shop
+    tools/deployment.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: clock
+      spec:
+        replicas: 1
+        selector:
+          matchLabels:
+            app: clock
+        template:
+          metadata:
+            labels:
+              app: clock
+          spec:
+            containers:
+              - name: clock
+                image: docker.io/library/busybox
+                command: ["sh", "-c", "while true; do date; sleep 60; done"]
+                env:
+                  - name: BANNER
+                    value: CANARY-clock-banner
+                ports:
+                  - name: http
+                    containerPort: 8080
+    tools/kustomization.yaml: |
+      apiVersion: kustomize.config.k8s.io/v1beta1
+      kind: Kustomization
+      namePrefix: shop-
+      labels:
+        - pairs:
+            app.kubernetes.io/part-of: shop
+      images:
+        - name: docker.io/library/busybox
+          newTag: 1.37.0
+      resources:
+        - deployment.yaml
+        - service.yaml
+    tools/service.yaml: |
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: clock
+      spec:
+        selector:
+          app: clock
+        ports:
+          - name: http
+            port: 80
+            targetPort: http
+  commands:
+  - run: kubectl version --client --output=json
+    env: {KUBERC: 'off'}
+    stdout: &version |
+      {
+        "clientVersion": {
+          "major": "1",
+          "minor": "37",
+          "gitVersion": "v1.37.1",
+          "gitCommit": "f78e722310e50bcaca9276be22276d9e91d91308",
+          "gitTreeState": "clean",
+          "buildDate": "2026-09-23T17:10:04Z",
+          "goVersion": "go1.26.8",
+          "compiler": "gc",
+          "platform": "linux/amd64"
+        },
+        "kustomizeVersion": "v5.8.1"
+      }
+  - run: kubectl diff --server-side --namespace=shop -f <set>
+    in: <root>/platform
+    env: {KUBECTL_EXTERNAL_DIFF: diff -N -U1000000, KUBERC: 'off', TMPDIR: <tmp>}
+    exit: 2
+    stderr: &diff |
+      error: resource mapping not found for name: "first" namespace: "" from "<set>": no matches for kind "Gear" in version "example.com/v1"
+      ensure CRDs are installed first
+  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <set> -f <tmp>/key.yaml
+    in: <root>/platform
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    exit: 1
+    stdout: &get |
+      {
+          "apiVersion": "v1",
+          "items": [
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "ca.crt": "<certificate-1>"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "annotations": {
+                          "kubernetes.io/description": "Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."
+                      },
+                      "creationTimestamp": "<time-step-0>",
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:data": {
+                                      ".": {},
+                                      "f:ca.crt": {}
+                                  },
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          ".": {},
+                                          "f:kubernetes.io/description": {}
+                                      }
+                                  }
+                              },
+                              "manager": "kube-controller-manager",
+                              "operation": "Update",
+                              "time": "<time-step-0>"
+                          }
+                      ],
+                      "name": "kube-root-ca.crt",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-1>",
+                      "uid": "<uid-1>"
+                  }
+              }
+          ],
+          "kind": "List",
+          "metadata": {
+              "resourceVersion": ""
+          }
+      }
+    stderr: *diff
+  - run: kubectl create --dry-run=client --validate=false --namespace=shop --output=json -f <tmp>/alone.yaml
+    in: <root>/platform
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: &create |
+      {
+          "apiVersion": "v1",
+          "kind": "ConfigMap",
+          "metadata": {
+              "name": "kube-root-ca.crt",
+              "namespace": "shop"
+          }
+      }
+  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <tmp>/alone.yaml
+    in: <root>/platform
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <tmp>/alone.yaml
+    in: <root>/platform
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: |
+      {
+          "apiVersion": "v1",
+          "kind": "Namespace",
+          "metadata": {
+              "creationTimestamp": "<time-step-0>",
+              "labels": {
+                  "kubernetes.io/metadata.name": "shop"
+              },
+              "managedFields": [
+                  {
+                      "apiVersion": "v1",
+                      "fieldsType": "FieldsV1",
+                      "fieldsV1": {
+                          "f:metadata": {
+                              "f:labels": {
+                                  ".": {},
+                                  "f:kubernetes.io/metadata.name": {}
+                              }
+                          }
+                      },
+                      "manager": "unknown",
+                      "operation": "Update",
+                      "time": "<time-step-0>"
+                  }
+              ],
+              "name": "shop",
+              "resourceVersion": "<resource-version-2>",
+              "uid": "<uid-2>"
+          },
+          "spec": {
+              "finalizers": [
+                  "kubernetes"
+              ]
+          },
+          "status": {
+              "phase": "Active"
+          }
+      }
+  - run: kubectl diff --server-side --namespace=shop -f <tmp>/part.yaml
+    in: <root>/platform
+    env: {KUBECTL_EXTERNAL_DIFF: diff -N -U1000000, KUBERC: 'off', TMPDIR: <tmp>}
+    exit: 1
+    stdout: |
+      diff -N -U1000000 <tmp>/LIVE-1/apiextensions.k8s.io.v1.CustomResourceDefinition..gears.example.com <tmp>/MERGED-2/apiextensions.k8s.io.v1.CustomResourceDefinition..gears.example.com
+      --- <tmp>/LIVE-1/apiextensions.k8s.io.v1.CustomResourceDefinition..gears.example.com
+      +++ <tmp>/MERGED-2/apiextensions.k8s.io.v1.CustomResourceDefinition..gears.example.com
+      @@ -0,0 +1,37 @@
+      +apiVersion: apiextensions.k8s.io/v1
+      +kind: CustomResourceDefinition
+      +metadata:
+      +  creationTimestamp: "<time-step-3>"
+      +  generation: 1
+      +  name: gears.example.com
+      +  uid: <uid-3>
+      +spec:
+      +  conversion:
+      +    strategy: None
+      +  group: example.com
+      +  names:
+      +    kind: Gear
+      +    listKind: GearList
+      +    plural: gears
+      +    singular: gear
+      +  scope: Namespaced
+      +  versions:
+      +  - name: v1
+      +    schema:
+      +      openAPIV3Schema:
+      +        properties:
+      +          spec:
+      +            properties:
+      +              colour:
+      +                type: string
+      +            type: object
+      +        type: object
+      +    served: true
+      +    storage: true
+      +status:
+      +  acceptedNames:
+      +    kind: ""
+      +    plural: ""
+      +  conditions: null
+      +  storedVersions:
+      +  - v1
+  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <tmp>/part.yaml -f <tmp>/key.yaml
+    in: <root>/platform
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: *get
+  - run: kubectl apply --server-side --namespace=shop -f <tmp>/part.yaml
+    in: <root>/platform
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: &apply |
+      customresourcedefinition.apiextensions.k8s.io/gears.example.com serverside-applied
+  - run: kubectl diff --server-side --namespace=shop -f <tmp>/part.yaml
+    in: <root>/platform
+    env: {KUBECTL_EXTERNAL_DIFF: diff -N -U1000000, KUBERC: 'off', TMPDIR: <tmp>}
+    exit: 1
+    stdout: |
+      diff -N -U1000000 <tmp>/LIVE-3/example.com.v1.Gear.shop.first <tmp>/MERGED-4/example.com.v1.Gear.shop.first
+      --- <tmp>/LIVE-3/example.com.v1.Gear.shop.first
+      +++ <tmp>/MERGED-4/example.com.v1.Gear.shop.first
+      @@ -0,0 +1,10 @@
+      +apiVersion: example.com/v1
+      +kind: Gear
+      +metadata:
+      +  creationTimestamp: "<time-step-3>"
+      +  generation: 1
+      +  name: first
+      +  namespace: shop
+      +  uid: <uid-4>
+      +spec:
+      +  colour: CANARY-colour
+  - run: kubectl apply --server-side --namespace=shop -f <tmp>/part.yaml
+    in: <root>/platform
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: &apply-2 |
+      gear.example.com/first serverside-applied
+- deploy: upgrade
+  files:
+    platform/gear.yaml: |
+      apiVersion: example.com/v1
+      kind: Gear
+      metadata: {name: first}
+      spec: {size: CANARY-size}
+    platform/kind.yaml: |
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: gears.example.com}
+      spec:
+        group: example.com
+        scope: Namespaced
+        names: {kind: Gear, plural: gears}
+        versions:
+          - name: v1
+            served: true
+            storage: true
+            schema:
+              openAPIV3Schema:
+                type: object
+                properties:
+                  spec: {type: object, properties: {size: {type: string}, colour: {type: string}}}
+  commands:
+  - run: kubectl version --client --output=json
+    env: {KUBERC: 'off'}
+    stdout: *version
+  - run: kubectl diff --server-side --namespace=shop -f <set>
+    in: <root>/platform
+    env: {KUBECTL_EXTERNAL_DIFF: diff -N -U1000000, KUBERC: 'off', TMPDIR: <tmp>}
+    exit: 2
+    stderr: |
+      Error from server: failed to create typed patch object (shop/first; example.com/v1, Kind=Gear): .spec.size: field not declared in schema
+  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <set> -f <tmp>/key.yaml
+    in: <root>/platform
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: |
+      {
+          "apiVersion": "v1",
+          "items": [
+              {
+                  "apiVersion": "example.com/v1",
+                  "kind": "Gear",
+                  "metadata": {
+                      "creationTimestamp": "<time-step-3>",
+                      "generation": 1,
+                      "managedFields": [
+                          {
+                              "apiVersion": "example.com/v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:spec": {
+                                      "f:colour": {}
+                                  }
+                              },
+                              "manager": "kubectl",
+                              "operation": "Apply",
+                              "time": "<time-step-3>"
+                          }
+                      ],
+                      "name": "first",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-3>",
+                      "uid": "<uid-5>"
+                  },
+                  "spec": {
+                      "colour": "CANARY-colour"
+                  }
+              },
+              {
+                  "apiVersion": "apiextensions.k8s.io/v1",
+                  "kind": "CustomResourceDefinition",
+                  "metadata": {
+                      "creationTimestamp": "<time-step-3>",
+                      "generation": 1,
+                      "managedFields": [
+                          {
+                              "apiVersion": "apiextensions.k8s.io/v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:spec": {
+                                      "f:group": {},
+                                      "f:names": {
+                                          "f:kind": {},
+                                          "f:plural": {}
+                                      },
+                                      "f:scope": {},
+                                      "f:versions": {}
+                                  }
+                              },
+                              "manager": "kubectl",
+                              "operation": "Apply",
+                              "time": "<time-step-3>"
+                          },
+                          {
+                              "apiVersion": "apiextensions.k8s.io/v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:status": {
+                                      "f:acceptedNames": {
+                                          "f:kind": {},
+                                          "f:listKind": {},
+                                          "f:plural": {},
+                                          "f:singular": {}
+                                      },
+                                      "f:conditions": {
+                                          "k:{\"type\":\"Established\"}": {
+                                              ".": {},
+                                              "f:lastTransitionTime": {},
+                                              "f:message": {},
+                                              "f:reason": {},
+                                              "f:status": {},
+                                              "f:type": {}
+                                          },
+                                          "k:{\"type\":\"NamesAccepted\"}": {
+                                              ".": {},
+                                              "f:lastTransitionTime": {},
+                                              "f:message": {},
+                                              "f:reason": {},
+                                              "f:status": {},
+                                              "f:type": {}
+                                          }
+                                      }
+                                  }
+                              },
+                              "manager": "kube-apiserver",
+                              "operation": "Update",
+                              "subresource": "status",
+                              "time": "<time-step-3>"
+                          }
+                      ],
+                      "name": "gears.example.com",
+                      "resourceVersion": "<resource-version-4>",
+                      "uid": "<uid-6>"
+                  },
+                  "spec": {
+                      "conversion": {
+                          "strategy": "None"
+                      },
+                      "group": "example.com",
+                      "names": {
+                          "kind": "Gear",
+                          "listKind": "GearList",
+                          "plural": "gears",
+                          "singular": "gear"
+                      },
+                      "scope": "Namespaced",
+                      "versions": [
+                          {
+                              "name": "v1",
+                              "schema": {
+                                  "openAPIV3Schema": {
+                                      "properties": {
+                                          "spec": {
+                                              "properties": {
+                                                  "colour": {
+                                                      "type": "string"
+                                                  }
+                                              },
+                                              "type": "object"
+                                          }
+                                      },
+                                      "type": "object"
+                                  }
+                              },
+                              "served": true,
+                              "storage": true
+                          }
+                      ]
+                  },
+                  "status": {
+                      "acceptedNames": {
+                          "kind": "Gear",
+                          "listKind": "GearList",
+                          "plural": "gears",
+                          "singular": "gear"
+                      },
+                      "conditions": [
+                          {
+                              "lastTransitionTime": "<time-step-3>",
+                              "message": "no conflicts found",
+                              "reason": "NoConflicts",
+                              "status": "True",
+                              "type": "NamesAccepted"
+                          },
+                          {
+                              "lastTransitionTime": "<time-step-3>",
+                              "message": "the initial names have been accepted",
+                              "reason": "InitialNamesAccepted",
+                              "status": "True",
+                              "type": "Established"
+                          }
+                      ],
+                      "storedVersions": [
+                          "v1"
+                      ]
+                  }
+              },
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "ca.crt": "<certificate-1>"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "annotations": {
+                          "kubernetes.io/description": "Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."
+                      },
+                      "creationTimestamp": "<time-step-0>",
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:data": {
+                                      ".": {},
+                                      "f:ca.crt": {}
+                                  },
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          ".": {},
+                                          "f:kubernetes.io/description": {}
+                                      }
+                                  }
+                              },
+                              "manager": "kube-controller-manager",
+                              "operation": "Update",
+                              "time": "<time-step-0>"
+                          }
+                      ],
+                      "name": "kube-root-ca.crt",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-1>",
+                      "uid": "<uid-1>"
+                  }
+              }
+          ],
+          "kind": "List",
+          "metadata": {
+              "resourceVersion": ""
+          }
+      }
+  - run: kubectl create --dry-run=client --validate=false --namespace=shop --output=json -f <tmp>/alone.yaml
+    in: <root>/platform
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: *create
+  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <tmp>/alone.yaml
+    in: <root>/platform
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: |
+      {
+          "apiVersion": "apiextensions.k8s.io/v1",
+          "kind": "CustomResourceDefinition",
+          "metadata": {
+              "creationTimestamp": "<time-step-3>",
+              "generation": 1,
+              "managedFields": [
+                  {
+                      "apiVersion": "apiextensions.k8s.io/v1",
+                      "fieldsType": "FieldsV1",
+                      "fieldsV1": {
+                          "f:spec": {
+                              "f:group": {},
+                              "f:names": {
+                                  "f:kind": {},
+                                  "f:plural": {}
+                              },
+                              "f:scope": {},
+                              "f:versions": {}
+                          }
+                      },
+                      "manager": "kubectl",
+                      "operation": "Apply",
+                      "time": "<time-step-3>"
+                  },
+                  {
+                      "apiVersion": "apiextensions.k8s.io/v1",
+                      "fieldsType": "FieldsV1",
+                      "fieldsV1": {
+                          "f:status": {
+                              "f:acceptedNames": {
+                                  "f:kind": {},
+                                  "f:listKind": {},
+                                  "f:plural": {},
+                                  "f:singular": {}
+                              },
+                              "f:conditions": {
+                                  "k:{\"type\":\"Established\"}": {
+                                      ".": {},
+                                      "f:lastTransitionTime": {},
+                                      "f:message": {},
+                                      "f:reason": {},
+                                      "f:status": {},
+                                      "f:type": {}
+                                  },
+                                  "k:{\"type\":\"NamesAccepted\"}": {
+                                      ".": {},
+                                      "f:lastTransitionTime": {},
+                                      "f:message": {},
+                                      "f:reason": {},
+                                      "f:status": {},
+                                      "f:type": {}
+                                  }
+                              }
+                          }
+                      },
+                      "manager": "kube-apiserver",
+                      "operation": "Update",
+                      "subresource": "status",
+                      "time": "<time-step-3>"
+                  }
+              ],
+              "name": "gears.example.com",
+              "resourceVersion": "<resource-version-4>",
+              "uid": "<uid-6>"
+          },
+          "spec": {
+              "conversion": {
+                  "strategy": "None"
+              },
+              "group": "example.com",
+              "names": {
+                  "kind": "Gear",
+                  "listKind": "GearList",
+                  "plural": "gears",
+                  "singular": "gear"
+              },
+              "scope": "Namespaced",
+              "versions": [
+                  {
+                      "name": "v1",
+                      "schema": {
+                          "openAPIV3Schema": {
+                              "properties": {
+                                  "spec": {
+                                      "properties": {
+                                          "colour": {
+                                              "type": "string"
+                                          }
+                                      },
+                                      "type": "object"
+                                  }
+                              },
+                              "type": "object"
+                          }
+                      },
+                      "served": true,
+                      "storage": true
+                  }
+              ]
+          },
+          "status": {
+              "acceptedNames": {
+                  "kind": "Gear",
+                  "listKind": "GearList",
+                  "plural": "gears",
+                  "singular": "gear"
+              },
+              "conditions": [
+                  {
+                      "lastTransitionTime": "<time-step-3>",
+                      "message": "no conflicts found",
+                      "reason": "NoConflicts",
+                      "status": "True",
+                      "type": "NamesAccepted"
+                  },
+                  {
+                      "lastTransitionTime": "<time-step-3>",
+                      "message": "the initial names have been accepted",
+                      "reason": "InitialNamesAccepted",
+                      "status": "True",
+                      "type": "Established"
+                  }
+              ],
+              "storedVersions": [
+                  "v1"
+              ]
+          }
+      }
+  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <tmp>/alone.yaml
+    in: <root>/platform
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: |
+      {
+          "apiVersion": "example.com/v1",
+          "kind": "Gear",
+          "metadata": {
+              "creationTimestamp": "<time-step-3>",
+              "generation": 1,
+              "managedFields": [
+                  {
+                      "apiVersion": "example.com/v1",
+                      "fieldsType": "FieldsV1",
+                      "fieldsV1": {
+                          "f:spec": {
+                              "f:colour": {}
+                          }
+                      },
+                      "manager": "kubectl",
+                      "operation": "Apply",
+                      "time": "<time-step-3>"
+                  }
+              ],
+              "name": "first",
+              "namespace": "shop",
+              "resourceVersion": "<resource-version-3>",
+              "uid": "<uid-5>"
+          },
+          "spec": {
+              "colour": "CANARY-colour"
+          }
+      }
+  - run: kubectl diff --server-side --namespace=shop -f <tmp>/part.yaml
+    in: <root>/platform
+    env: {KUBECTL_EXTERNAL_DIFF: diff -N -U1000000, KUBERC: 'off', TMPDIR: <tmp>}
+    exit: 1
+    stdout: |
+      diff -N -U1000000 <tmp>/LIVE-5/apiextensions.k8s.io.v1.CustomResourceDefinition..gears.example.com <tmp>/MERGED-6/apiextensions.k8s.io.v1.CustomResourceDefinition..gears.example.com
+      --- <tmp>/LIVE-5/apiextensions.k8s.io.v1.CustomResourceDefinition..gears.example.com
+      +++ <tmp>/MERGED-6/apiextensions.k8s.io.v1.CustomResourceDefinition..gears.example.com
+      @@ -1,50 +1,52 @@
+       apiVersion: apiextensions.k8s.io/v1
+       kind: CustomResourceDefinition
+       metadata:
+         creationTimestamp: "<time-step-3>"
+      -  generation: 1
+      +  generation: 2
+         name: gears.example.com
+         resourceVersion: "<resource-version-4>"
+         uid: <uid-6>
+       spec:
+         conversion:
+           strategy: None
+         group: example.com
+         names:
+           kind: Gear
+           listKind: GearList
+           plural: gears
+           singular: gear
+         scope: Namespaced
+         versions:
+         - name: v1
+           schema:
+             openAPIV3Schema:
+               properties:
+                 spec:
+                   properties:
+                     colour:
+                       type: string
+      +              size:
+      +                type: string
+                   type: object
+               type: object
+           served: true
+           storage: true
+       status:
+         acceptedNames:
+           kind: Gear
+           listKind: GearList
+           plural: gears
+           singular: gear
+         conditions:
+         - lastTransitionTime: "<time-step-3>"
+           message: no conflicts found
+           reason: NoConflicts
+           status: "True"
+           type: NamesAccepted
+         - lastTransitionTime: "<time-step-3>"
+           message: the initial names have been accepted
+           reason: InitialNamesAccepted
+           status: "True"
+           type: Established
+         storedVersions:
+         - v1
+  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <tmp>/part.yaml -f <tmp>/key.yaml
+    in: <root>/platform
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: |
+      {
+          "apiVersion": "v1",
+          "items": [
+              {
+                  "apiVersion": "apiextensions.k8s.io/v1",
+                  "kind": "CustomResourceDefinition",
+                  "metadata": {
+                      "creationTimestamp": "<time-step-3>",
+                      "generation": 1,
+                      "managedFields": [
+                          {
+                              "apiVersion": "apiextensions.k8s.io/v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:spec": {
+                                      "f:group": {},
+                                      "f:names": {
+                                          "f:kind": {},
+                                          "f:plural": {}
+                                      },
+                                      "f:scope": {},
+                                      "f:versions": {}
+                                  }
+                              },
+                              "manager": "kubectl",
+                              "operation": "Apply",
+                              "time": "<time-step-3>"
+                          },
+                          {
+                              "apiVersion": "apiextensions.k8s.io/v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:status": {
+                                      "f:acceptedNames": {
+                                          "f:kind": {},
+                                          "f:listKind": {},
+                                          "f:plural": {},
+                                          "f:singular": {}
+                                      },
+                                      "f:conditions": {
+                                          "k:{\"type\":\"Established\"}": {
+                                              ".": {},
+                                              "f:lastTransitionTime": {},
+                                              "f:message": {},
+                                              "f:reason": {},
+                                              "f:status": {},
+                                              "f:type": {}
+                                          },
+                                          "k:{\"type\":\"NamesAccepted\"}": {
+                                              ".": {},
+                                              "f:lastTransitionTime": {},
+                                              "f:message": {},
+                                              "f:reason": {},
+                                              "f:status": {},
+                                              "f:type": {}
+                                          }
+                                      }
+                                  }
+                              },
+                              "manager": "kube-apiserver",
+                              "operation": "Update",
+                              "subresource": "status",
+                              "time": "<time-step-3>"
+                          }
+                      ],
+                      "name": "gears.example.com",
+                      "resourceVersion": "<resource-version-4>",
+                      "uid": "<uid-6>"
+                  },
+                  "spec": {
+                      "conversion": {
+                          "strategy": "None"
+                      },
+                      "group": "example.com",
+                      "names": {
+                          "kind": "Gear",
+                          "listKind": "GearList",
+                          "plural": "gears",
+                          "singular": "gear"
+                      },
+                      "scope": "Namespaced",
+                      "versions": [
+                          {
+                              "name": "v1",
+                              "schema": {
+                                  "openAPIV3Schema": {
+                                      "properties": {
+                                          "spec": {
+                                              "properties": {
+                                                  "colour": {
+                                                      "type": "string"
+                                                  }
+                                              },
+                                              "type": "object"
+                                          }
+                                      },
+                                      "type": "object"
+                                  }
+                              },
+                              "served": true,
+                              "storage": true
+                          }
+                      ]
+                  },
+                  "status": {
+                      "acceptedNames": {
+                          "kind": "Gear",
+                          "listKind": "GearList",
+                          "plural": "gears",
+                          "singular": "gear"
+                      },
+                      "conditions": [
+                          {
+                              "lastTransitionTime": "<time-step-3>",
+                              "message": "no conflicts found",
+                              "reason": "NoConflicts",
+                              "status": "True",
+                              "type": "NamesAccepted"
+                          },
+                          {
+                              "lastTransitionTime": "<time-step-3>",
+                              "message": "the initial names have been accepted",
+                              "reason": "InitialNamesAccepted",
+                              "status": "True",
+                              "type": "Established"
+                          }
+                      ],
+                      "storedVersions": [
+                          "v1"
+                      ]
+                  }
+              },
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "ca.crt": "<certificate-1>"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "annotations": {
+                          "kubernetes.io/description": "Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."
+                      },
+                      "creationTimestamp": "<time-step-0>",
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:data": {
+                                      ".": {},
+                                      "f:ca.crt": {}
+                                  },
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          ".": {},
+                                          "f:kubernetes.io/description": {}
+                                      }
+                                  }
+                              },
+                              "manager": "kube-controller-manager",
+                              "operation": "Update",
+                              "time": "<time-step-0>"
+                          }
+                      ],
+                      "name": "kube-root-ca.crt",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-1>",
+                      "uid": "<uid-1>"
+                  }
+              }
+          ],
+          "kind": "List",
+          "metadata": {
+              "resourceVersion": ""
+          }
+      }
+  - run: kubectl apply --server-side --namespace=shop -f <tmp>/part.yaml
+    in: <root>/platform
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: *apply
+  - run: kubectl diff --server-side --namespace=shop -f <tmp>/part.yaml
+    in: <root>/platform
+    env: {KUBECTL_EXTERNAL_DIFF: diff -N -U1000000, KUBERC: 'off', TMPDIR: <tmp>}
+    exit: 1
+    stdout: |
+      diff -N -U1000000 <tmp>/LIVE-7/example.com.v1.Gear.shop.first <tmp>/MERGED-8/example.com.v1.Gear.shop.first
+      --- <tmp>/LIVE-7/example.com.v1.Gear.shop.first
+      +++ <tmp>/MERGED-8/example.com.v1.Gear.shop.first
+      @@ -1,11 +1,11 @@
+       apiVersion: example.com/v1
+       kind: Gear
+       metadata:
+         creationTimestamp: "<time-step-3>"
+      -  generation: 1
+      +  generation: 2
+         name: first
+         namespace: shop
+         resourceVersion: "<resource-version-3>"
+         uid: <uid-5>
+       spec:
+      -  colour: CANARY-colour
+      +  size: CANARY-size
+  - run: kubectl apply --server-side --namespace=shop -f <tmp>/part.yaml
+    in: <root>/platform
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: *apply-2
+- preview: after
+  commands:
+  - run: kubectl version --client --output=json
+    env: {KUBERC: 'off'}
+    stdout: *version
+  - run: kubectl diff --server-side --namespace=shop -f <set>
+    in: <root>/platform
+    env: {KUBECTL_EXTERNAL_DIFF: diff -N -U1000000, KUBERC: 'off', TMPDIR: <tmp>}
+  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <set> -f <tmp>/key.yaml
+    in: <root>/platform
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: |
+      {
+          "apiVersion": "v1",
+          "items": [
+              {
+                  "apiVersion": "example.com/v1",
+                  "kind": "Gear",
+                  "metadata": {
+                      "creationTimestamp": "<time-step-3>",
+                      "generation": 2,
+                      "managedFields": [
+                          {
+                              "apiVersion": "example.com/v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:spec": {
+                                      "f:size": {}
+                                  }
+                              },
+                              "manager": "kubectl",
+                              "operation": "Apply",
+                              "time": "<time-step-6>"
+                          }
+                      ],
+                      "name": "first",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-5>",
+                      "uid": "<uid-5>"
+                  },
+                  "spec": {
+                      "size": "CANARY-size"
+                  }
+              },
+              {
+                  "apiVersion": "apiextensions.k8s.io/v1",
+                  "kind": "CustomResourceDefinition",
+                  "metadata": {
+                      "creationTimestamp": "<time-step-3>",
+                      "generation": 2,
+                      "managedFields": [
+                          {
+                              "apiVersion": "apiextensions.k8s.io/v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:spec": {
+                                      "f:group": {},
+                                      "f:names": {
+                                          "f:kind": {},
+                                          "f:plural": {}
+                                      },
+                                      "f:scope": {},
+                                      "f:versions": {}
+                                  }
+                              },
+                              "manager": "kubectl",
+                              "operation": "Apply",
+                              "time": "<time-step-6>"
+                          },
+                          {
+                              "apiVersion": "apiextensions.k8s.io/v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:status": {
+                                      "f:acceptedNames": {
+                                          "f:kind": {},
+                                          "f:listKind": {},
+                                          "f:plural": {},
+                                          "f:singular": {}
+                                      },
+                                      "f:conditions": {
+                                          "k:{\"type\":\"Established\"}": {
+                                              ".": {},
+                                              "f:lastTransitionTime": {},
+                                              "f:message": {},
+                                              "f:reason": {},
+                                              "f:status": {},
+                                              "f:type": {}
+                                          },
+                                          "k:{\"type\":\"NamesAccepted\"}": {
+                                              ".": {},
+                                              "f:lastTransitionTime": {},
+                                              "f:message": {},
+                                              "f:reason": {},
+                                              "f:status": {},
+                                              "f:type": {}
+                                          }
+                                      }
+                                  }
+                              },
+                              "manager": "kube-apiserver",
+                              "operation": "Update",
+                              "subresource": "status",
+                              "time": "<time-step-3>"
+                          }
+                      ],
+                      "name": "gears.example.com",
+                      "resourceVersion": "<resource-version-6>",
+                      "uid": "<uid-6>"
+                  },
+                  "spec": {
+                      "conversion": {
+                          "strategy": "None"
+                      },
+                      "group": "example.com",
+                      "names": {
+                          "kind": "Gear",
+                          "listKind": "GearList",
+                          "plural": "gears",
+                          "singular": "gear"
+                      },
+                      "scope": "Namespaced",
+                      "versions": [
+                          {
+                              "name": "v1",
+                              "schema": {
+                                  "openAPIV3Schema": {
+                                      "properties": {
+                                          "spec": {
+                                              "properties": {
+                                                  "colour": {
+                                                      "type": "string"
+                                                  },
+                                                  "size": {
+                                                      "type": "string"
+                                                  }
+                                              },
+                                              "type": "object"
+                                          }
+                                      },
+                                      "type": "object"
+                                  }
+                              },
+                              "served": true,
+                              "storage": true
+                          }
+                      ]
+                  },
+                  "status": {
+                      "acceptedNames": {
+                          "kind": "Gear",
+                          "listKind": "GearList",
+                          "plural": "gears",
+                          "singular": "gear"
+                      },
+                      "conditions": [
+                          {
+                              "lastTransitionTime": "<time-step-3>",
+                              "message": "no conflicts found",
+                              "reason": "NoConflicts",
+                              "status": "True",
+                              "type": "NamesAccepted"
+                          },
+                          {
+                              "lastTransitionTime": "<time-step-3>",
+                              "message": "the initial names have been accepted",
+                              "reason": "InitialNamesAccepted",
+                              "status": "True",
+                              "type": "Established"
+                          }
+                      ],
+                      "storedVersions": [
+                          "v1"
+                      ]
+                  }
+              },
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "ca.crt": "<certificate-1>"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "annotations": {
+                          "kubernetes.io/description": "Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."
+                      },
+                      "creationTimestamp": "<time-step-0>",
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:data": {
+                                      ".": {},
+                                      "f:ca.crt": {}
+                                  },
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          ".": {},
+                                          "f:kubernetes.io/description": {}
+                                      }
+                                  }
+                              },
+                              "manager": "kube-controller-manager",
+                              "operation": "Update",
+                              "time": "<time-step-0>"
+                          }
+                      ],
+                      "name": "kube-root-ca.crt",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-1>",
+                      "uid": "<uid-1>"
+                  }
+              }
+          ],
+          "kind": "List",
+          "metadata": {
+              "resourceVersion": ""
+          }
+      }

@@ -1,4 +1,0 @@
-apiVersion: example.com/v1
-kind: Gear
-metadata: {name: first}
-spec: {size: CANARY-size}

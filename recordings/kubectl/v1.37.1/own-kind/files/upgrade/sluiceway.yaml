@@ -1,5 +1,0 @@
-stacks:
-- path: platform
-  tool: kubectl
-  options:
-    namespace: shop

@@ -1,7 +1,0 @@
-stacks:
-- path: extra/install.yaml
-  tool: kubectl
-  options:
-    namespace: shop
-    prune: true
-    allowEmpty: true

@@ -1,3 +1,0 @@
-stacks:
-- path: tools
-  tool: kubectl

@@ -1,0 +1,135 @@
+"""A recording's file: what is written is read back byte for byte, and an edit of it is noticed."""
+
+import difflib
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+import yaml
+from hypothesis import given
+from hypothesis import strategies as st
+
+from recorder.scalars import block, inline
+from recorder.writing import dump
+from sluiceway.recordings import Asked, RecordedCommand, RecordedStep, Recording, RecordingError
+from sluiceway.recordings.format import as_bytes, as_text
+from sluiceway.recordings.reading import parse
+
+FILE = Path("update.yaml")
+PIECES = [*"\n\n  \t\r\x85\xa0\u2028\ufeff\x1b\0\udcff#:-'\"\\,{}?*&!|<=~aé😀", "---", "...", "off", "null", "1"]
+texts = st.lists(st.sampled_from(PIECES), max_size=8).map("".join) | st.text()
+contents = texts.map(as_bytes) | st.binary()
+pairs = st.dictionaries(texts, texts, max_size=2)
+asked = st.builds(Asked, st.lists(texts, max_size=3).map(tuple), texts, pairs)
+commands = st.builds(RecordedCommand, asked, st.none() | st.integers(-9, 255), contents, contents)
+files = st.dictionaries(st.sampled_from(["a", "no", "ö d/#x: y", "\udcff", "<<"]), contents)
+steps = st.builds(RecordedStep, texts, st.just("preview"), st.lists(commands, max_size=3).map(tuple), files)
+
+
+def sample(printed=b" a\n-b \n+\tc\n", path=FILE):
+    version = RecordedCommand(Asked(("tool", "version"), "<root>", {"RC": "off"}), 0, b"v1")
+    diff = RecordedCommand(Asked(("tool", "diff", "a b", "<set>"), "<root>/app"), 1, printed)
+    first = RecordedStep("before", "preview", (version, diff), {"a": b"1\n", "b": b"\xff"})
+    second = RecordedStep("deploy", "deploy", (version,), {"a": b"1\n"})
+    return Recording(path, "update", "An update.", "octo-org/shop", "local", {"tool": "v1.0.0"}, (first, second))
+
+
+WRITTEN = """\
+format: 2
+scenario: update
+description: An update.
+repository: octo-org/shop
+cluster: local
+versions: {tool: v1.0.0}
+digest: sha256:f74a60490c4f6994fa8500a39e18789d97bde33bc4729c43811a9bc907d343c4
+steps:
+- preview: before
+  files:
+    a: |
+      1
+    b: !!binary |
+      /w==
+  commands:
+  - run: tool version
+    env: {RC: 'off'}
+    stdout: &version |-
+      v1
+  - run: tool diff 'a b' <set>
+    in: <root>/app
+    exit: 1
+    stdout: |2
+       a
+      -b\x20
+      +\tc
+- deploy: deploy
+  files:
+    b: null
+  commands:
+  - run: tool version
+    env: {RC: 'off'}
+    stdout: *version
+"""
+
+
+def test_a_file_holds_each_text_once_and_as_it_was_printed():
+    assert dump(sample()) == WRITTEN
+
+
+@given(contents, st.sampled_from([yaml.SafeLoader, yaml.CSafeLoader]))
+def test_any_bytes_read_back_the_same(data, loader):
+    text = as_text(data)
+    written = f"a: {block(data, 0)}\nb: {inline(text)}\nc: [{inline(text, in_braces=True)}]\nd: {block(data, 0)}\n"
+    a, b, [c], d = yaml.load(written, loader).values()  # noqa: S506
+    assert {each if isinstance(each, bytes) else each.encode() for each in (a, b, c, d)} == {data}
+
+
+@given(st.lists(steps, min_size=1, max_size=3), texts)
+def test_any_recording_reads_back_the_same(some, description):
+    recording = replace(sample(), steps=tuple(some), description=description)
+    assert parse(dump(recording).encode(), FILE) == recording
+
+
+@pytest.mark.parametrize("line", [b"plain\n", b"blank \n", b"windows\r\n", b" \x1b[31mred\x1b[0m\n"])
+def test_one_changed_line_changes_that_line_and_the_digest(line):
+    old, new = (dump(sample(line * 3 + word + line * 3)).split("\n") for word in (b"old\n", b"new\n"))
+    assert [each.split()[1][:3] for each in difflib.ndiff(old, new) if each[0] == "+"] == ["dig", "new"]
+
+
+def test_a_checkout_with_other_line_ends_is_no_edit():
+    recording = sample(b"a\r\n b\n")
+    assert parse(dump(recording).replace("\n", "\r\n").encode("utf-8-sig"), FILE) == recording
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "said"),
+    [
+        ("-b \n", "-b\n", "was edited or cut short: its steps no longer match its digest"),
+        ("exit: 1", "exit: 2", "was edited or cut short"),
+        ("      1\n", "      2\n", "was edited or cut short"),
+        ("'off'", "'on'", "was edited or cut short"),
+        ("    stdout: *version\n", "", "was edited or cut short"),
+        ("&version ", "", "is damaged: line 33 can't be read as YAML"),
+        ("steps:\n", "<<<<<<< HEAD\nsteps:\n", "is damaged: line 8 can't be read as YAML"),
+        ("digest:", "#", "is no recording, or a part of it is missing"),
+        ("format: 2", "format: 3", "is of format 3, and this Sluiceway reads formats 1 and 2"),
+    ],
+)
+def test_an_edit_is_told_in_one_sentence(old, new, said):
+    with pytest.raises(RecordingError, match=f"^update.yaml {said}.*$"):
+        parse(WRITTEN.replace(old, new).encode(), FILE)
+
+
+@pytest.mark.parametrize("name", ["../a", "/a", "a/../../b", "", "a\0", "a/" * 70 + "b"])
+def test_no_file_of_a_recording_leads_out_of_its_root(name):
+    recording = replace(sample(), steps=(RecordedStep("a", "preview", (), {name: b""}),))
+    with pytest.raises(RecordingError, match="is no recording"):
+        parse(dump(recording).encode(), FILE)
+
+
+ALIASES = "- &a0 [x]\n" + "".join(f"- &a{n + 1} [*a{n}, *a{n}]\n" for n in range(40))
+
+
+@pytest.mark.parametrize("text", ["- " * 100_000, ALIASES], ids=["deep", "aliases"])
+def test_what_is_too_much_is_refused_before_it_is_built(text):
+    with pytest.raises(RecordingError, match="at most 256 MiB, 64 levels deep"):
+        parse(text.encode(), FILE)
