@@ -1,0 +1,5 @@
+stacks:
+- path: app
+  tool: kubectl
+  options:
+    namespace: shop
