@@ -13,6 +13,7 @@ from syrupy.assertion import SnapshotAssertion
 
 from recorder import shelf
 from recorder.clusters.base import ClusterError
+from recorder.differences import check_replay
 from recorder.kube import AdminError
 from recorder.located import ScenarioError
 from recorder.plugin import DIRECTORY, WORKSHOP, ScenarioTest
@@ -20,7 +21,7 @@ from recorder.recording import Session, record
 from recorder.replaying import Replayed, replay
 from recorder.snapshots import ScenarioSnapshots
 from recorder.stage import Stage
-from recorder.take import Finished, TakeError, unkeyed
+from recorder.take import Finished, TakeError
 from recorder.tools import MissingToolError
 from recorder.versions import server_minor
 from sluiceway.processes import interrupt_all
@@ -88,8 +89,7 @@ class Workshop:
         finally:
             test.add_report_section("call", "stderr of the tools", "\n".join(self._words[test]))
         replayed = replay(test.scenario, finished.recording)
-        if unkeyed(replayed.seen) != unkeyed(finished.seen):
-            raise RecordingError(f"{place(test)}: its replay does not show what was seen while it was recorded")
+        check_replay(finished, replayed.seen)
         shelf.save(finished.recording)
         return replayed
 

@@ -11,14 +11,16 @@ from typing import Final
 
 from recorder import shelf, world
 from recorder.checking import tools_of
+from recorder.differences import difference
 from recorder.pace import Pace
 from recorder.recording_runner import RecordingRunner, Tape
+from recorder.rules.loading import UNDECLARED, rules_of
 from recorder.scenario import Ask, Outside, Publish, Scenario, ScenarioError
 from recorder.services.charts import publish
 from recorder.services.starting import open_services
 from recorder.stage import Stage, Standing
 from recorder.steps import Player, failure_of
-from recorder.take import Finished, Take, TakeError, TakenStep, UnsteadyError, finish, unkeyed
+from recorder.take import Finished, Take, TakeError, TakenStep, UnsteadyError, finish
 from recorder.timeline import Timeline
 from recorder.tools import PLUGIN
 from recorder.versions import server_minor
@@ -78,24 +80,18 @@ def record(session: Session) -> Finished:
             continue
         if shelf.holds(finished.recording):
             return finished
-        if before is not None and (before.recording, unkeyed(before.seen)) == (
-            finished.recording,
-            unkeyed(finished.seen),
-        ):
-            return finished
         if before is not None:
-            trouble = f"two takes differ in {'; '.join(_differing(before, finished))}"
+            if (found := difference(before, finished)) is None:
+                return finished
+            trouble = f"two takes differ in {found}"
+            # Without a cluster nothing races: taking again until two agree by luck would hide a missing rule.
+            if finished.rules != UNDECLARED and finished.recording.cluster == "none":
+                raise TakeError(f"{session.scenario.name} {session.version}: {trouble}")
             session.say(f"taken again: {trouble}")
         before = finished
     raise TakeError(
         f"{session.scenario.name} {session.version}: no two of {TAKES} takes in a row were alike; {trouble}"
     )
-
-
-def _differing(one: Finished, other: Finished) -> list[str]:
-    ours, theirs = dict(one.recording.printed()), dict(other.recording.printed())
-    places = [place for place in ours | theirs if ours.get(place) != theirs.get(place)]
-    return places or ["what Sluiceway showed" if one.recording == other.recording else "their commands"]
 
 
 def take(session: Session) -> Take:
@@ -119,6 +115,7 @@ class _Taking:
         self.source = directory / "source"
         self.nodes = NODES.get(self.scenario.tool, 0)
         self.tools = tools_of(self.scenario, session.version)
+        self.rules = rules_of(self.scenario.tool)
         self.standing = self._standing()
         self.timeline = Timeline(self.standing.since if self.standing else 0)
         self.steps: list[TakenStep] = []
@@ -152,6 +149,7 @@ class _Taking:
             self.timeline,
             Places(self.root, self.directory, {}),
             self.steps,
+            self.rules,
         )
 
     def _standing(self) -> Standing | None:
@@ -174,14 +172,9 @@ class _Taking:
             raise TakeError(f"{self.scenario.name}: stopped before step {number}")
         self.pace.before_step(number)
 
-    def _check_out(self) -> None:
-        """Make the root what a job finds: the files of the scenario, and nothing that a step before built there."""
-        shutil.rmtree(self.root)
-        shutil.copytree(self.source, self.root, symlinks=True)
-
     def _ask(self, ask: Ask, number: int) -> None:
         self._begin(number)
-        self._check_out()
+        world.check_out(self.source, self.root, self.rules.state_files)
         tape = Tape() if ask.recorded else None
         files = world.files(self.source)
         environment = self._environment(self.scenario.tool, self.session.version, number)
@@ -227,9 +220,11 @@ class _Taking:
     def _environment(self, tool: str, version: str, number: int) -> dict[str, str]:
         # A fresh HOME for each step, as a job on a fresh machine has: no discovery cache from a step before.
         home, temporary = self.directory / f"home-{number}", self.directory / "tmp"
-        for each in (home, temporary):
+        state = self.directory / "state"
+        for each in (home, temporary, state):
             each.mkdir(mode=0o700, exist_ok=True)
         variables = {**self.session.stage.variables(tool, version, home, temporary), **self.service_variables}
+        variables |= {name: value.replace("<state>", str(state)) for name, value in self.rules.environment.items()}
         return variables | (self.standing.cluster.environment() if self.standing else {})
 
 

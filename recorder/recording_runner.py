@@ -1,4 +1,4 @@
-"""The recording ``Runner``: runs what an adapter asks for, and keeps what the tool printed (``spec/recordings.md``)."""
+"""The recording ``Runner``: runs what an adapter asks for, and keeps what the tool printed."""
 
 import threading
 from collections.abc import Callable

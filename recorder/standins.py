@@ -1,4 +1,4 @@
-"""Stable stand-ins for what differs between two runs of the same behaviour (``spec/recordings.md``, A recording).
+"""The built-in stand-ins: for what differs between two runs of kubectl or Helm.
 
 Numbered by first appearance, so that equality within a recording is kept. A stand-in is of the kind that it replaces
 (text stays text, the number of a temporary directory a number), so that a document reads as it did.

@@ -2,15 +2,19 @@
 
 import json
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from recorder import shelf, volatile
+from recorder import shelf, volatile, world
 from recorder.recording_runner import Taken, Tape
+from recorder.rules.applying import apply, outputs, reworded
+from recorder.rules.loading import UNDECLARED
+from recorder.rules.values import Values, joined
 from recorder.scenario import Ask, Scenario
 from recorder.standins import StandIns
 from recorder.timeline import Timeline
+from sluiceway.adapters.recording import RecordingRules
 from sluiceway.processes import Outcome
 from sluiceway.recordings import Places, RecordedCommand, RecordedStep, Recording
 from sluiceway.recordings.format import as_bytes, as_text
@@ -48,6 +52,7 @@ class Take:
     timeline: Timeline
     own: Places
     steps: list[TakenStep]
+    rules: RecordingRules = UNDECLARED
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,14 +61,7 @@ class Finished:
 
     recording: Recording
     seen: Mapping[str, list[dict[str, Any]]]
-
-
-def unkeyed(seen: Mapping[str, list[dict[str, Any]]]) -> Any:
-    """Return what was seen without the hashes: they are keyed with a uid, for which a recording has a stand-in."""
-    text = json.dumps(seen)
-    for row in (row for stacks in seen.values() for row in stacks if row.get("hash")):
-        text = text.replace(row["hash"], "")
-    return json.loads(text)
+    rules: RecordingRules = UNDECLARED
 
 
 def finish(take: Take) -> Finished:
@@ -71,17 +69,24 @@ def finish(take: Take) -> Finished:
     for step in take.steps:
         for command in step.tape.commands:
             _check(step, command)
-    steps = [_recorded(take, step) for step in take.steps]
+    raw = [[_command(take, command) for command in step.tape.commands] for step in take.steps]
+    stated = _stated(take)
+    values = Values(take.rules, _texts(raw), stated)
+    declared = apply(take.rules, values, raw)
+    shown = json.dumps({step.ask.name: step.seen for step in take.steps})
+    built_in: Callable[[str], str] = str
+    if take.rules.kubernetes:
+        built_in = StandIns(take.timeline, [*_texts(declared), shown]).replace
+    steps = tuple(_recorded(step, commands, built_in) for step, commands in zip(take.steps, declared, strict=True))
+    for step, commands in zip(take.steps, raw, strict=True):
+        for trouble in _troubles(commands, values, built_in, stated):
+            raise TakeError(f"step {step.ask.name}, {trouble}")
     scenario = take.scenario
     place = shelf.place(scenario, take.versions[scenario.tool])
-    raw = Recording(
-        place, scenario.name, scenario.description, scenario.repository, take.cluster, take.versions, tuple(steps)
+    recording = Recording(
+        place, scenario.name, scenario.description, scenario.repository, take.cluster, take.versions, steps
     )
-    shown = {step.ask.name: json.dumps(step.seen) for step in take.steps}
-    stand_ins = StandIns(take.timeline, [*(as_text(text) for _, text in raw.printed()), *shown.values()])
-    recording = replace(raw, steps=tuple(_with_stand_ins(step, stand_ins) for step in steps))
-    _refuse_volatile(recording)
-    return Finished(recording, {name: json.loads(stand_ins.replace(text)) for name, text in shown.items()})
+    return Finished(recording, json.loads(built_in(shown)), take.rules)
 
 
 def _check(step: TakenStep, command: Taken) -> None:
@@ -100,27 +105,47 @@ def _printed(outcome: Outcome) -> tuple[str, str]:
     return as_text(outcome.stdout), outcome.stderr
 
 
-def _recorded(take: Take, step: TakenStep) -> RecordedStep:
-    commands = tuple(_command(take, command) for command in step.tape.commands)
-    return RecordedStep(step.ask.name, step.ask.does, commands, step.files)
-
-
 def _command(take: Take, command: Taken) -> RecordedCommand:
     assert command.outcome is not None  # noqa: S101 - finish checked it
     stdout, stderr = (as_bytes(take.own.hide(command.places.hide(text))) for text in _printed(command.outcome))
-    return RecordedCommand(command.asked, command.outcome.exit_code, stdout, stderr)
+    return RecordedCommand(reworded(command.asked, take.own.hide), command.outcome.exit_code, stdout, stderr)
 
 
-def _with_stand_ins(step: RecordedStep, stand_ins: StandIns) -> RecordedStep:
+def _texts(steps: list[list[RecordedCommand]]) -> list[str]:
+    return [text for commands in steps for command in commands for text in outputs(command).values()]
+
+
+def _stated(take: Take) -> str:
+    """Return all that the scenario states itself, also where only an arranged step saw it."""
+    scenario = take.scenario
+    trees = (world.files(scenario.home / "examples" / scenario.example), *(step.files for step in take.steps))
+    return "\n".join({repr(scenario.steps), *(as_text(data) for files in trees for data in files.values())})
+
+
+def _recorded(step: TakenStep, commands: list[RecordedCommand], built_in: Callable[[str], str]) -> RecordedStep:
     def stable(text: bytes) -> bytes:
-        return as_bytes(stand_ins.replace(as_text(text)))
+        return as_bytes(built_in(as_text(text)))
 
-    commands = (replace(each, stdout=stable(each.stdout), stderr=stable(each.stderr)) for each in step.commands)
-    return replace(step, commands=tuple(commands))
+    written = (replace(each, stdout=stable(each.stdout), stderr=stable(each.stderr)) for each in commands)
+    return RecordedStep(step.ask.name, step.ask.does, tuple(written), step.files)
 
 
-def _refuse_volatile(recording: Recording) -> None:
-    stated = as_text(b"\n".join({data for step in recording.steps for data in step.files.values()}))
-    for place, text in recording.printed():
-        for line, what in volatile.find(as_text(text), stated=stated):
-            raise TakeError(f"{place}, line {line}: {what} has no stand-in")
+def _troubles(
+    commands: list[RecordedCommand], values: Values, built_in: Callable[[str], str], stated: str
+) -> Iterator[str]:
+    """Yield where a stand-in is missing or does harm, with lines counted as the tool printed them."""
+    for number, command in enumerate(commands, 1):
+        for stream, text in outputs(command).items():
+            place = f"command {number} ({command.asked}), {stream}"
+            # What is declared is blanked, and ends as a placeholder does.
+            undeclared = built_in(joined(values.in_output(text), lambda value: re.sub(r".", ">", value.text)))
+            for offset, what in sorted(volatile.find(undeclared, stated=stated)):
+                yield (
+                    f"{place}, {volatile.position(undeclared, offset)}: {what} has no stand-in.\n"
+                    f"{volatile.DECLARE} {volatile.STAND_IN}, or one of the constants if it never changes."
+                )
+            if name := values.breaks_json(text):
+                yield (
+                    f"{place}: the stand-in {name} breaks the JSON.\nPut only the value in its pattern's group. "
+                    'For a number, give it text="0" (Fixed) or text="{n}" (Numbered).'
+                )

@@ -3,6 +3,10 @@
 import re
 from collections.abc import Iterator
 
+DECLARE = "Declare in the adapter's recording_rules():"
+STAND_IN = "a stand-in (Numbered for an id, Fixed for a time or a duration)"
+
+_KEY = re.compile(r'"[\w@-]{1,30}"(?=:)')
 _KINDS = {
     "a uid": r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}",
     "a time": r"(?<!\"buildDate\": \")\b\d{4}([-/])\d\d\1\d\d[T ]\d\d:\d\d:\d\d"
@@ -21,11 +25,18 @@ _PATTERNS = {what: re.compile(pattern) for what, pattern in _KINDS.items()}
 
 
 def find(text: str, *, stated: str = "") -> Iterator[tuple[int, str]]:
-    """Yield the line (from 1) and the kind of each volatile thing in ``text``, never the thing itself.
+    """Yield the offset and the kind of each volatile thing in ``text``, never the thing itself.
 
     What the manifests state themselves (it occurs in ``stated``) is constant.
     """
     for what, pattern in _PATTERNS.items():
         for found in pattern.finditer(text):
             if found[0] not in stated:
-                yield text.count("\n", 0, found.start()) + 1, what
+                yield found.start(), what
+
+
+def position(text: str, offset: int) -> str:
+    """Return the line of ``offset``, with the JSON key before it or else its column."""
+    lines = text[:offset].split("\n")
+    keys = _KEY.findall(lines[-1])
+    return f"line {len(lines)}, " + (f"after {keys[-1]}" if keys else f"column {len(lines[-1]) + 1}")

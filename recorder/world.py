@@ -2,6 +2,7 @@
 
 import os
 import shutil
+from collections.abc import Iterable
 from pathlib import Path
 
 import yaml
@@ -24,6 +25,22 @@ def start(scenario: Scenario, root: Path) -> None:
     if scenario.stacks:
         text = yaml.safe_dump({"stacks": list(scenario.stacks)}, sort_keys=False, allow_unicode=True)
         (root / CONFIG).write_text(text, "utf-8")
+
+
+def check_out(source: Path, root: Path, state_files: Iterable[str]) -> None:
+    """Make ``root`` what a job finds: the files of ``source``, and of what a step left there only ``state_files``."""
+    before = root.rename(root.with_name("before"))
+    shutil.copytree(source, root, symlinks=True)
+    for glob in state_files:
+        for path in before.glob(glob):
+            kept = root / path.relative_to(before)
+            kept.parent.mkdir(parents=True, exist_ok=True)
+            if path.is_dir():
+                shutil.rmtree(kept, ignore_errors=True)
+                shutil.copytree(path, kept, symlinks=True)
+            else:
+                path.replace(kept)
+    shutil.rmtree(before)
 
 
 def change(step: Edit | Write | Remove, root: Path) -> None:

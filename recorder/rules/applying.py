@@ -2,40 +2,33 @@
 
 import re
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, replace
 from itertools import chain, groupby
 from typing import Any
 
 from recorder.rules.order import runs, sort_key
 from recorder.rules.values import DISTINCT, Known, Pieces, Value, Values, joined
 from sluiceway.adapters.recording import Numbered, RecordingRules
-from sluiceway.recordings import Asked
+from sluiceway.recordings import Asked, RecordedCommand
+from sluiceway.recordings.format import as_bytes, as_text
 
 
-@dataclass(frozen=True, slots=True)
-class Printed:
-    """A command of a take, and its ``outputs`` by stream. Private paths are hidden."""
-
-    asked: Asked
-    exit_code: int | None
-    outputs: dict[str, str]
-
-
-def apply(rules: RecordingRules, values: Values, steps: Sequence[Sequence[Printed]]) -> list[list[Printed]]:
+def apply(
+    rules: RecordingRules, values: Values, steps: Sequence[Sequence[RecordedCommand]]
+) -> list[list[RecordedCommand]]:
     """Return the commands of each step as every take has them."""
     batches = [(step, batch) for step, commands in enumerate(steps) for batch in _batches(rules, values, commands)]
     key = sort_key([it for at, (_, batch) in enumerate(batches) for command in batch for it in command.messages(at)])
-    written: list[list[Printed]] = [[] for _ in steps]
+    written: list[list[RecordedCommand]] = [[] for _ in steps]
     for step, batch in batches:
         # Equal commands keep their order, which is the one that a replay answers them in.
         written[step] += [command.written(key) for command in sorted(batch, key=lambda command: key(command.line))]
     return written
 
 
-def _batches(rules: RecordingRules, values: Values, commands: Sequence[Printed]) -> Iterator[list["_Command"]]:
+def _batches(rules: RecordingRules, values: Values, commands: Sequence[RecordedCommand]) -> Iterator[list["_Command"]]:
     """Yield the commands of a step in batches. Those of one batch may change places."""
 
-    def is_unordered(command: Printed) -> bool:
+    def is_unordered(command: RecordedCommand) -> bool:
         return any(re.search(pattern, str(command.asked)) for pattern in rules.unordered_commands)
 
     earlier = Known()
@@ -50,14 +43,14 @@ def _batches(rules: RecordingRules, values: Values, commands: Sequence[Printed])
 class _Command:
     """A command whose words and messages are cut at their values."""
 
-    def __init__(self, printed: Printed, rules: RecordingRules, values: Values, earlier: Known) -> None:
-        self._printed, self._values = printed, values
-        asked = printed.asked
+    def __init__(self, command: RecordedCommand, rules: RecordingRules, values: Values, earlier: Known) -> None:
+        self._command, self._values = command, values
+        asked = command.asked
         words = (*asked.argv, asked.cwd, *asked.env.values())
         self._words = {word: values.in_argument(word, earlier) for word in words}
         self.line: Pieces = [piece for word in words for piece in (*self._words[word], " ")]
         self._runs: list[tuple[str, list[Pieces]]] = []
-        for stream, text in printed.outputs.items():
+        for stream, text in outputs(command).items():
             order = [it for it in rules.order if it.stream in (None, stream) and re.search(it.command, str(asked))]
             whole_lines = text.removesuffix("\n") + "\n"
             self._runs += [(stream, list(map(values.in_output, run))) for run in runs(whole_lines, order)]
@@ -73,15 +66,20 @@ class _Command:
         for index, (_, run) in enumerate(self._runs):
             yield from (((place, index), self.line + message) for message in run)
 
-    def written(self, key: Callable[[Pieces], Any]) -> Printed:
+    def written(self, key: Callable[[Pieces], Any]) -> RecordedCommand:
         """Return the command with its messages sorted by ``key``, and with stand-ins."""
         words = {word: joined(pieces, self._values.stand_in) for word, pieces in self._words.items()}
-        outputs = {}
-        for stream, before in self._printed.outputs.items():
+        texts = []
+        for stream, before in outputs(self._command).items():
             messages = (message for of, run in self._runs if of == stream for message in sorted(run, key=key))
             text = "".join(joined(message, self._values.stand_in) for message in messages)
-            outputs[stream] = text if before.endswith("\n") else text.removesuffix("\n")
-        return replace(self._printed, asked=reworded(self._printed.asked, words.__getitem__), outputs=outputs)
+            texts.append(as_bytes(text if before.endswith("\n") else text.removesuffix("\n")))
+        return RecordedCommand(reworded(self._command.asked, words.__getitem__), self._command.exit_code, *texts)
+
+
+def outputs(command: RecordedCommand) -> dict[str, str]:
+    """Return what ``command`` printed, by stream."""
+    return {"stdout": as_text(command.stdout), "stderr": as_text(command.stderr)}
 
 
 def reworded(asked: Asked, change: Callable[[str], str]) -> Asked:

@@ -15,7 +15,7 @@ UNDECLARED = RecordingRules(kubernetes=True)
 _LISTS: dict[str, tuple[type, ...]] = {
     "stand_ins": (Numbered, Fixed),
     "order": (AnyOrder,),
-    **dict.fromkeys(("unordered_commands", "constants", "version_arguments", "state_files"), (str,)),
+    **dict.fromkeys(("unordered_commands", "constants", "state_files"), (str,)),
 }
 
 
@@ -48,6 +48,8 @@ def _mistakes(rules: RecordingRules) -> Iterator[str]:
         yield from (f"the stand-in {rule.name} {mistake}" for mistake in _stand_in_mistakes(rule))
     if any(rule.stream not in (None, "stdout", "stderr") for rule in rules.order):
         yield 'the stream of AnyOrder must be "stdout" or "stderr"; leave it out for both'
+    if not all(isinstance(value, str) for value in rules.environment.values()):
+        yield "each value of environment must be a str"
     if any(not glob.parts or glob.is_absolute() or ".." in glob.parts for glob in map(Path, rules.state_files)):
         yield "state_files must be globs inside the repo"
 

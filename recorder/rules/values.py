@@ -1,5 +1,6 @@
 """Finds the values that an adapter declared stand-ins for, and writes the stand-ins."""
 
+import json
 import re
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -95,9 +96,26 @@ class Values:
         numbers = self._numbers[rule.name]
         return (rule.text or f"<{rule.name}-{{n}}>").format(n=numbers.setdefault(value.text, len(numbers) + 1))
 
+    def breaks_json(self, text: str) -> str | None:
+        """Return the name of a stand-in with which ``text``, or a line of it, is no longer JSON."""
+        for document in [text] if _is_json(text) else filter(_is_json, text.split("\n")):
+            pieces = self.in_output(document)
+            for rule in dict.fromkeys(piece.rule for piece in pieces if isinstance(piece, Value) and piece.rule):
+                alone = [it.text if isinstance(it, Value) and it.rule != rule else it for it in pieces]
+                if not _is_json(joined(alone, self.stand_in)):
+                    return rule.name
+        return None
+
     def _matches(self, text: str) -> Iterator[tuple[int, Value]]:
         for pattern, rule in self._patterns:
             yield from ((start, Value(text[start:end], rule)) for start, end in spans(pattern, text))
+
+
+def _is_json(text: str) -> bool:
+    try:
+        return isinstance(json.loads(text), dict | list)
+    except (ValueError, RecursionError):
+        return False
 
 
 def _cut(text: str, found: Iterable[tuple[int, Value]]) -> Pieces:

@@ -62,7 +62,6 @@ class RecordingRules:
     """Whether the stand-ins of kubectl and Helm apply too, after the declared ones."""
     program: str | None = None
     """The executable, where it has another name than the adapter."""
-    version_arguments: Sequence[str] = ("--version",)
     environment: Mapping[str, str] = field(default_factory=dict)
     """Variables for the tool. ``<state>`` in a value is a directory that lasts from step to step."""
     state_files: Sequence[str] = ()

@@ -112,9 +112,8 @@ def test_a_recording_that_is_never_the_same_is_given_up_and_says_where(
     repo.kubectl(script=counting(tmp_path, {}, f"$(/usr/bin/wc -l < {tmp_path}/count) CANARY"))
     with pytest.raises(TakeError) as error:
         record(session("  - preview: recorded\n"))
-    assert str(error.value) == (
-        f"a {VERSION}: no two of 10 takes in a row were alike; two takes differ in step preview, command 2, stderr"
-    )
+    assert error.match(r"no two of 10 takes .* differ in step preview, command 2 \(kubectl diff .*\), stderr, line 1")
+    assert "CANARY" not in str(error.value)
     assert len(stage.admin.account) == 10
 
 

@@ -9,21 +9,22 @@ import pytest
 
 from recorder.located import ScenarioError
 from recorder.rules import loading
-from recorder.rules.applying import Printed, apply
+from recorder.rules.applying import apply, outputs
 from recorder.rules.values import Values
 from sluiceway.adapters.recording import AnyOrder, Fixed, Numbered, RecordingRules
-from sluiceway.recordings import Asked
+from sluiceway.recordings import Asked, RecordedCommand
+from sluiceway.recordings.format import as_bytes
 
 STAND_INS = (Numbered("id", r"id=(\w+)"), Fixed("took", r"\b\d+ms"), Numbered("pid", r'"pid":(\d+)', "{n}"))
 
 
-def command(line: str, stdout: str = "", stderr: str = "", **env: str) -> Printed:
-    return Printed(Asked(tuple(line.split()), "<root>", env), 0, {"stdout": stdout, "stderr": stderr})
+def command(line: str, stdout: str = "", stderr: str = "", **env: str) -> RecordedCommand:
+    return RecordedCommand(Asked(tuple(line.split()), "<root>", env), 0, as_bytes(stdout), as_bytes(stderr))
 
 
-def applied(*commands: Printed, **declared: Any) -> list[Printed]:
+def applied(*commands: RecordedCommand, **declared: Any) -> list[RecordedCommand]:
     rules = RecordingRules(stand_ins=STAND_INS, constants=["limit 5ms"], **declared)
-    values = Values(rules, [text for each in commands for text in each.outputs.values()], "tenant: stated1")
+    values = Values(rules, [text for each in commands for text in outputs(each).values()], "tenant: stated1")
     return apply(rules, values, [commands])[0]
 
 
@@ -80,7 +81,7 @@ def test_equal_commands_keep_their_order() -> None:
     assert applied(first, other, second, unordered_commands=["get"]) == [other, first, second]
 
 
-def a_take(shape: Random, chance: Random) -> list[Printed]:
+def a_take(shape: Random, chance: Random) -> list[RecordedCommand]:
     """Return a take of resources that differ only by id, by their parent, and by what a later command says."""
     ids = [f"{chance.getrandbits(48):012x}" for _ in range(9)]
     made = [f"made id={each} in {chance.randrange(2)}ms\n" for each in ids]

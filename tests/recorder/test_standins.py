@@ -151,7 +151,9 @@ def test_a_document_stays_what_it_was_and_runs_of_one_behaviour_become_the_same(
     ],
 )
 def test_what_has_no_stand_in_is_found_by_line_and_kind(text: str, what: str) -> None:
-    assert list(volatile.find(f"fine\n{text}\n")) == [(2, what)]
+    ((offset, found),) = volatile.find(f"fine\n{text}\n")
+    assert found == what
+    assert volatile.position(f"fine\n{text}\n", offset).startswith("line 2, ")
     assert list(volatile.find(f"fine\n{text}\n", stated=f"a: {text}")) == []
 
 

@@ -1,14 +1,18 @@
+from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
+from typing import Any
 
 import pytest
 
+from recorder.differences import check_replay, difference
 from recorder.recording_runner import Taken, Tape
 from recorder.scenario import Ask, Scenario
 from recorder.take import Finished, Take, TakeError, TakenStep, UnsteadyError, finish
 from recorder.timeline import Timeline
+from sluiceway.adapters.recording import Fixed, Numbered, RecordingRules
 from sluiceway.processes import Outcome
-from sluiceway.recordings import Asked, Places, RecordedCommand, RecordedStep
+from sluiceway.recordings import Asked, Places, RecordedCommand, RecordedStep, RecordingError
 
 START = datetime(2026, 11, 30, 12, 30, 0, tzinfo=UTC).timestamp()
 UID = "2f1a7f0e-9d6c-4d1b-8a57-0c2a4f0e1b11"
@@ -105,10 +109,68 @@ def test_output_that_holds_a_placeholder_can_not_be_filled_in_again() -> None:
 def test_a_volatile_thing_without_stand_in_is_refused_by_place_and_kind() -> None:
     with pytest.raises(TakeError) as error:
         finish(take(command("diff", outcome=printed("fine\nopen /home/canary/.kube/config\n"))))
-    assert str(error.value) == "step preview, command 1, stdout, line 2: a path of a machine has no stand-in"
+    assert str(error.value).startswith(
+        "step preview, command 1 (kubectl diff), stdout, line 2, column 6: a path of a machine has no stand-in."
+    )
+    assert "canary" not in str(error.value)
 
 
 def test_what_the_manifests_state_is_no_volatile_thing() -> None:
     made = take(command("diff", outcome=printed("path: /home/app/\n")))
     made.steps[0].files = {"app/a.yaml": b"path: /home/app/\n"}
     assert first(finish(made)).stdout == b"path: /home/app/\n"
+
+
+def declared(made: Take, **rules: Any) -> Finished:
+    return finish(replace(made, rules=RecordingRules(**rules)))
+
+
+@pytest.mark.parametrize(
+    ("rules", "expected"),
+    [
+        ({"constants": [UID]}, UID),
+        ({"kubernetes": True}, "<uid-1>"),
+        ({"kubernetes": True, "stand_ins": [Numbered("own", UID)]}, "<own-1>"),
+        ({"stand_ins": [Numbered("own", UID, UID[:-2] + "{n:02}")]}, UID[:-2] + "01"),
+    ],
+)
+def test_declared_rules_go_before_the_built_in_ones(rules: dict[str, Any], expected: str) -> None:
+    finished = declared(take(command("up", outcome=printed(f"uid: {UID}"))), **rules)
+    assert finished.recording.steps[0].commands[0].stdout.decode() == f"uid: {expected}"
+
+
+def test_a_path_of_the_take_that_a_tool_printed_can_be_an_argument() -> None:
+    assert (
+        str(finish(take(command("/own/state/plan"))).recording.steps[0].commands[0].asked) == "kubectl <tmp>/state/plan"
+    )
+
+
+@pytest.mark.parametrize("text", ['{\n"ms": 3\n}', 'begun\n{"ms": 3}\n'])
+def test_json_must_stay_json(text: str) -> None:
+    with pytest.raises(TakeError, match="stdout: the stand-in took breaks the JSON"):
+        declared(take(command("up", outcome=printed(text))), stand_ins=[Fixed("key", "ms"), Fixed("took", "3")])
+
+
+ONE, TWO = command("up", outcome=printed('{"a":1}\n{"b":2}\n')), command("show")
+
+
+@pytest.mark.parametrize(
+    ("commands", "said"),
+    [
+        ([command("up", outcome=printed('{"a":1}\n{"b":3}\n')), TWO], 'stdout, line 2, after "b".\nDeclare'),
+        ([command("up", outcome=printed('{"b":1}\n{"a":2}\n')), TWO], "the lines come in another order"),
+        ([TWO, ONE], "unordered_commands"),
+        ([ONE, command("show", "7")], "command 2, in its arguments"),
+        ([ONE, command("show", outcome=printed(code=1))], "command 2 (kubectl show), in its exit code"),
+        ([ONE], "in the number of commands"),
+    ],
+)
+def test_two_takes_that_differ_say_where(commands: list[Taken], said: str) -> None:
+    assert said in str(difference(declared(take(ONE, TWO)), declared(take(*commands))))
+
+
+def test_ids_and_order_may_reach_the_row_but_not_change_its_state() -> None:
+    finished = declared(take(ONE, seen=[{"state": "pending", "notes": ["took 3 s", "plan 2f1a"]}]))
+    check_replay(finished, {"preview": [{"state": "pending", "notes": ["plan <id-", "took 0 s"]}]})
+    with pytest.raises(RecordingError, match=r"does not show what was seen .*step preview"):
+        check_replay(finished, {"preview": [{"state": "failed"}]})
