@@ -19,9 +19,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 
 from recorder import tools
-from recorder.clusters.base import MINORS
 from recorder.clusters.local import LocalCluster
-from tests.live.conftest import CLIENTS, HELMS
 from tests.live.faults import FAULTS, JUMPING
 from tests.live.helm_repo import HelmRepo
 from tests.live.helm_stage import HelmStage
@@ -31,6 +29,7 @@ from tests.live.repo import Repo
 from tests.live.server import Server
 from tests.live.stage import VERSION, Fault, Stage, Trial
 from tests.live.together import MEETINGS, Meeting, anew, first, first_steps
+from tests.recorded import CLIENTS, HELMS, MINORS
 
 DISK_MIB = 8
 

@@ -24,8 +24,8 @@ from sluiceway.adapters.helm.plugin.structured import read_structured
 from sluiceway.adapters.helm.session import Session
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, ProcessRunner
+from tests.recorded import HELMS
 
-HELMS = {"1.34": "3.18", "1.37": "4.3"}
 NAMESPACE = "bench"
 STACK = Stack("chart", "chart", "helm", {"release": "bench", "namespace": NAMESPACE, "chart": "./"})
 
@@ -55,7 +55,7 @@ def _runner(cluster: Mapping[str, str], minor: str) -> ProcessRunner:
 
 def environment_of(cluster: Mapping[str, str], minor: str) -> dict[str, str]:
     """Return the environment with the cluster, its helm and the plugin."""
-    helm, plugin = tools.need("helm", HELMS[minor]).path, tools.need(tools.PLUGIN, ">=3.15.11").path
+    helm, plugin = tools.need("helm", HELMS[minor]).path, tools.need(tools.PLUGIN, tools.PLUGIN_WANTED).path
     path = f"{helm.parent}{os.pathsep}{os.environ['PATH']}"
     return {**os.environ, **cluster, "PATH": path, "HELM_PLUGINS": str(plugin.parent)}
 

@@ -32,10 +32,10 @@ from leak_scenes import Helm, Kubectl, policies
 from recorder import tools
 from recorder.clusters.local import LocalCluster
 from tests.live import helm_repo
-from tests.live.conftest import CLIENTS, HELMS
 from tests.live.helm_repo import HelmRepo
 from tests.live.repo import Repo, documents
 from tests.live.server import Server
+from tests.recorded import CLIENTS, HELMS
 
 LIMIT = 180
 """Seconds that one command may take."""

@@ -20,7 +20,6 @@ from pathlib import Path
 from recorder import tools
 from recorder.clusters.local import LocalCluster
 
-WANTED = {"1.34": "1.34.0", "1.37": "1.37"}
 LIMIT = 900
 """Seconds that one command may take."""
 
@@ -39,7 +38,7 @@ class Repo:
     """A repo whose stacks go to one namespace of a cluster."""
 
     def __init__(self, cluster: LocalCluster, root: Path) -> None:
-        kubectl = tools.need("kubectl", WANTED[cluster.minor]).path
+        kubectl = tools.need("kubectl", cluster.minor).path
         path = f"{kubectl.parent}{os.pathsep}{os.environ['PATH']}"
         home = {"HOME": str(root), "PATH": path, "PYTHONPATH": str(Path(__file__).resolve().parents[1])}
         self.root = root
@@ -141,7 +140,7 @@ def main() -> None:
     """Make a cluster and play the cases that were named, or all."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("cases", nargs="*", choices=[*CASES, []])
-    parser.add_argument("--minor", choices=WANTED, default="1.34")
+    parser.add_argument("--minor", default="1.34")
     asked = parser.parse_args()
     with LocalCluster(asked.minor) as cluster:
         cluster.api.post("/api/v1/namespaces", {"metadata": {"name": "limits"}})

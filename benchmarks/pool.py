@@ -31,7 +31,7 @@ def main() -> None:
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--milliseconds", type=float, nargs="*", default=[0, 100])
     parser.add_argument("--waits", type=float, default=0.5)
-    parser.add_argument("--minor", choices=stage.WANTED, default="1.34")
+    parser.add_argument("--minor", default="1.34")
     asked = parser.parse_args()
     with stage.opened(asked.minor) as made:
         made.configure(asked.stacks)

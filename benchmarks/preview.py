@@ -25,7 +25,7 @@ def main() -> None:
     parser.add_argument("--objects", type=int, nargs="+", default=[10, 100, 1000])
     parser.add_argument("--rounds", type=int, default=5)
     parser.add_argument("--milliseconds", type=float, default=0)
-    parser.add_argument("--minor", choices=stage.WANTED, default="1.34")
+    parser.add_argument("--minor", default="1.34")
     parser.add_argument("--against", type=Path)
     asked = parser.parse_args()
     with (

@@ -16,7 +16,6 @@ from timing import Run
 from recorder import tools
 from recorder.clusters.local import LocalCluster
 
-WANTED = {"1.34": "v1.34", "1.37": "v1.37"}
 NAMESPACE = "bench"
 DIFF = ("kubectl", "diff", "--server-side", f"--namespace={NAMESPACE}")
 
@@ -76,7 +75,7 @@ class Stage:
 @contextmanager
 def opened(minor: str) -> Iterator[Stage]:
     """Make a cluster and a repo, and give both back."""
-    kubectl = tools.need("kubectl", WANTED[minor]).path
+    kubectl = tools.need("kubectl", minor).path
     with LocalCluster(minor) as cluster, TemporaryDirectory() as scratch:
         root = Path(scratch) / "repo"
         root.mkdir()

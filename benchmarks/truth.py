@@ -38,7 +38,6 @@ from sluiceway.model.stacks import Stack
 from sluiceway.model.trees import at_path, changed_paths, leaves
 from sluiceway.processes import Command, Outcome, ProcessRunner
 
-WANTED = {"1.34": "1.34.0", "1.37": "1.37"}
 HISTORIES = ("applied", "applied", "client-side", "client-side then shared", "shared", "by hand", "new", "gone")
 """How an object came to be what it is when the preview is taken; in each round as often as it stands here."""
 
@@ -93,7 +92,7 @@ def main() -> None:
     parser.add_argument("--objects", type=int, default=60)
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--first", type=int, default=0, help="the first round, to play one again")
-    parser.add_argument("--minor", choices=WANTED, default="1.34")
+    parser.add_argument("--minor", default="1.34")
     asked = parser.parse_args()
     score, begun = Score(), time.monotonic()
     with LocalCluster(asked.minor) as cluster, tempfile.TemporaryDirectory() as scratch:
@@ -306,7 +305,7 @@ def report(minor: str, score: Score, rounds: int, seconds: float) -> None:
 
 def runner(cluster: LocalCluster, home: Path) -> ProcessRunner:
     """Return a runner whose kubectl is that of the cluster's minor."""
-    kubectl = tools.need("kubectl", WANTED[cluster.minor]).path
+    kubectl = tools.need("kubectl", cluster.minor).path
     path = f"{kubectl.parent}{os.pathsep}{os.environ['PATH']}"
     environment = {**os.environ, **cluster.environment(), "PATH": path, "HOME": str(home)}
     return ProcessRunner(environment=environment, relay=lambda _line: None, shown=lambda _line: None)

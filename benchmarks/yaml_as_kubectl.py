@@ -32,7 +32,6 @@ from sluiceway.model.trees import Float, same
 from tests.adapters.kubectl import yaml_table as table
 from tests.adapters.kubectl.strategies import HOSTILE_TEXTS
 
-WANTED = {"1.34": "1.34.0", "1.37": "1.37"}
 SHOWN = 20
 FIRST = "apiVersion: example.com/v1\nkind: Asked\nmetadata: {name: first}\n"
 LIMIT = 600
@@ -273,13 +272,13 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--files", type=int, default=3000)
     parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--minor", choices=WANTED, default="1.34")
+    parser.add_argument("--minor", default="1.34")
     asked = parser.parse_args()
     with tempfile.TemporaryDirectory() as scratch:
         room = Path(scratch)
         print(f"kubectl of {asked.minor}, seed {asked.seed}")
         (room / "all").mkdir()
-        kubectl = Kubectl(tools.need("kubectl", WANTED[asked.minor]).path, room)
+        kubectl = Kubectl(tools.need("kubectl", asked.minor).path, room)
         for number in range(asked.files):
             content = Writer(f"{asked.seed}-{number}").file(f"f{number}")
             (room / "all" / f"f{number}.yaml").write_text(content, encoding="utf-8", newline="")

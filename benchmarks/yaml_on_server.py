@@ -21,7 +21,7 @@ from pathlib import Path
 from typing import Any
 
 import yaml_as_kubectl as local
-from yaml_as_kubectl import FIRST, LIMIT, SHOWN, WANTED, Tree, Writer, alike, ours
+from yaml_as_kubectl import FIRST, LIMIT, SHOWN, Tree, Writer, alike, ours
 
 from recorder import tools
 from recorder.clusters.api import wait_until
@@ -56,7 +56,7 @@ class Kubectl:
     """One kubectl and its cluster."""
 
     def __init__(self, cluster: LocalCluster, home: Path) -> None:
-        self._path = tools.need("kubectl", WANTED[cluster.minor]).path
+        self._path = tools.need("kubectl", cluster.minor).path
         self.alone = local.Kubectl(self._path, home)
         self._environment = {
             **cluster.environment(), "HOME": str(home), "TMPDIR": str(home), "PATH": os.environ["PATH"],
@@ -137,7 +137,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--files", type=int, default=500)
     parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--minor", choices=WANTED, default="1.34")
+    parser.add_argument("--minor", default="1.34")
     asked = parser.parse_args()
     with LocalCluster(asked.minor) as cluster, tempfile.TemporaryDirectory() as scratch:
         cluster.api.post("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", definition())

@@ -7,8 +7,8 @@ table of ``sluiceway.yaml``), ``shared`` and ``command preview`` (from the comma
 (what a command prints on a recording), ``problems`` (what ``check`` says of ``problems.yaml``), ``fields Row``
 (a table of one object of the JSON on stdout), ``picture NAME FOLDER``
 (a picture of a terminal or of the dashboard, which is drawn into ``docs/screens/``), ``api MODULE`` (what it makes
-public), ``file PATH`` (a file of the repo), ``messages reasons`` (all that can be said, with examples).
-``tests/test_docs.py`` holds the docs to it.
+public), ``file PATH`` (a file of the repo), ``messages reasons`` (all that can be said, with examples),
+``versions`` (those of ``scenarios/versions.yaml``). ``tests/test_docs.py`` holds the docs to it.
 """
 
 import ast
@@ -48,6 +48,8 @@ from issues import ISSUES, pictured  # noqa: E402 - a module beside this one, wh
 from messages import problems_told, reasons_told, refusals_told  # noqa: E402 - a module beside this one, whoever runs it
 from pictures import PICTURES, Lines, Picture, drawn  # noqa: E402 - a module beside this one, whoever runs it
 
+from tests.recorded import VERSIONS, minor_of, recorded  # noqa: E402 - the same
+
 SHARED_BY = 6
 """An option that so many commands have is described once."""
 
@@ -72,6 +74,7 @@ def generated(text: str) -> str:
 def _made(words: list[str]) -> str:
     kinds: dict[str, Callable[..., str]] = {
         "keys": keys,
+        "versions": versions,
         "shared": shared,
         "command": command,
         "screen": screen,
@@ -182,7 +185,7 @@ def screen(recording: str, act: str, stack: str, *options: str) -> str:
     A deploy approves whatever its fresh preview shows; the hash stands in the command that is shown.
     """
     form = Format(options[options.index("--format") + 1]) if "--format" in options else Format.TEXT
-    settings = Settings(replay=str(ROOT / "recordings" / recording), quiet=True, on_stage=True, format=form)
+    settings = Settings(replay=recorded(recording), quiet=True, on_stage=True, format=form)
     stdout = io.StringIO()
     with redirect_stderr(io.StringIO()):
         approved = _act(act, stack, settings, Output(stdout))
@@ -206,6 +209,12 @@ def _act(act: str, stack: str, settings: Settings, output: Output) -> list[str]:
     else:
         preview.run(settings, output, [stack], drift=act == "drift", exit_code=False)
     return []
+
+
+def versions() -> str:
+    """Return a table of the versions that are recorded."""
+    rows = [(tool, version, minor_of(tool, version)) for tool, listed in VERSIONS.items() for version in listed]
+    return _table(("tool", "version", "on Kubernetes"), rows)
 
 
 def file(path: str) -> str:
@@ -256,7 +265,7 @@ def pictures() -> dict[Path, str]:
 
 
 def _printed(shown: Picture) -> list[Line]:
-    settings = Settings(replay=str(ROOT / "recordings" / shown.recording), quiet=True, on_stage=True)
+    settings = Settings(replay=recorded(shown.recording), quiet=True, on_stage=True)
     lines = Lines(lambda text: _SECONDS.sub("0.4", text))
     with redirect_stderr(io.StringIO()):
         names = [shown.stack] if shown.stack else []

@@ -12,7 +12,6 @@ from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from functools import cache
 from html import escape
-from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
@@ -44,8 +43,8 @@ from sluiceway.model.rows import Row
 from sluiceway.runs.deploy import Approved, deploy_stack
 from sluiceway.runs.preview import preview_stack
 from tests.dashboard.rendering import STYLE, XHTML, rendered
+from tests.recorded import recorded
 
-RECORDINGS = Path(__file__).resolve().parents[1] / "recordings"
 URL = "https://github.com/octo-org/shop"
 """The repository of the recordings."""
 SETTINGS = Settings(URL)
@@ -57,7 +56,6 @@ ROOT = Root("4f2c9e1" + "0" * 33, RUN, AT, AT)
 TICKER = "mona"
 DEPLOYMENT = Deployment(311, AT, TICKER, RUN)
 
-KUBECTL, HELM = "kubectl/v1.37.1", "helm/v4.3.0"
 WIDTH = 720
 _FRAME = """<svg xmlns="http://www.w3.org/2000/svg" role="img" width="{width}" height="{height}" \
 viewBox="0 0 {width} {height}">
@@ -89,20 +87,20 @@ class Issue:
 
 
 def _changed() -> str:
-    return _drawn(_row(f"{HELM}/mixed:preview", "charts/web")).text()
+    return _drawn(_row("helm/mixed:preview", "charts/web")).text()
 
 
 def _held() -> str:
-    return _drawn(_row(f"{KUBECTL}/drift-changed:drift", "app", drift=True)).text()
+    return _drawn(_row("kubectl/drift-changed:drift", "app", drift=True)).text()
 
 
 def _read_only() -> str:
     settings = replace(SETTINGS, read_only=True)
-    return _body(settings, draw(_row(f"{KUBECTL}/mixed:preview", "tools"), settings, preview_url=RUN_PAGE))
+    return _body(settings, draw(_row("kubectl/mixed:preview", "tools"), settings, preview_url=RUN_PAGE))
 
 
 def _drifted() -> str:
-    return _drawn(_row(f"{HELM}/drift:drift", "charts/web", drift=True)).text()
+    return _drawn(_row("helm/drift:drift", "charts/web", drift=True)).text()
 
 
 def _deploying() -> str:
@@ -114,19 +112,19 @@ def _queued() -> str:
 
 
 def _failed() -> str:
-    return _drawn(_row(f"{KUBECTL}/immutable-field:preview", "app")).text()
+    return _drawn(_row("kubectl/immutable-field:preview", "app")).text()
 
 
 def _upkeep() -> str:
-    return _drawn(_row(f"{KUBECTL}/prune-turned-on:preview", "app")).text()
+    return _drawn(_row("kubectl/prune-turned-on:preview", "app")).text()
 
 
 def _in_sync() -> str:
-    return _drawn(_row(f"{KUBECTL}/no-changes:preview", "app")).text()
+    return _drawn(_row("kubectl/no-changes:preview", "app")).text()
 
 
 def _last_failed() -> str:
-    recording = f"{HELM}/deploy-failed:deploy"
+    recording = "helm/deploy-failed:deploy"
     reason = _deployed(recording, "charts/web").reason
     if reason is None:
         raise LookupError(f"{recording} is of a deploy that did not fail")
@@ -141,19 +139,19 @@ def _noted(row: DashboardRow) -> DashboardRow:
 
 
 def _cleared() -> str:
-    return _noted(_drawn(_row(f"{KUBECTL}/mixed:preview", "tools"))).text()
+    return _noted(_drawn(_row("kubectl/mixed:preview", "tools"))).text()
 
 
 def _whole() -> str:
     rows = (
         deploying("network", DEPLOYMENT, SETTINGS),
         queued("ingress", replace(DEPLOYMENT, behind=("network",)), SETTINGS),
-        _drawn(_row(f"{HELM}/mixed:preview", "charts/web", "shop")),
-        _drawn(_row(f"{KUBECTL}/drift-and-change:drift", "app", "stock", drift=True)).with_tick(True),
-        _drawn(_row(f"{HELM}/drift:drift", "charts/web", "mail", drift=True)),
-        _drawn(_row(f"{KUBECTL}/immutable-field:preview", "app", "search")),
-        _drawn(_row(f"{KUBECTL}/no-changes:preview", "app", "billing")),
-        _drawn(_row(f"{HELM}/no-changes:preview", "charts/web", "accounts")),
+        _drawn(_row("helm/mixed:preview", "charts/web", "shop")),
+        _drawn(_row("kubectl/drift-and-change:drift", "app", "stock", drift=True)).with_tick(True),
+        _drawn(_row("helm/drift:drift", "charts/web", "mail", drift=True)),
+        _drawn(_row("kubectl/immutable-field:preview", "app", "search")),
+        _drawn(_row("kubectl/no-changes:preview", "app", "billing")),
+        _drawn(_row("helm/no-changes:preview", "charts/web", "accounts")),
     )
     return _body(SETTINGS, *rows)
 
@@ -270,7 +268,7 @@ def _deployed(recording: str, stack: str) -> Row:
 
 @contextmanager
 def _opened(recording: str, act: str) -> Iterator[Session]:
-    settings = CommandSettings(replay=str(RECORDINGS / recording), quiet=True, on_stage=True)
+    settings = CommandSettings(replay=recorded(recording), quiet=True, on_stage=True)
     with redirect_stderr(io.StringIO()), session(settings, Output(io.StringIO()), act) as opened:
         yield opened
 

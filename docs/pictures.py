@@ -75,27 +75,27 @@ class Picture:
 
 PICTURES = {
     "mixed": Picture(
-        "kubectl/v1.37.1/named-lines:preview",
+        "kubectl/named-lines:preview",
         "preview",
         "",
         "A terminal with a preview. The row begins with a DELETE in red, then comes a line for each field that is "
         "added, changed or removed, such as the image, nginx:1.29 → 1.30; below stands the command that deploys it.",
     ),
     "drift": Picture(
-        "kubectl/v1.37.1/drift-changed:drift",
+        "kubectl/drift-changed:drift",
         "drift",
         "app",
         "A terminal with a drift check. Below the three updates that a deploy would make stands who changed the same "
         "fields in the cluster by hand: kubectl-patch, kubectl scale and kubectl-set.",
     ),
     "failed": Picture(
-        "kubectl/v1.37.1/immutable-field:preview",
+        "kubectl/immutable-field:preview",
         "preview",
         "app",
         "A terminal with a preview that failed. It says why, that a field can't be changed in place, and what to do.",
     ),
     "narrow": Picture(
-        "kubectl/v1.37.1/drift-changed:drift",
+        "kubectl/drift-changed:drift",
         "drift",
         "app",
         "The drift check in a terminal of 40 columns. Long names are folded after a dot and keep their indent.",

@@ -1,4 +1,4 @@
-"""Builds tools that are missing from their Go modules, into the asset cache (``design.md``, Tools).
+"""Builds tools that are missing from their Go modules, into the asset cache.
 
 Each is built in a module made for it alone: a module that is not the main one keeps none of its replacements, and
 Kubernetes' own point into its repository, so that its staging modules are replaced by their releases instead.
@@ -29,7 +29,7 @@ class BuildError(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Recipe:
-    """How the release ``version`` (without v) of a tool is built from ``package`` of ``module``.
+    """How the release ``version`` (without v; ``1.34`` is its newest patch) is built from ``package`` of ``module``.
 
     ``variable`` is the one that the linker sets to the version; without, the source knows it.
     """
@@ -41,45 +41,39 @@ class Recipe:
     variable: str = ""
 
 
-def _kubernetes(tool: str, version: str) -> Recipe:
-    return Recipe(tool, version, KUBERNETES, f"{KUBERNETES}/cmd/{tool}", "k8s.io/component-base/version.gitVersion")
-
-
-RECIPES: tuple[Recipe, ...] = (
-    *(_kubernetes("kubectl", version) for version in ("1.34.0", "1.37.1")),
-    *(
-        _kubernetes(tool, version)
-        for tool in ("kube-apiserver", "kube-controller-manager", "kube-scheduler")
-        for version in ("1.34.4", "1.37.2")
-    ),
+_HELPERS = (
     Recipe("etcd", "3.6.13", "go.etcd.io/etcd/server/v3", "go.etcd.io/etcd/server/v3"),
     Recipe("kwok", "0.7.0", "sigs.k8s.io/kwok", "sigs.k8s.io/kwok/cmd/kwok", "sigs.k8s.io/kwok/pkg/consts.Version"),
+    Recipe("kind", "0.33.0", "sigs.k8s.io/kind", "sigs.k8s.io/kind"),
     Recipe("crane", "0.22.1", CRANE, f"{CRANE}/cmd/crane", f"{CRANE}/cmd/crane/cmd.Version"),
 )
-"""What can be built: all that a local cluster and its kubectl take, and the registry of the live tests."""
 
 
 def recipe_for(tool: str, wanted: str) -> Recipe | None:
     """Return the recipe of a ``tool`` in the version ``wanted`` (as for ``tools.find``), None when there is none."""
-    fitting = (each for each in RECIPES if each.tool == tool and tools.satisfies(each.version, wanted))
-    return next(fitting, None)
+    if wanted and tool in ("kubectl", *tools.CONTROL_PLANE):
+        return Recipe(tool, wanted, KUBERNETES, f"{KUBERNETES}/cmd/{tool}", "k8s.io/component-base/version.gitVersion")
+    if wanted and tool == "helm":
+        module = f"helm.sh/helm/v{tools.numbers(wanted)[0]}"
+        return Recipe(tool, wanted, module, f"{module}/cmd/helm", f"{module}/internal/version.version")
+    return next((each for each in _HELPERS if each.tool == tool and tools.satisfies(each.version, wanted)), None)
 
 
 def build(recipe: Recipe, environment: Mapping[str, str] = os.environ) -> Found:
     """Build ``recipe`` into the asset cache and return it. Raises ``BuildError``; then nothing is in the cache."""
     folder = tools.cache_directory(environment) / tools.TOOLS[recipe.tool].folder
-    target = folder / f"v{recipe.version}" / recipe.tool
     folder.mkdir(parents=True, exist_ok=True)
     # Beside its target, so that what was built is moved into place in one step.
     with tempfile.TemporaryDirectory(prefix=".build-", dir=folder) as directory:
         made = Path(directory) / recipe.tool
         _Go(recipe, Path(directory), environment).build(made)
         said = tools.version_of(recipe.tool, made, environment)
-        if said != recipe.version:
+        if said is None or not tools.satisfies(said, recipe.version):
             raise BuildError(f"{recipe.tool} v{recipe.version} was built, but says it is {said or 'nothing'}")
+        target = folder / f"v{said}" / recipe.tool
         target.parent.mkdir(exist_ok=True)
         made.replace(target)
-    return Found(recipe.tool, f"v{recipe.version}", target, str(folder))
+    return Found(recipe.tool, f"v{said}", target, str(folder))
 
 
 class _Go:
@@ -99,18 +93,21 @@ class _Go:
         """Build the recipe's package to ``target``."""
         recipe = self._recipe
         self._run("mod", "init", "build.invalid/build")
+        module = json.loads(self._run("mod", "download", "-json", f"{recipe.module}@v{recipe.version}"))
         if recipe.module == KUBERNETES:
-            self._run("mod", "edit", *self._replacements())
-        self._run("get", f"{recipe.package}@v{recipe.version}")
-        flags = f"-s -w -X {recipe.variable}=v{recipe.version}" if recipe.variable else "-s -w"
+            self._run("mod", "edit", *self._replacements(module))
+        self._run("get", f"{recipe.package}@{module['Version']}")
+        flags = f"-s -w -X {recipe.variable}={module['Version']}" if recipe.variable else "-s -w"
+        if recipe.module == "helm.sh/helm/v3":
+            # As Helm's own build does. Without it, Helm 3 renders charts for Kubernetes 1.20.
+            minor = tools.numbers(self._run("list", "-m", "-f={{.Version}}", "k8s.io/client-go"))[1]
+            flags += f" -X {recipe.module}/pkg/chartutil.k8sVersionMinor={minor}"
         self._run("build", "-trimpath", f"-ldflags={flags}", "-o", str(target), recipe.package)
 
-    def _replacements(self) -> Sequence[str]:
+    def _replacements(self, module: Mapping[str, str]) -> Sequence[str]:
         """Return Kubernetes' staging modules as flags, each replaced by its release: v1.34.4 gives v0.34.4."""
-        module = f"{KUBERNETES}@v{self._recipe.version}"
-        downloaded = json.loads(self._run("mod", "download", "-json", module))
-        content = json.loads(self._run("mod", "edit", "-json", downloaded["GoMod"]))
-        release = "v0." + self._recipe.version.partition(".")[2]
+        content = json.loads(self._run("mod", "edit", "-json", module["GoMod"]))
+        release = "v0." + module["Version"].partition(".")[2]
         names = [replaced["Old"]["Path"] for replaced in content["Replace"]]
         return [f"-replace={name}={name}@{release}" for name in names]
 

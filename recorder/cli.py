@@ -5,14 +5,14 @@ import shlex
 from collections.abc import Iterator
 from contextlib import contextmanager
 from enum import StrEnum
+from pathlib import Path
 from typing import Annotated
 
 import typer
 
-from recorder import building, cli_record, tools
-from recorder.building import BuildError
+from recorder import cli_record, installing, needs, tools, versions
 from recorder.clusters import standing
-from recorder.clusters.base import MINORS, ClusterError, ClusterKind
+from recorder.clusters.base import ClusterError, ClusterKind
 from recorder.convert import convert
 from recorder.tools import Found, Missing
 
@@ -37,17 +37,22 @@ class Format(StrEnum):
 
 @app.command("tools")
 def list_tools(
+    names: Annotated[list[str] | None, typer.Argument(help="Tools, as helm or helm=4.2.0; all by default.")] = None,
     form: Annotated[Format, typer.Option("--format", help="How to print it.")] = Format.text,
+    install: Annotated[bool, typer.Option("--install", help="Get what is missing from conda-forge, or build.")] = False,
     build: Annotated[bool, typer.Option("--build", help="Build what is missing, with Go; may take an hour.")] = False,
+    home: cli_record.Home = Path(),
 ) -> None:
-    """Show which tools of which versions are found, and where."""
-    with _errors():
-        results = [(wanted, _find(name, wanted, build=build)) for name, wanted in tools.WANTED]
+    """Show the tools that scenarios/versions.yaml calls for: where each is, or the command that installs it."""
+    with cli_record.mistakes():
+        needed = needs.named(home, names) if names else needs.everything(home)
+    fine = installing.install(needed, only_build=not install, guess=bool(names)) if install or build else True
+    results = [(wanted, tools.find(name, wanted)) for name, wanted in needed]
     if form is Format.json:
-        typer.echo(json.dumps([_as_json(wanted, result) for wanted, result in results], indent=2))
-        return
-    for wanted, result in results:
-        typer.echo(_as_text(wanted, result))
+        typer.echo(json.dumps([_as_json(*result) for result in results], indent=2))
+    else:
+        typer.echo("\n".join(_as_text(*result) for result in results))
+    raise typer.Exit(0 if fine else 1)
 
 
 @cluster_app.command()
@@ -57,8 +62,9 @@ def up(
     cluster: Annotated[ClusterKind, typer.Option(help="Containers by kind, or plain local processes.")] = "local",
 ) -> None:
     """Make clusters that stand until 'down', and print how to use each."""
-    with _errors():
-        made = standing.up(cluster, minor or MINORS, nodes=nodes)
+    with _errors(), cli_record.mistakes():
+        minors = minor or versions.minors(versions.applying(Path())) or versions.minors(versions.OURS)
+        made = standing.up(cluster, minors, nodes=nodes)
     for each in made:
         typer.echo(f"# {each.context} ({each.server_version})")
         typer.echo(f"export KUBECONFIG={shlex.quote(str(each.kubeconfig))}")
@@ -83,17 +89,11 @@ def down() -> None:
             typer.echo(f"ended {each.name}")
 
 
-def _find(name: str, wanted: str, *, build: bool) -> Found | Missing:
-    result = tools.find(name, wanted)
-    recipe = building.recipe_for(name, wanted) if build and isinstance(result, Missing) else None
-    return building.build(recipe) if recipe else result
-
-
 @contextmanager
 def _errors() -> Iterator[None]:
     try:
         yield
-    except (ClusterError, BuildError) as error:
+    except ClusterError as error:
         typer.echo(f"recorder: {error}", err=True)
         raise typer.Exit(1) from None
 
@@ -108,4 +108,4 @@ def _as_json(wanted: str, result: Found | Missing) -> dict[str, object]:
     common: dict[str, object] = {"tool": result.tool, "wanted": wanted, "found": isinstance(result, Found)}
     if isinstance(result, Found):
         return {**common, "version": result.version, "path": str(result.path), "place": result.place}
-    return {**common, "looked": list(result.looked), "home": result.home}
+    return {**common, "looked": list(result.looked), "home": result.home, "command": result.command}

@@ -1,9 +1,7 @@
 """What differs in Sluiceway's own output between two versions of a tool, recording by recording."""
 
 import json
-from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from pathlib import Path
 from typing import Any
 
 from recorder import shelf
@@ -27,16 +25,14 @@ class Difference:
         return f"{self.scenario}: {self.place}: {_shown(self.one)} → {_shown(self.other)}"
 
 
-def compare(scenarios: Sequence[Path], one: str, other: str) -> Iterator[Difference]:
-    """Yield what differs between the versions ``one`` and ``other`` in each scenario file.
+def compare(scenario: Scenario, one: str, other: str) -> list[Difference]:
+    """Return what differs between the versions ``one`` and ``other`` in ``scenario``.
 
-    Raises ``RecordingError`` for a scenario that one of them has no recording of, or whose replay fails.
+    Raises ``RecordingError`` if one of them has no recording of it, or its replay fails.
     """
-    for file in scenarios:
-        scenario = Scenario.load(file)
-        before, after = (_tree(scenario, version) for version in (one, other))
-        for path in changed_paths(before, after):
-            yield Difference(scenario.name, write_path(path), _text(before, path), _text(after, path))
+    before, after = (_tree(scenario, version) for version in (one, other))
+    paths = changed_paths(before, after)
+    return [Difference(scenario.name, write_path(path), _text(before, path), _text(after, path)) for path in paths]
 
 
 def _tree(scenario: Scenario, version: str) -> dict[str, dict[str, Any]]:

@@ -5,6 +5,7 @@ import threading
 from collections.abc import Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import ExitStack
+from functools import partial
 from pathlib import Path
 from typing import Final
 
@@ -12,7 +13,7 @@ import pytest
 from syrupy.assertion import SnapshotAssertion
 
 from recorder import shelf
-from recorder.clusters.base import ClusterError
+from recorder.clusters.base import ClusterError, open_cluster
 from recorder.differences import check_replay
 from recorder.kube import AdminError
 from recorder.located import ScenarioError
@@ -134,7 +135,7 @@ class Workshop:
 
     def _open_stage(self) -> Stage:
         if self._stage is None:
-            self._stage = self._held.enter_context(Stage())
+            self._stage = self._held.enter_context(Stage(partial(open_cluster, home=self._tests[0].scenario.home)))
         return self._stage
 
     def _kind(self, test: ScenarioTest) -> str:

@@ -79,7 +79,8 @@ class Stage:
             if not directory.is_dir():
                 found = self.need(tool, version.removeprefix("v"))
                 directory.mkdir(parents=True)
-                (directory / tool).symlink_to(found.path.resolve())
+                for name in {tool, found.path.name}:  # opentofu's program is tofu
+                    (directory / name).symlink_to(found.path.resolve())
                 for helper in _HELPERS:
                     (directory / helper).symlink_to(self._helper(helper))
         return directory

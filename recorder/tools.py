@@ -1,6 +1,6 @@
 """Where tools of each version are found: the asset cache, ``KUBEBUILDER_ASSETS``, ``PATH``.
 
-A version is what the tool says when it is run, never what a folder is called (``spec/recordings.md``).
+A version is what the tool says when it is run, never what a folder is called.
 """
 
 import os
@@ -14,7 +14,8 @@ from pathlib import Path
 VERSION_SECONDS = 20.0
 """How long a tool may take to say its version, in seconds."""
 
-_VERSION = re.compile(r"\bv?(\d+\.\d+\.\d+)(?![\d.])")
+_VERSION = re.compile(r"\bv?(\d+\.\d+\.\d+)(?!\.?\d)")
+_NO_UPDATE_CHECK = {"CHECKPOINT_DISABLE": "1", "PULUMI_SKIP_UPDATE_CHECK": "1"}
 
 
 class MissingToolError(Exception):
@@ -23,9 +24,9 @@ class MissingToolError(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Tool:
-    """A tool: its folder in the asset cache, the arguments that make it say its version, and where it is had from."""
+    """A program: its folder in the asset cache, the arguments that make it say its version, and its download page."""
 
-    name: str
+    program: str
     folder: str
     arguments: tuple[str, ...]
     home: str
@@ -54,9 +55,19 @@ class Missing:
     home: str
 
     @property
+    def command(self) -> str | None:
+        """The command that installs it; None for Docker, whose engine is part of the system."""
+        if self.tool == "docker":
+            return None
+        return f"sluiceway-recorder tools --install {spelled(self.tool, self.wanted)}"
+
+    @property
     def advice(self) -> str:
-        """Where it was looked for, and where it is had from."""
-        return f"looked in {'; '.join(self.looked)}. Get it from {self.home}"
+        """Where it was looked for, and how to get it."""
+        looked = f"looked in {'; '.join(self.looked)}."
+        if self.tool not in TOOLS:
+            return f"{looked} Put it on PATH, or if conda-forge has it under that name, run: {self.command}"
+        return f"{looked} Run: {self.command}" if self.command else f"{looked} Get it from {self.home}"
 
     def __str__(self) -> str:
         name = f"{self.tool} {self.wanted}".rstrip()
@@ -74,57 +85,47 @@ PLUGIN_WANTED = ">=3.15.11"
 PLUGIN_FOLDER = "diff"
 """What the plugin's directory is called in one of ``HELM_PLUGINS``."""
 
+CONTROL_PLANE = ("kube-apiserver", "kube-controller-manager", "kube-scheduler")
+
 _PLUGIN_EXECUTABLE = Path("bin", "diff")
 
+_TOFU = Tool("tofu", "opentofu", ("version",), "https://opentofu.org/docs/intro/install/")
+
 TOOLS: dict[str, Tool] = {
-    tool.name: tool
+    tool.program: tool
     for tool in (
         Tool("kubectl", "kubectl", ("version", "--client", "--output=json"), _RELEASES),
         Tool("helm", "helm", ("version", "--short"), "https://helm.sh/docs/intro/install/"),
         Tool(PLUGIN, "helm-plugins", ("version",), "https://github.com/databus23/helm-diff#install"),
-        Tool("kube-apiserver", "kubernetes", ("--version",), _RELEASES),
-        Tool("kube-controller-manager", "kubernetes", ("--version",), _RELEASES),
-        Tool("kube-scheduler", "kubernetes", ("--version",), _RELEASES),
+        *(Tool(name, "kubernetes", ("--version",), _RELEASES) for name in CONTROL_PLANE),
         Tool("etcd", "etcd", ("--version",), "https://etcd.io/docs/latest/install/"),
         Tool("kwok", "kwok", ("--version",), "https://kwok.sigs.k8s.io/docs/user/installation/"),
-        # Asked for its engine's version: a client alone is of no use (``spec/recordings.md``).
+        # Asked for its engine's version: a client alone is of no use.
         Tool("docker", "docker", ("info", "--format={{.ServerVersion}}"), "https://docs.docker.com/engine/install/"),
         Tool("kind", "kind", ("version",), "https://kind.sigs.k8s.io/docs/user/quick-start/#installation"),
-        # The OCI registry of the live tests.
         Tool("crane", "crane", ("version",), "https://github.com/google/go-containerregistry#crane"),
+        Tool("terraform", "terraform", ("version",), "https://developer.hashicorp.com/terraform/install"),
+        _TOFU,
     )
-}
-"""Every tool that the recorder may need for the adapters that come with it, by name."""
+} | {"opentofu": _TOFU}
+"""The tools that the recorder knows, by name."""
+
+FLOORS = {PLUGIN: PLUGIN_WANTED, "etcd": ">=3.5.0", "kwok": ">=0.7.0", "kind": ">=0.33.0", "crane": ">=0.20.0"}
+"""What is wanted of the tools that help to record, whose versions ``versions.yaml`` does not list."""
 
 
-WANTED: tuple[tuple[str, str], ...] = (
-    ("kubectl", "1.34.0"),
-    ("kubectl", "1.37"),
-    ("helm", "3.18.0"),
-    ("helm", "4.3"),
-    (PLUGIN, PLUGIN_WANTED),
-    ("kube-apiserver", "1.34"),
-    ("kube-apiserver", "1.37"),
-    ("kube-controller-manager", "1.34"),
-    ("kube-controller-manager", "1.37"),
-    ("kube-scheduler", "1.34"),
-    ("kube-scheduler", "1.37"),
-    ("etcd", ">=3.5.0"),
-    ("kwok", ">=0.7.0"),
-    ("docker", ""),
-    ("kind", ">=0.33.0"),
-    ("crane", ">=0.20.0"),
-)
-"""What recording everything takes: each tool with the version wanted (``spec/recordings.md``); see ``find``."""
+def spelled(name: str, wanted: str) -> str:
+    """Return a tool as the command line takes it: ``helm=4.2.0``, or the name alone where a floor is wanted."""
+    return f"{name}={wanted}" if wanted[:1].isdigit() else name
 
 
 def find(name: str, wanted: str = "", environment: Mapping[str, str] = os.environ) -> Found | Missing:
     """Look for the tool ``name`` and return where it is, or where it was looked for.
 
     ``wanted`` is a whole version (``1.34.0``), the start of one (``1.34``: any patch of it), a floor (``>=3.15.11``)
-    or empty for any. The first place that has one wins, and in it the highest version.
+    or empty for any. The first place that has one wins: in the cache the highest version, on PATH the first.
     """
-    tool = _tool(name)
+    tool = described(name)
     looked: list[str] = []
     for place, candidates in _places(tool, environment):
         others: list[str] = []
@@ -137,9 +138,9 @@ def find(name: str, wanted: str = "", environment: Mapping[str, str] = os.enviro
     return Missing(name, wanted, tuple(looked), tool.home)
 
 
-def _tool(name: str) -> Tool:
-    """Return the tool ``name``: one that the recorder knows, or one of another package, which says ``--version``."""
-    return TOOLS.get(name) or Tool(name, name, ("--version",), "whoever makes it")
+def described(name: str) -> Tool:
+    """Return the tool ``name``: one that the recorder knows, or one of another package."""
+    return TOOLS.get(name) or Tool(name, name, (), "whoever makes it")
 
 
 def need(name: str, wanted: str = "", environment: Mapping[str, str] = os.environ) -> Found:
@@ -169,7 +170,9 @@ def version_of(name: str, path: Path, environment: Mapping[str, str] = os.enviro
     except OSError:
         return None
     key = (str(executable), status.st_mtime_ns, status.st_size)
-    version = _said.get(key) or _ask_version(executable, _tool(name).arguments, environment)
+    # A tool of another package takes one of the two usual ways to ask.
+    ways = [TOOLS[name].arguments] if name in TOOLS else [("--version",), ("version",)]
+    version = _said.get(key) or next(filter(None, (_ask_version(executable, way, environment) for way in ways)), None)
     if version is not None:
         _said[key] = version
     return version
@@ -184,13 +187,13 @@ def _ask_version(executable: Path, arguments: Sequence[str], environment: Mappin
             [str(executable), *arguments],
             stdin=subprocess.DEVNULL,
             capture_output=True,
-            env={name: value for name, value in environment.items() if name != "KUBECONFIG"},
+            env={name: value for name, value in environment.items() if name != "KUBECONFIG"} | _NO_UPDATE_CHECK,
             timeout=VERSION_SECONDS,
             check=False,
         )
     except (OSError, subprocess.TimeoutExpired):
         return None
-    match = _VERSION.search(result.stdout.decode("utf-8", "replace"))
+    match = _VERSION.search((result.stdout or result.stderr).decode("utf-8", "replace"))
     return match[1] if match and result.returncode == 0 else None
 
 
@@ -202,22 +205,22 @@ def cache_directory(environment: Mapping[str, str] = os.environ) -> Path:
 
 def _places(tool: Tool, environment: Mapping[str, str]) -> Iterator[tuple[str, list[Path]]]:
     folder = cache_directory(environment) / tool.folder
-    if tool.name == PLUGIN:
+    if tool.program == PLUGIN:
         yield "HELM_PLUGINS", _plugins(environment.get("HELM_PLUGINS", ""))
-        yield str(folder), _in_versions(folder, PLUGIN_FOLDER)
+        yield str(folder), _in_versions(folder, PLUGIN_FOLDER, PLUGIN)
         return
-    yield str(folder), _in_versions(folder, tool.name)
+    yield str(folder), _in_versions(folder, tool.program, f"bin/{tool.program}")
     assets = environment.get("KUBEBUILDER_ASSETS")
-    yield "KUBEBUILDER_ASSETS", _existing([Path(assets, tool.name)] if assets else [])
-    on_path = shutil.which(tool.name, path=environment.get("PATH", ""))
-    yield "PATH", [Path(on_path)] if on_path else []
+    yield "KUBEBUILDER_ASSETS", _existing([Path(assets, tool.program)] if assets else [])
+    on_path = (shutil.which(tool.program, path=entry) for entry in environment.get("PATH", "").split(os.pathsep))
+    yield "PATH", [Path(path).absolute() for path in dict.fromkeys(on_path) if path]
 
 
-def _in_versions(folder: Path, leaf: str) -> list[Path]:
+def _in_versions(folder: Path, *leaves: str) -> list[Path]:
     """Return ``<folder>/<version>/<leaf>`` of every version there is, with v or without, the highest first."""
     named = [path for path in folder.glob("*") if re.match(r"v?\d", path.name)]
     versions = sorted(named, key=lambda version: numbers(version.name), reverse=True)
-    return _existing(version / leaf for version in versions)
+    return _existing(version / leaf for version in versions for leaf in leaves)
 
 
 def _plugins(paths: str) -> list[Path]:

@@ -24,7 +24,7 @@ _SETTINGS = ("servers", "outside", "images", "afterwards")
 _WHOLE = r"\d+\.\d+\.\d+"
 
 
-def directory(home: Path) -> Path:
+def applying(home: Path) -> Path:
     """Return the directory of the file that applies in ``home``: its own, or else Sluiceway's."""
     return home / "scenarios" if (home / "scenarios" / FILE).is_file() else OURS
 
@@ -72,7 +72,8 @@ def server_minor(scenarios: Path, tool: str, version: str) -> str | None:
 
 def minors(scenarios: Path) -> list[str]:
     """Return the Kubernetes minors that something is recorded on, oldest first."""
-    found = {server_minor(scenarios, tool, it) for tool, listed in all_versions(scenarios).items() for it in listed}
+    listed, served = all_versions(scenarios), [OWN_SERVER, *_entries(_read(scenarios).get("servers"))]
+    found = {server_minor(scenarios, tool, version) for tool in served for version in listed.get(tool, ())}
     return sorted(filter(None, found), key=numbers)
 
 

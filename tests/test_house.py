@@ -191,12 +191,3 @@ def test_replay_runs_on_every_python_that_is_named() -> None:
 
     assert tests["jobs"]["replay"]["strategy"]["matrix"]["python"] == named_here
     assert PYPROJECT["project"]["requires-python"] == f">={named_here[0]}"
-
-
-def test_recording_on_kind_covers_every_version() -> None:
-    record = yaml.safe_load((ROOT / ".github" / "workflows" / "record.yml").read_text(encoding="utf-8"))
-    versions = yaml.safe_load((ROOT / "scenarios" / "versions.yaml").read_text(encoding="utf-8"))
-    recorded = record["jobs"]["kind"]["strategy"]["matrix"]["include"]
-
-    assert [entry["kubectl"] for entry in recorded] == versions["kubectl"]
-    assert all(entry["kubectl"].startswith(f"v{entry['minor']}.") for entry in recorded)

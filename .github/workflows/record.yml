@@ -19,20 +19,12 @@ concurrency:
   cancel-in-progress: false
 
 jobs:
-  kind:
-    name: kubectl ${{ matrix.kubectl }} and helm ${{ matrix.helm }} on Kubernetes ${{ matrix.minor }}
+  versions:
+    name: Read scenarios/versions.yaml
     runs-on: ubuntu-latest
-    timeout-minutes: 120
-    strategy:
-      fail-fast: false
-      matrix:
-        include:
-          - minor: "1.34"
-            kubectl: v1.34.0
-            helm: v3.18.0
-          - minor: "1.37"
-            kubectl: v1.37.1
-            helm: v4.3.0
+    timeout-minutes: 10
+    outputs:
+      matrix: ${{ steps.read.outputs.matrix }}
     steps:
       - uses: actions/checkout@v6
         with:
@@ -44,31 +36,64 @@ jobs:
           cache-dependency-path: requirements-dev.lock
       - run: pip install --no-deps --require-hashes -r requirements-dev.lock
       - run: pip install -e '.[dev]'
+      - id: read
+        run: |
+          matrix=$(sluiceway-recorder matrix)
+          echo "matrix=$matrix" >> "$GITHUB_OUTPUT"
+
+  kind:
+    name: ${{ matrix.tool }} ${{ matrix.version }}
+    needs: versions
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix: ${{ fromJSON(needs.versions.outputs.matrix) }}
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.11"
+          cache: pip
+          cache-dependency-path: requirements-dev.lock
+      - run: pip install --no-deps --require-hashes -r requirements-dev.lock
+      - run: pip install -e '.[dev]'
+      # The makers' own releases: other builds print their version differently, and recordings hold that text.
+      # The order on PATH does not matter.
       - uses: azure/setup-kubectl@v5
+        if: matrix.kubectl
         with:
           version: ${{ matrix.kubectl }}
       - uses: azure/setup-helm@v4
+        if: matrix.helm
         with:
           version: ${{ matrix.helm }}
-      - name: Install helm's diff plugin
-        env:
-          HELM_PLUGINS: ${{ runner.temp }}/helm-plugins
-          HELM: ${{ matrix.helm }}
-        run: |
-          # Helm 4 refuses a plugin without a provenance file, which this one has none of, unless it is told not to look.
-          case $HELM in v3.*) unverified= ;; *) unverified=--verify=false ;; esac
-          helm plugin install $unverified --version v3.15.11 https://github.com/databus23/helm-diff
-          echo "HELM_PLUGINS=$HELM_PLUGINS" >> "$GITHUB_ENV"
+      - uses: azure/setup-helm@v4
+        if: matrix.helm-3
+        with:
+          version: ${{ matrix.helm-3 }}
       - uses: helm/kind-action@v1
         with:
           install_only: true
           version: v0.33.0
-      - run: sluiceway-recorder tools
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - name: Install the other tools, such as crane and helm's diff plugin
+        env:
+          NEEDS: ${{ matrix.needs }}
+        run: xargs sluiceway-recorder tools --install <<< "$NEEDS"
       - name: Record
         env:
-          VERSIONS: ${{ matrix.kubectl }} or ${{ matrix.helm }}
+          TOOL: ${{ matrix.tool }}
+          VERSION: ${{ matrix.version }}
           SCENARIOS: ${{ inputs.scenarios }}
-        run: pytest scenarios --record-mode=rewrite --cluster=kind -k "($VERSIONS)${SCENARIOS:+ and ($SCENARIOS)}"
+        run: |
+          files=("scenarios/$TOOL"/*.yaml)
+          # pytest exits with 5 when none of the chosen scenarios is this tool's.
+          pytest "${files[@]/%/::$VERSION}" --record-mode=rewrite --cluster=kind -k "$SCENARIOS" || [ $? = 5 ]
       - name: Show the difference
         if: ${{ !cancelled() }}
         run: |
@@ -78,7 +103,7 @@ jobs:
       - uses: actions/upload-artifact@v6
         if: ${{ !cancelled() }}
         with:
-          name: recorded-${{ matrix.kubectl }}
+          name: recorded-${{ matrix.tool }}-${{ matrix.version }}
           path: ${{ runner.temp }}/recorded.patch
           if-no-files-found: error
           retention-days: 30

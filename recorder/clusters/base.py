@@ -13,9 +13,6 @@ ClusterKind = Literal["kind", "local"]
 
 KINDS: tuple[ClusterKind, ...] = get_args(ClusterKind)
 
-MINORS = ("1.34", "1.37")
-"""The Kubernetes minors that are recorded (``spec/recordings.md``)."""
-
 
 class ClusterError(Exception):
     """A cluster could not be made or kept, or is not the recorder's own. The message says what to do."""
@@ -77,17 +74,18 @@ def open_cluster(
     *,
     nodes: int = 0,
     directory: Path | None = None,
+    home: Path = Path(),
 ) -> AbstractContextManager[StandingCluster]:
     """Return a context manager that makes a cluster of ``minor``, and throws it away at the end.
 
     ``nodes`` is how many nodes stand in so that pods become ready; kind always brings its own. ``directory`` is where
     its files go, a temporary one when it is None. ``ClusterError`` for a kind that is not offered, and on entry when
-    the cluster can't be made.
+    the cluster can't be made. ``home`` holds the ``scenarios/versions.yaml`` with kind's images.
     """
     if kind == "kind":
         from recorder.clusters.kind import KindCluster  # noqa: PLC0415  # only what is used is loaded
 
-        return KindCluster(minor, directory=directory)
+        return KindCluster(minor, directory=directory, home=home)
     if kind == "local":
         from recorder.clusters.local import LocalCluster  # noqa: PLC0415  # the same
 

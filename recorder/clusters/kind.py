@@ -15,15 +15,7 @@ from recorder.clusters.api import wait_until
 from recorder.clusters.base import ClusterError
 from recorder.clusters.held import Held
 from recorder.tools import Missing, MissingToolError
-
-IMAGES: Mapping[str, str] = {
-    "1.34": "kindest/node:v1.34.11@sha256:44e222ee2132dab25ff87301682f89eb82c7880ea3a1bf543bfe9708fd08d67d",
-    "1.37": "kindest/node:v1.37.0@sha256:a1ed56cfb0e7b93589bdf97c8cd566405a265939e3620fc4f5de89adff580ae5",
-}
-"""The node image of each minor, as kind v0.33.0 was released with them: a tag can be moved, a digest can't."""
-
-KIND_VERSION = ">=0.33.0"
-"""The kind that these images were built for, or later."""
+from recorder.versions import applying, images
 
 CREATE_SECONDS = 900.0
 """How long a cluster may take, in seconds, with the pull of its node image."""
@@ -46,16 +38,18 @@ class KindCluster:
 
     A context manager: on entry it is ready to be used, on every way out it is deleted, also when this process is
     killed. ``directory`` is where its kubeconfig goes (it must not exist yet); a temporary one when it is not given.
+    The node image comes from the ``versions.yaml`` that applies in ``home``.
     Raises ``ClusterError`` when no Docker engine answers, a tool is missing, kind fails, or the node is not ready.
     """
 
     kind: Literal["kind"] = "kind"
 
-    def __init__(self, minor: str, *, directory: Path | None = None) -> None:
+    def __init__(self, minor: str, *, directory: Path | None = None, home: Path = Path()) -> None:
         self.minor = minor
         self.name = f"sluiceway-{minor.replace('.', '-')}-{secrets.token_hex(3)}"
         self.server_version = ""
         self._place = directory
+        self._images = images(applying(home))
         self._server = ""
         self._held: Held | None = None
         self._directory: Path | None = None
@@ -82,13 +76,14 @@ class KindCluster:
         return {"KUBECONFIG": str(self.kubeconfig)}
 
     def __enter__(self) -> Self:
-        image = IMAGES.get(self.minor)
+        image = self._images.get(self.minor)
         if image is None:
             raise ClusterError(
-                f"no node image is pinned for Kubernetes {self.minor}: choose one of {', '.join(IMAGES)}"
+                f"no node image is pinned for Kubernetes {self.minor}: choose one of {', '.join(self._images)}, "
+                "or add it to images in scenarios/versions.yaml"
             )
         need_docker()
-        kind, kubectl = _need("kind", KIND_VERSION), _need("kubectl", self.minor)
+        kind, kubectl = _need("kind", tools.FLOORS["kind"]), _need("kubectl", self.minor)
         try:
             self._create(kind, image)
             versions = json.loads(self._ask(kubectl, "version", "--output=json"))
@@ -182,7 +177,7 @@ def delete(name: str, kubeconfig: Path) -> None:
 
 
 def _run(*arguments: str) -> str:
-    return _output([str(_need("kind", KIND_VERSION)), *arguments], _environment())
+    return _output([str(_need("kind", tools.FLOORS["kind"])), *arguments], _environment())
 
 
 def _output(argv: Sequence[str], environment: Mapping[str, str]) -> str:

@@ -1,5 +1,6 @@
 """``sluiceway demo``: a tour on an example, answered from recordings by the adapters that serve a real cluster."""
 
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -18,11 +19,9 @@ from sluiceway.runs.deploy import Approved, Decision
 
 _PACKAGE: Final = Path(__file__).parents[1]
 PACKAGED: Final = _PACKAGE / "demo"
-"""Where a wheel carries the recordings of the tour: one directory a tool, in it one a scenario."""
+"""Where a wheel carries the recordings of the tour, as ``<tool>/<version>/<scenario>.yaml``."""
 IN_REPO: Final = _PACKAGE.parent / "recordings"
-"""Where the same recordings lie in the repo of Sluiceway itself, below the versions of the tools."""
-VERSIONS: Final = {"kubectl": "v1.37.1", "helm": "v4.3.0"}
-"""The version of each tool whose recordings the tour shows."""
+"""Where the same recordings lie in the repo of Sluiceway itself."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,15 +74,18 @@ def run(settings: Settings, output: Output, act: Act | None, recordings: Path | 
     stops = [stop for stop in TOUR if act in (None, stop.act)]
     for number, stop in enumerate(stops):
         output.lines(_opening(stop, first=not number))
-        place = (recordings or _recordings(stop.tool)) / stop.scenario
+        place = (recordings or _newest(stop)) / stop.scenario
         staged = replace(settings, replay=f"{place}:{stop.step}", on_stage=True, quiet=True)
         codes.append(_shown(staged, output, stop))
     output.lines(_closing())
     return Exit.DONE if codes == [stop.code for stop in stops] else Exit.FAILED
 
 
-def _recordings(tool: str) -> Path:
-    return PACKAGED / tool if PACKAGED.is_dir() else IN_REPO / tool / VERSIONS[tool]
+def _newest(stop: Stop) -> Path:
+    """Return the directory of the newest version that has the recording of ``stop``."""
+    tool = (PACKAGED if PACKAGED.is_dir() else IN_REPO) / stop.tool
+    versions = [file.parent for file in tool.glob(f"*/{stop.scenario}.yaml")]
+    return max(versions, key=lambda version: [int(it) for it in re.findall(r"\d+", version.name)], default=tool)
 
 
 def _shown(settings: Settings, output: Output, stop: Stop) -> int:

@@ -3,6 +3,7 @@ from pathlib import Path
 import pytest
 
 from tests.commands.conftest import Program
+from tests.recorded import recorded
 
 
 def test_no_problems(program: Program) -> None:
@@ -139,8 +140,7 @@ def test_workflows_are_those_of_the_checkout_that_the_root_lies_in(
 
 def test_a_replay_has_no_workflow(program: Program) -> None:
     lay(program.root, WRONG)
-    recording = Path(__file__).parents[2] / "recordings" / "kubectl" / "v1.34.0" / "concurrency"
-    assert program("check", "--replay", str(recording)).code == 0
+    assert program("check", "--replay", recorded("kubectl/concurrency")).code == 0
 
 
 def test_the_default_branch_is_asked_of_the_event_before_the_checkout(

@@ -104,3 +104,11 @@ def test_a_recording_that_is_not_there_is_named(tour: Tour, tmp_path: Path) -> N
     ended = tour(recordings=tmp_path / "nowhere")
     assert ended.code == 2
     assert "there is no recording at" in ended.err
+
+
+def test_the_tour_takes_the_newest_version_that_is_recorded(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(demo, "PACKAGED", tmp_path)
+    for version, name in (("v4.3.0", "drift"), ("v4.10.0", "drift"), ("v4.11.0", "other")):
+        (tmp_path / "helm" / version).mkdir(parents=True)
+        (tmp_path / "helm" / version / f"{name}.yaml").touch()
+    assert demo._newest(Stop(Act.DRIFT, "drift", "drift", "", tool="helm")).name == "v4.10.0"

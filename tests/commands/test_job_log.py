@@ -4,6 +4,7 @@ from pathlib import Path
 from recorder import shelf
 from sluiceway.recordings import Recording
 from tests.commands.conftest import Program
+from tests.recorded import recorded
 
 RECORDED = Path(__file__).parents[2] / "recordings" / "helm"
 
@@ -14,13 +15,13 @@ def test_a_faulty_helm_is_warned_of_in_the_log_and_once(program: Program) -> Non
 
 
 def test_outside_of_a_job_it_is_said_where_the_job_log_is(program: Program) -> None:
-    failed, fine = (program("preview", f"--replay={RECORDED}/v4.3.0/{name}") for name in ("program-error", "update"))
+    failed, fine = (program("preview", "--replay", recorded(f"helm/{name}")) for name in ("program-error", "update"))
     assert failed.err.endswith('see the lines above that begin with "charts/web |".\n')
     assert "sluiceway: " not in fine.err
 
 
 def test_words_of_a_values_file_hide_no_kind_or_name(program: Program, tmp_path: Path) -> None:
-    kept, recording = Recording.load(RECORDED / "v4.3.0/log-diff"), tmp_path / "words.yaml"
+    kept, recording = Recording.load(Path(recorded("helm/log-diff"))), tmp_path / "words.yaml"
     values = {"charts/web/values-shop.yaml": b"words: [Config, settings, changed]\n"}
     steps = tuple(replace(step, files={**step.files, **values}) for step in kept.steps)
     shelf.save(replace(kept, path=recording, steps=steps))

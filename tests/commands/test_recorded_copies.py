@@ -8,6 +8,7 @@ import pytest
 
 from sluiceway.cli import run
 from sluiceway.recordings import Recording
+from tests.recorded import VERSIONS
 
 RECORDINGS = Path(__file__).parents[2] / "recordings"
 # In two pieces: the word marks values, and stands in no file that people read.
@@ -29,7 +30,7 @@ FORMS = ("text", "json", "markdown", "html", "junit")
 def steps() -> list[tuple[Path, str, str]]:
     """Return the last preview or drift check of each recording of the newest tools: recording, step, command."""
     found = []
-    newest = [max(tool.iterdir()) for tool in sorted(RECORDINGS.iterdir())]
+    newest = [RECORDINGS / tool / listed[-1] for tool, listed in VERSIONS.items()]
     for path in (path for place in newest for path in sorted(place.glob("*.yaml"))):
         asked = [step for step in Recording.load(path).steps if step.does in {"preview", "drift"}]
         found += [(path, step.name, step.does) for step in asked[-1:]]

@@ -1,4 +1,4 @@
-"""Clusters of both minors, each started once and shared, and for each test a repo with a namespace of its own."""
+"""A cluster for each version, started once and shared, and for each test a repo with a namespace of its own."""
 
 import re
 import secrets
@@ -9,36 +9,41 @@ from typing import Any
 import pytest
 
 from recorder import tools
-from recorder.clusters.base import MINORS, ClusterError
+from recorder.clusters.base import ClusterError
 from recorder.clusters.local import LocalCluster
 from recorder.tools import MissingToolError
 from tests.live import helm_repo
 from tests.live.helm_repo import HelmRepo
 from tests.live.repo import Repo
 from tests.live.server import Server
-
-CLIENTS = {"1.34": "1.34.0", "1.37": "1.37"}
-"""The kubectl for each minor: the floor for the older one (record 0060)."""
-
-HELMS = {"1.34": "3.18.0", "1.37": "4.3"}
-"""The helm for each minor (``scenarios/versions.yaml``)."""
+from tests.recorded import CLIENTS, VERSIONS, minor_of
 
 
-@pytest.fixture(scope="session", params=MINORS)
-def shared(request: pytest.FixtureRequest) -> Iterator[LocalCluster]:
-    """A control plane that the tests of one minor share. A tool that is missing fails them: they were asked for."""
+@pytest.fixture(scope="session", params=VERSIONS["kubectl"])
+def kubectl_version(request: pytest.FixtureRequest) -> str:
+    return request.param
+
+
+@pytest.fixture(scope="session", params=VERSIONS["helm"], ids=lambda version: f"helm-{version[1:]}")
+def helm_version(request: pytest.FixtureRequest) -> str:
+    return request.param
+
+
+@pytest.fixture(scope="session")
+def shared(kubectl_version: str) -> Iterator[LocalCluster]:
+    """A control plane that the tests of one kubectl share. A tool that is missing fails them: they were asked for."""
     try:
-        with LocalCluster(request.param) as cluster:
+        with LocalCluster(minor_of("kubectl", kubectl_version)) as cluster:
             yield cluster
     except (ClusterError, MissingToolError) as error:
         pytest.fail(f"live tests were asked for, and can't run: {error}", pytrace=False)
 
 
 @pytest.fixture(scope="session")
-def client(shared: LocalCluster) -> Path:
+def client(kubectl_version: str) -> Path:
     """The kubectl of the cluster's minor."""
     try:
-        return tools.need("kubectl", CLIENTS[shared.minor]).path
+        return tools.need("kubectl", kubectl_version[1:]).path
     except MissingToolError as error:
         pytest.fail(f"live tests were asked for, and can't run: {error}", pytrace=False)
 
@@ -82,14 +87,14 @@ def widgets(repo: Repo) -> Iterator[dict[str, Any]]:
         repo.server.delete(*kind)
 
 
-@pytest.fixture(scope="session", params=MINORS, ids=[f"helm-{HELMS[minor]}" for minor in MINORS])
-def helm_cluster(request: pytest.FixtureRequest) -> Iterator[LocalCluster]:
+@pytest.fixture(scope="session")
+def helm_cluster(helm_version: str) -> Iterator[LocalCluster]:
     """A control plane with a node, that the tests of one helm share. Without the diff plugin they are skipped."""
     missing = helm_repo.missing()
     if missing:
         pytest.skip(missing)
     try:
-        with LocalCluster(request.param, nodes=1) as cluster:
+        with LocalCluster(minor_of("helm", helm_version), nodes=1) as cluster:
             yield cluster
     except (ClusterError, MissingToolError) as error:
         pytest.fail(f"live tests were asked for, and can't run: {error}", pytrace=False)
@@ -102,7 +107,9 @@ def helm_home(helm_cluster: LocalCluster, tmp_path_factory: pytest.TempPathFacto
 
 
 @pytest.fixture
-def shop(helm_cluster: LocalCluster, helm_home: Path, tmp_path: Path, request: pytest.FixtureRequest) -> HelmRepo:
+def shop(
+    helm_cluster: LocalCluster, helm_version: str, helm_home: Path, tmp_path: Path, request: pytest.FixtureRequest
+) -> HelmRepo:
     """A repo whose releases go to a namespace that nobody else has."""
     name = re.sub(r"[^a-z0-9]+", "-", request.node.originalname.lower()).removeprefix("test-")[:40].strip("-")
     made = HelmRepo(
@@ -112,7 +119,7 @@ def shop(helm_cluster: LocalCluster, helm_home: Path, tmp_path: Path, request: p
         tmp_path / "repo",
         f"{name}-{secrets.token_hex(3)}",
         helm_home,
-        helm=tools.need("helm", HELMS[helm_cluster.minor]).path,
+        helm=tools.need("helm", helm_version[1:]).path,
         plugins=tools.need(tools.PLUGIN, tools.PLUGIN_WANTED).path.parent,
     )
     made.server.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": made.namespace}})

@@ -46,7 +46,7 @@ class HelmRepo(Repo):
     @property
     def major(self) -> int:
         """The major version of the helm."""
-        return 3 if self.minor == "1.34" else 4
+        return tools.numbers(str(tools.version_of("helm", self.helm)))[0]
 
     # The repo's files.
 

@@ -14,6 +14,7 @@ from sluiceway.dashboard import parse
 from tests.action import ROOT, Answer, Job, bare
 from tests.github.standin import GitHubServer
 from tests.live.repo import Repo, config_map, documents
+from tests.recorded import VERSIONS
 
 pytestmark = pytest.mark.live
 
@@ -148,7 +149,7 @@ def uses(repo: Repo, installed: Job) -> Iterator[Uses]:
     assert server.violations == []
 
 
-@pytest.mark.parametrize("shared", ["1.37"], indirect=True)
+@pytest.mark.parametrize("kubectl_version", VERSIONS["kubectl"][-1:], indirect=True)
 def test_from_the_first_scan_to_a_deploy(uses: Uses) -> None:
     repo, server = uses.repo, uses.server
     repo.write("net/all.yaml", documents(config_map("net")))

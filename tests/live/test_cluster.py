@@ -15,11 +15,12 @@ import pytest
 from recorder import tools
 from recorder.clusters import identity
 from recorder.clusters.api import Api
-from recorder.clusters.base import MINORS, ClusterError, open_clusters
+from recorder.clusters.base import ClusterError, open_clusters
 from recorder.clusters.held import PROCESSES
 from recorder.clusters.kind import KindCluster, need_docker
 from recorder.clusters.local import APISERVER, CONTROLLER_MANAGER, LocalCluster
 from recorder.tools import MissingToolError
+from tests.recorded import MINORS
 from tests.recorder.programs import until
 
 pytestmark = pytest.mark.live

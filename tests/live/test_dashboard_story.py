@@ -14,6 +14,7 @@ from sluiceway.dashboard import Board, DashboardRow, parse
 from tests.github.standin import GitHubServer, Person
 from tests.live.helm_repo import HelmRepo
 from tests.live.repo import SECRET, Answer, Repo, config_map, deployment, documents, secret
+from tests.recorded import VERSIONS
 
 pytestmark = pytest.mark.live
 
@@ -112,7 +113,7 @@ def write_repo(repo: Repo) -> None:
     )
 
 
-@pytest.mark.parametrize("shared", ["1.37"], indirect=True)
+@pytest.mark.parametrize("kubectl_version", VERSIONS["kubectl"][-1:], indirect=True)
 def test_the_dashboard_from_its_first_scan_on(repo: Repo, runner: Runner) -> None:  # noqa: PLR0915 - one story
     write_repo(repo)
     ada, eve = runner.server.person("ada", "write"), runner.server.person("eve", "triage")
@@ -211,7 +212,7 @@ def died_and_run_again(runner: Runner, ada: Person) -> None:
     assert repo.live("ConfigMap", "net")["data"] == {"k": "2"}
 
 
-@pytest.mark.parametrize("shared", ["1.37"], indirect=True)
+@pytest.mark.parametrize("kubectl_version", VERSIONS["kubectl"][-1:], indirect=True)
 def test_the_first_day_of_a_namespace_and_of_what_goes_there(repo: Repo, runner: Runner) -> None:
     new = f"{repo.namespace}-new"
     repo.write("names/all.yaml", documents({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": new}}))

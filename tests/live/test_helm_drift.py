@@ -7,7 +7,6 @@ from typing import Any
 import pytest
 
 from recorder import tools
-from tests.live.conftest import HELMS
 from tests.live.helm_repo import HelmRepo, custom_kind, difference, hook
 from tests.live.repo import CANARY, SECRET, config_map, deployment, secret
 
@@ -172,7 +171,7 @@ def test_without_a_repair_a_taken_field_is_kept_or_a_conflict(shop: HelmRepo) ->
 def test_a_release_that_helm_3_made_is_never_forced(shop: HelmRepo) -> None:
     if shop.major == 3:
         pytest.skip("it takes a Helm 4 that meets such a release")
-    older = tools.need("helm", HELMS["1.34"]).path
+    older = tools.need("helm", "3").path
     shop.configure(shop.stack())
     shop.chart(deployment(replicas=1), config_map("c"), secret("s", p=f"{SECRET}-1"))
     shop.by_hand_helm("install", "app", "./app", helm=older)

@@ -11,7 +11,6 @@ from recorder import tools
 from recorder.clusters.local import LocalCluster
 from tests.adapters.helm.kinds import custom, definition
 from tests.live import registry
-from tests.live.conftest import HELMS
 from tests.live.helm_repo import HelmRepo
 from tests.live.registry import OPEN, PASSWORD, PRIVATE, USER, Charts
 from tests.live.repo import CANARY, documents
@@ -30,7 +29,7 @@ def charts(helm_cluster: LocalCluster, tmp_path_factory: pytest.TempPathFactory)
     if missing:
         pytest.skip(missing)
     # Helm 3.18.0 can't push a version with a +.
-    publisher = tools.need("helm", HELMS["1.37"]).path
+    publisher = tools.need("helm", "4").path
     with Charts(tmp_path_factory.mktemp("charts"), helm_cluster.api.ca_file, publisher) as made:
         for version in ("1.0.0", "2.0.0", "v3.0.0", "4.0.0+b.1"):
             made.publish(version)

@@ -15,14 +15,14 @@ from recorder.clusters.base import ClusterError
 from recorder.clusters.local import LocalCluster
 from recorder.tools import MissingToolError
 from tests.live import helm_repo
-from tests.live.conftest import CLIENTS, HELMS
 from tests.live.reader import Reader, wants_rewriting
 from tests.live.server import Server
 from tests.pages import PAGES, ROOT, blocks
+from tests.recorded import CLIENTS, HELMS, VERSIONS, minor_of
 
 pytestmark = pytest.mark.live
 
-MINOR = "1.37"
+MINOR = minor_of("helm", VERSIONS["helm"][-1])
 GOING_SECONDS = 120.0
 """How long a namespace may take to go."""
 
@@ -75,7 +75,7 @@ def reader(empty: list[LocalCluster], tmp_path: Path, request: pytest.FixtureReq
         if missing := helm_repo.missing():
             pytest.skip(missing)
         programs["helm"] = tools.need("helm", HELMS[MINOR]).path
-        programs["helm3"] = tools.need("helm", HELMS["1.34"]).path
+        programs["helm3"] = tools.need("helm", "3").path
         environment["HELM_PLUGINS"] = str(tools.need(tools.PLUGIN, tools.PLUGIN_WANTED).path.parent)
     return Reader(tmp_path / "repo", programs, environment, rewrites=wants_rewriting())
 

@@ -11,7 +11,6 @@ from typing import Any
 import pytest
 
 from recorder import tools
-from recorder.clusters.base import MINORS
 from recorder.tools import MissingToolError
 from sluiceway.adapters.kubectl import parts, rendered
 from sluiceway.adapters.kubectl.documents import RefusedManifest
@@ -77,10 +76,10 @@ def items_of(tree: Any) -> list[Any]:
     return items
 
 
-@pytest.fixture(scope="module", params=MINORS)
-def kubectl(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Kubectl:
+@pytest.fixture(scope="module")
+def kubectl(kubectl_version: str, tmp_path_factory: pytest.TempPathFactory) -> Kubectl:
     try:
-        path = tools.need("kubectl", request.param).path
+        path = tools.need("kubectl", kubectl_version[1:]).path
     except MissingToolError as missing:
         pytest.fail(str(missing))
     return Kubectl(path, tmp_path_factory.mktemp("yaml"))

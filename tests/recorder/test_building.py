@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from typer.testing import CliRunner
 
-from recorder import building, cli, tools
+from recorder import building, cli, needs, tools
 from recorder.building import BuildError, Recipe
 from recorder.tools import Found
 from tests.recorder.programs import Machine, until, write_program
@@ -21,9 +21,7 @@ STAGING = {"Replace": [{"Old": {"Path": f"k8s.io/{name}"}} for name in ("api", "
 def calls(machine: Machine) -> Path:
     """A Go that notes its arguments and builds a program which says the version it was told to."""
     calls = machine.root / "calls"
-    answers = {"download": {"GoMod": "/modules/go.mod"}, "edit": STAGING}
-    for name, answer in answers.items():
-        (machine.root / name).write_text(json.dumps(answer), encoding="utf-8")
+    (machine.root / "edit").write_text(json.dumps(STAGING), encoding="utf-8")
     write_program(
         machine.bin / "go",
         f"""
@@ -31,6 +29,7 @@ echo "$GOWORK $@" >> {calls}
 case "$1 $2 $3" in
   "mod download "*) cat {machine.root}/download;;
   "mod edit -json") cat {machine.root}/edit;;
+  list*) echo v0.33.0;;
   build*)
     while [ "$1" != -o ]; do shift; done
     cat {machine.root}/program > "$2"; chmod 755 "$2";;
@@ -40,6 +39,7 @@ esac""",
 
 
 def program(machine: Machine, version: str) -> None:
+    (machine.root / "download").write_text(json.dumps({"GoMod": "/modules/go.mod", "Version": version}))
     (machine.root / "program").write_text(f"#!/bin/sh\necho {version}\n", encoding="utf-8")
 
 
@@ -50,15 +50,15 @@ def recipe(tool: str, wanted: str = "") -> Recipe:
 
 
 @pytest.mark.parametrize(
-    ("tool", "wanted"), [each for each in tools.WANTED if each[0].startswith(("kube", "etcd", "kw", "crane"))]
+    ("tool", "wanted"), [each for each in needs.everything(ROOT) if each[0] not in ("docker", tools.PLUGIN)]
 )
-def test_all_that_a_local_cluster_takes_can_be_built(tool: str, wanted: str) -> None:
+def test_every_program_can_be_built(tool: str, wanted: str) -> None:
     assert tools.satisfies(recipe(tool, wanted).version, wanted)
 
 
 def test_what_has_no_recipe_is_not_built() -> None:
     assert building.recipe_for("docker", "") is None
-    assert building.recipe_for("kubectl", "1.30") is None
+    assert building.recipe_for("etcd", "3.4") is None
 
 
 def test_a_tool_is_built_in_a_module_of_its_own_and_found_afterwards(machine: Machine, calls: Path) -> None:
@@ -69,9 +69,9 @@ def test_a_tool_is_built_in_a_module_of_its_own_and_found_afterwards(machine: Ma
     target = machine.assets / "kwok" / "v0.7.0" / "kwok"
     assert built == tools.find("kwok") == Found("kwok", "v0.7.0", target, str(machine.assets / "kwok"))
     lines = calls.read_text(encoding="utf-8").splitlines()
-    assert lines[:2] == ["off mod init build.invalid/build", "off get sigs.k8s.io/kwok/cmd/kwok@v0.7.0"]
-    assert lines[2].startswith("off build -trimpath -ldflags=-s -w -X sigs.k8s.io/kwok/pkg/consts.Version=v0.7.0 -o ")
-    assert lines[2].endswith(" sigs.k8s.io/kwok/cmd/kwok")
+    assert lines[:3:2] == ["off mod init build.invalid/build", "off get sigs.k8s.io/kwok/cmd/kwok@v0.7.0"]
+    assert lines[3].startswith("off build -trimpath -ldflags=-s -w -X sigs.k8s.io/kwok/pkg/consts.Version=v0.7.0 -o ")
+    assert lines[3].endswith(" sigs.k8s.io/kwok/cmd/kwok")
     assert [path.name for path in target.parent.parent.iterdir()] == ["v0.7.0"]
 
 
@@ -82,16 +82,25 @@ def test_the_staging_modules_of_kubernetes_are_replaced_by_their_releases(machin
 
     lines = calls.read_text(encoding="utf-8").splitlines()
     assert lines[1:5] == [
-        "off mod download -json k8s.io/kubernetes@v1.34.4",
+        "off mod download -json k8s.io/kubernetes@v1.34",
         "off mod edit -json /modules/go.mod",
         "off mod edit -replace=k8s.io/api=k8s.io/api@v0.34.4 -replace=k8s.io/client-go=k8s.io/client-go@v0.34.4",
         "off get k8s.io/kubernetes/cmd/kube-apiserver@v1.34.4",
     ]
 
 
+def test_helm_3_is_told_its_kubernetes_minor(machine: Machine, calls: Path) -> None:
+    program(machine, "v3.18.0")
+
+    building.build(recipe("helm", "3.18.0"))
+
+    assert "version.version=v3.18.0 -X helm.sh/helm/v3/pkg/chartutil.k8sVersionMinor=33 " in calls.read_text()
+
+
 @pytest.mark.parametrize(("step", "words"), [("mod init", "go mod init"), ("get", "go get"), ("build", "go build")])
 def test_a_step_that_fails_is_named_and_nothing_is_kept(machine: Machine, step: str, words: str) -> None:
-    write_program(machine.bin / "go", f'case "$1 $2" in {step.replace(" ", "?")}*) exit 2;; esac')
+    answer = """echo '{"Version": "v3.6.13"}'"""
+    write_program(machine.bin / "go", f'case "$1 $2" in {step.replace(" ", "?")}*) exit 2;; esac; {answer}')
 
     with pytest.raises(BuildError) as caught:
         building.build(recipe("etcd"))
@@ -129,14 +138,11 @@ def test_a_missing_go_is_named(machine: Machine) -> None:
         building.build(recipe("kwok"))
 
 
-def test_the_command_builds_only_what_is_missing(
-    machine: Machine, monkeypatch: pytest.MonkeyPatch, calls: Path
-) -> None:
+def test_the_command_builds_only_what_is_missing(machine: Machine, calls: Path) -> None:
     machine.says("etcd", "3.5.9")
-    monkeypatch.setattr(tools, "WANTED", (("etcd", ">=3.5.0"), ("kwok", ">=0.7.0"), ("docker", "")))
     program(machine, "v0.7.0")
 
-    result = CliRunner().invoke(cli.app, ["tools", "--build"])
+    result = CliRunner().invoke(cli.app, ["tools", "--build", "etcd", "kwok", "docker"])
 
     assert result.exit_code == 0
     assert [line.split()[:3] for line in result.stdout.splitlines()] == [
@@ -155,15 +161,14 @@ def test_a_build_that_is_broken_off_leaves_nothing(machine: Machine) -> None:
         command.send_signal(signal.SIGTERM)
         said, _ = command.communicate(timeout=20)
 
-    assert (command.returncode, said) == (128 + signal.SIGTERM, b"")
+    assert (command.returncode, said.splitlines()[1:]) == (128 + signal.SIGTERM, [])
     assert list((machine.assets / "kubectl").iterdir()) == []
 
 
-def test_the_command_says_what_could_not_be_built(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(tools, "WANTED", (("kwok", ">=0.7.0"),))
+def test_the_command_says_what_could_not_be_built(machine: Machine) -> None:
     write_program(machine.bin / "go", "exit 1")
 
-    result = CliRunner().invoke(cli.app, ["tools", "--build"])
+    result = CliRunner().invoke(cli.app, ["tools", "--build", "kwok"])
 
     assert result.exit_code == 1
-    assert result.stderr == "recorder: kwok v0.7.0 could not be built: go mod init failed (exit code 1)\n"
+    assert "recorder: kwok v0.7.0 could not be built: go mod init failed (exit code 1)\n" in result.stderr

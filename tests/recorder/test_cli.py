@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from typer.testing import CliRunner, Result
 
-from recorder import cli, tools
+from recorder import cli
 from tests.recorder.programs import Machine
 
 ROOT = Path(__file__).parents[2]
@@ -37,25 +37,24 @@ def test_help_names_the_commands() -> None:
 def test_tools_are_listed_with_version_and_place_or_with_where_they_were_looked_for(machine: Machine) -> None:
     path = machine.says("kubectl", "v1.34.0", folder="kubectl/v1.34.0")
 
-    result = run("tools")
+    result = run("tools", "kubectl=1.34.0", "kubectl=1.37")
 
     lines = result.stdout.splitlines()
     assert result.exit_code == 0
-    assert len(lines) == len(tools.WANTED)
+    assert len(lines) == 2
     assert lines[0].split() == ["kubectl", "1.34.0", "v1.34.0", str(path)]
     assert lines[1].split()[:3] == ["kubectl", "1.37", "missing"]
     assert lines[1].endswith(
         f"looked in {machine.assets}/kubectl (v1.34.0); KUBEBUILDER_ASSETS (none); PATH (none). "
-        "Get it from https://kubernetes.io/releases/download/"
+        "Run: sluiceway-recorder tools --install kubectl=1.37"
     )
 
 
 def test_tools_are_listed_as_json(machine: Machine) -> None:
     path = machine.says("kubectl", "v1.34.0", folder="kubectl/v1.34.0")
 
-    listed = json.loads(run("tools", "--format", "json").stdout)
+    listed = json.loads(run("tools", "kubectl=1.34.0", "kubectl=1.37", "--format", "json").stdout)
 
-    assert [(each["tool"], each["wanted"]) for each in listed] == list(tools.WANTED)
     assert listed[0] == {
         "tool": "kubectl",
         "wanted": "1.34.0",
@@ -70,6 +69,7 @@ def test_tools_are_listed_as_json(machine: Machine) -> None:
         "found": False,
         "looked": [f"{machine.assets}/kubectl (v1.34.0)", "KUBEBUILDER_ASSETS (none)", "PATH (none)"],
         "home": "https://kubernetes.io/releases/download/",
+        "command": "sluiceway-recorder tools --install kubectl=1.37",
     }
 
 
@@ -90,7 +90,10 @@ def test_clusters_are_made_shown_and_ended(machine: Machine) -> None:
     assert run("cluster", "status").stdout == ""
 
 
-def test_all_minors_are_made_by_default(machine: Machine) -> None:
+def test_all_minors_are_made_by_default(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(machine.root)
+    Path("scenarios").mkdir()
+    Path("scenarios/versions.yaml").write_text("kubectl: [v1.37.1, v1.34.0, v1.34.3]")
     machine.with_kind()
 
     run("cluster", "up", "--cluster=kind")

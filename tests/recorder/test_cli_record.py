@@ -1,13 +1,14 @@
-"""The commands ``record`` and ``compare``."""
+"""The commands ``record``, ``sync``, ``compare`` and ``matrix``."""
 
+import json
 from pathlib import Path
 
 import pytest
 from typer.testing import CliRunner, Result
 
 from recorder.cli import app
-from recorder.compare import Difference, compare
-from sluiceway.recordings import RecordingError
+from recorder.compare import Difference
+from tests.recorded import VERSIONS
 from tests.recorder.repo import OTHER, SCENARIO, VERSION, Repo
 
 TOO_OLD = "v1.33.2"
@@ -48,7 +49,8 @@ def test_record_makes_every_recording_anew(repo: Repo) -> None:
 
 def test_record_takes_names_and_a_version(repo: Repo) -> None:
     repo.scenario("other", SCENARIO)
-    assert record(repo, "kubectl/version", "--version", OTHER) == 0
+    repo.scenario("version", SCENARIO, tool="helm")
+    assert record(repo, "version", "--version", OTHER) == 0
     assert recorded(repo) == [f"kubectl/{OTHER}/version"]
 
 
@@ -70,8 +72,10 @@ def test_a_directory_without_scenarios_is_told(tmp_path: Path) -> None:
 
 def test_compare_says_when_nothing_differs(repo: Repo) -> None:
     assert record(repo) == 0
+    repo.scenario("version", SCENARIO, tool="helm")
+    repo.versions(OTHER)  # the other one is still recorded
     result = run(repo, "compare", VERSION, OTHER)
-    assert (result.exit_code, result.stdout, result.stderr) == (0, "", "0 differences in 1 scenarios\n")
+    assert (result.exit_code, result.stdout, result.stderr) == (0, "", "0 differences in 1 scenario\n")
 
 
 def test_compare_shows_each_place_that_differs(repo: Repo) -> None:
@@ -84,11 +88,58 @@ def test_compare_shows_each_place_that_differs(repo: Repo) -> None:
 
 
 def test_compare_tells_of_a_version_that_is_not_recorded(repo: Repo) -> None:
-    result = run(repo, "compare", VERSION, "v1.99.0")
+    result = run(repo, "compare", VERSION, OTHER)
     assert result.exit_code == 2
     assert f"there is no recording at {repo.recording()}" in result.stderr
-    with pytest.raises(RecordingError):
-        list(compare([repo.root / "scenarios/kubectl/version.yaml"], VERSION, OTHER))
+
+
+@pytest.mark.parametrize("command", [["record", "--version"], ["compare", VERSION]])
+def test_an_unknown_version_is_told_with_the_known_ones(repo: Repo, command: list[str]) -> None:
+    result = run(repo, *command, "v9.9.9")
+    assert result.exit_code == 2
+    assert result.stderr.endswith(f"v9.9.9: scenarios/versions.yaml lists kubectl {VERSION}, {OTHER}\n")
+
+
+def test_a_wrong_file_is_told_and_stops_no_other(repo: Repo) -> None:
+    wrong = repo.scenario("a", "stepz: []")
+    for command in (["sync", "--cluster=local"], ["compare", VERSION, OTHER]):
+        result = run(repo, *command)
+        assert (result.exit_code, result.stderr.startswith(f"recorder: {wrong}:1: unknown key")) == (2, True)
+    assert result.stderr.endswith("0 differences in 1 scenario\n")
+
+
+def test_sync_records_a_new_version_and_only_then_removes_the_replaced_one(repo: Repo, monkeypatch) -> None:
+    monkeypatch.setattr("recorder.installing._ways", lambda *_, **__: [])
+    repo.write(f"recordings/kubectl/{VERSION}/version.yaml", "")
+    repo.write(f"scenarios/kubectl/snapshots/version/{VERSION}.json", "")
+    repo.versions("v1.99.0")
+    assert "kubectl 1.99.0 was not found" in run(repo, "sync", "--cluster=local").stderr
+    assert recorded(repo) == [f"kubectl/{VERSION}/version"]
+
+    repo.write("scenarios/versions.yaml", f"kubectl: [{OTHER}]\nafterwards: last.py")
+    repo.write("last.py", "open('ran', 'w')")
+    assert run(repo, "sync", "--cluster=local").exit_code == 0
+    assert recorded(repo) == [f"kubectl/{OTHER}/version"]
+    assert [path.stem for path in repo.root.rglob("snapshots/*/*.json")] == [OTHER]
+    assert (repo.root / "ran").exists()
+    assert run(repo, "sync", "--cluster=local").stdout == "0 to record\n"
+
+
+def test_our_matrix_has_a_job_for_each_version_and_the_workflow_installs_its_tools(tmp_path: Path) -> None:
+    root = Path(__file__).parents[2]
+    jobs = json.loads(run(Repo(root, tmp_path), "matrix").stdout)["include"]
+    assert [(job["tool"], job["version"]) for job in jobs] == [(tool, it) for tool in VERSIONS for it in VERSIONS[tool]]
+    for job in (job for job in jobs if job["tool"] == "helm"):
+        assert {f"helm={job['helm-3'][1:]}", "helm-diff", "kind"} <= set(job["needs"].split())
+    workflow = (root / ".github/workflows/record.yml").read_text()
+    assert [key for job in jobs for key in job if f": ${{{{ matrix.{key} }}}}" not in workflow] == []
+
+
+def test_a_job_has_the_tools_of_its_services_and_its_cluster(repo: Repo) -> None:
+    steps = "services: [registry, charts]\nsteps: [preview: recorded]"
+    repo.scenario("a", SCENARIO.partition("steps:")[0] + steps, tool="helm")
+    job = json.loads(run(repo, "matrix").stdout)["include"][-1]
+    assert job["needs"] == "helm=4.3.0 helm-diff crane docker kind kubectl=1.37"
 
 
 def test_a_difference_reads_as_a_sentence() -> None:

@@ -9,7 +9,8 @@ import pytest
 
 from recorder.clusters import kind
 from recorder.clusters.base import ClusterError, open_cluster
-from recorder.clusters.kind import IMAGES, KindCluster
+from recorder.clusters.kind import KindCluster
+from recorder.versions import OURS, images
 from tests.recorder.programs import Machine, until, write_program
 
 ROOT = Path(__file__).parents[2]
@@ -42,7 +43,7 @@ def test_a_cluster_is_created_used_and_deleted(machine: Machine) -> None:
 
     kubeconfig = f"--kubeconfig={cluster.kubeconfig}"
     assert machine.calls() == [
-        f"create cluster --name={name} --image={IMAGES['1.34']} {kubeconfig} --wait=120s KUBECONFIG=",
+        f"create cluster --name={name} --image={images(OURS)['1.34']} {kubeconfig} --wait=120s KUBECONFIG=",
         f"delete cluster --name={name} {kubeconfig} KUBECONFIG=",
     ]
     assert machine.left_in_temporary() == []
@@ -55,12 +56,14 @@ def test_every_cluster_has_a_name_of_its_own() -> None:
     assert all(name.startswith("sluiceway-1-34-") for name in names)
 
 
-@pytest.mark.parametrize("minor", ["1.34", "1.37"])
-def test_node_images_are_pinned_by_a_digest(minor: str) -> None:
-    tag, _, digest = IMAGES[minor].partition("@sha256:")
+def test_a_package_states_its_own_image(machine: Machine) -> None:
+    machine.with_kind()
+    image = f"kindest/node:v1.34.99@sha256:{'0' * 64}"
+    (machine.root / "scenarios").mkdir()
+    (machine.root / "scenarios/versions.yaml").write_text(f"images: {{1.34: '{image}'}}")
 
-    assert tag.startswith(f"kindest/node:v{minor}.")
-    assert len(bytes.fromhex(digest)) == 32
+    with KindCluster("1.34", home=machine.root):
+        assert f"--image={image} " in machine.calls()[0]
 
 
 def test_the_variables_that_lead_kind_elsewhere_are_not_passed_on(

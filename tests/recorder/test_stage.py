@@ -154,7 +154,7 @@ def test_a_plugin_that_is_missing_or_too_old_is_told_with_where_it_was_looked_fo
         stage.variables("helm", HELM, tmp_path, tmp_path)
     there = f"v{version}" if version else "none"
     assert f"helm-diff >=3.15.11 was not found: looked in HELM_PLUGINS (none); {tmp_path}/cache" in str(error.value)
-    assert f"/helm-plugins ({there}). Get it from https://" in str(error.value)
+    assert f"/helm-plugins ({there}). Run: sluiceway-recorder tools --install helm-diff" in str(error.value)
 
 
 def test_kubectl_is_given_no_plugin_of_helm(stage: Stage, tmp_path: Path) -> None:

@@ -100,7 +100,7 @@ def test_what_is_missing_is_named_with_where_it_was_looked_for_and_how_to_get_it
 
     assert str(caught.value) == (
         f"kubectl 1.34.0 was not found: looked in {machine.assets}/kubectl (v1.37.1); KUBEBUILDER_ASSETS (none); "
-        "PATH (v1.30.0). Get it from https://kubernetes.io/releases/download/"
+        "PATH (v1.30.0). Run: sluiceway-recorder tools --install kubectl=1.34.0"
     )
 
 
@@ -185,7 +185,7 @@ def test_a_plugin_that_is_missing_is_told_with_where_it_was_looked_for(machine: 
 
     assert str(caught.value) == (
         "helm-diff >=3.15.11 was not found: looked in HELM_PLUGINS (none); "
-        f"{machine.assets}/helm-plugins (v3.15.10). Get it from https://github.com/databus23/helm-diff#install"
+        f"{machine.assets}/helm-plugins (v3.15.10). Run: sluiceway-recorder tools --install helm-diff"
     )
 
 
@@ -196,5 +196,14 @@ def test_the_cache_is_where_the_person_wants_caches(monkeypatch: pytest.MonkeyPa
     assert tools.cache_directory({"XDG_CACHE_HOME": "/caches"}) == Path("/caches/sluiceway/assets")
 
 
-def test_everything_that_is_wanted_is_a_known_tool() -> None:
-    assert {name for name, _ in tools.WANTED} == set(tools.TOOLS)
+def test_all_of_path_is_searched(machine: Machine) -> None:
+    first, second = machine.says("kubectl", "v1.35.0"), write_program(machine.system / "kubectl", "echo v1.34.0")
+
+    assert (tools.need("kubectl").path, tools.need("kubectl", "1.34.0").path) == (first, second)
+
+
+@pytest.mark.parametrize("script", ['[ "$1" = version ] && echo v3.2.1', "echo This is version 3.2.1. >&2"])
+def test_a_tool_of_another_package_may_say_its_version_otherwise(machine: Machine, script: str) -> None:
+    write_program(machine.bin / "other", script)
+
+    assert tools.need("other").version == "v3.2.1"

@@ -69,7 +69,7 @@ def test_a_file_adds_its_images_to_ours_and_each_of_our_minors_has_one(written) 
     [
         (lambda here: versions.versions(here, "helm"), "kubectl: [v1.34.0]", "1: the versions of helm are missing"),
         (versions.all_versions, "kubectl:\n- 1.34", "2: a whole version is expected"),
-        (versions.minors, "helm: [v4.3.0]", "1: the server of helm is missing: under servers, write"),
+        (lambda here: versions.server_minor(here, "helm", "v4.3.0"), "{}", "1: the server of helm is missing"),
         (versions.minors, "helm: [v4.3.0]\nservers: {helm: {v4: next}}", "2: a minor of Kubernetes is expected"),
         (versions.minors, "helm: [v4.3.0]\nservers: {helm: {new: 1.37}}", "2: a version or its beginning"),
         (versions.all_tools, "outside:\n- helm-3", "2: a tool with its whole version"),

@@ -1,0 +1,101 @@
+"""Installs missing tools into the asset cache: from conda-forge, or else built with Go."""
+
+import os
+import shlex
+import shutil
+import subprocess
+import sys
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import partial
+from pathlib import Path
+
+from recorder import building, leaving, tools
+from recorder.building import BuildError
+from recorder.tools import Found, MissingToolError
+
+INSTALL_SECONDS = 900.0
+"""How long one installer may take, in seconds."""
+
+_CONDA_PACKAGES = {
+    "kubectl": "kubernetes-client",
+    "helm": "kubernetes-helm",
+    "kind": "kubernetes-kind",
+    "tofu": "opentofu",
+    **dict.fromkeys(tools.CONTROL_PLANE, "kubernetes-server"),
+    **{name: name for name in ("etcd", "crane", "opentofu", "terraform")},
+}
+
+
+def install(needed: Iterable[tuple[str, str]], *, only_build: bool = False, guess: bool = False) -> bool:
+    """Install each missing tool that can be installed. Return False if one failed; stderr says why.
+
+    With ``guess``, a tool that the recorder does not know is taken from conda-forge's package of the same name.
+    """
+    fine = True
+    for name, wanted in dict.fromkeys(needed):
+        ways = list(_ways(name, wanted, only_build=only_build, guess=guess))
+        for way in ways:
+            if isinstance(tools.find(name, wanted), Found):
+                break
+            try:
+                way()
+            except (BuildError, MissingToolError, OSError) as error:
+                _say(str(error))
+        if ways and not isinstance(missing := tools.find(name, wanted), Found):
+            _say(f"{tools.spelled(name, wanted)} was not installed. Get it from {missing.home}")
+            fine = False
+    return fine
+
+
+def _ways(name: str, wanted: str, *, only_build: bool, guess: bool) -> Iterator[Callable[[], None]]:
+    if not only_build:
+        if name == tools.PLUGIN:
+            yield partial(_with_helm, wanted)
+        elif name in _CONDA_PACKAGES or (guess and name not in tools.TOOLS):
+            yield partial(_from_conda_forge, name, wanted)
+    if recipe := building.recipe_for(name, wanted):
+        yield partial(_with_go, recipe)
+
+
+def _from_conda_forge(name: str, wanted: str) -> None:
+    conda = next(filter(shutil.which, ("micromamba", "mamba", "conda")), None)
+    if conda is None:
+        raise BuildError(f"to get {name} from conda-forge, put micromamba, mamba or conda on PATH")
+    package = _CONDA_PACKAGES.get(name, name) + (f"={wanted}" if wanted[:1].isdigit() else wanted)
+    prefix = _place(name, wanted, "conda-forge")
+    _run([conda, "create", "-y", "-p", str(prefix), "--override-channels", "-c", "conda-forge", package])
+
+
+def _with_helm(wanted: str) -> None:
+    helm, place = tools.need("helm"), _place(tools.PLUGIN, wanted, "github")
+    place.mkdir(parents=True, exist_ok=True)
+    # Helm 4 asks for a signature, and a git repository has none.
+    unsigned = [] if helm.version.startswith("v3.") else ["--verify=false"]
+    source = ["https://github.com/databus23/helm-diff", f"--version=v{wanted.removeprefix('>=')}"]
+    _run([str(helm.path), "plugin", "install", *source, *unsigned], HELM_PLUGINS=str(place))
+
+
+def _with_go(recipe: building.Recipe) -> None:
+    _say(f"building {recipe.tool} v{recipe.version} with Go; a large tool takes many minutes")
+    building.build(recipe)
+
+
+def _place(name: str, wanted: str, source: str) -> Path:
+    return tools.cache_directory() / tools.described(name).folder / f"v{wanted.removeprefix('>=') or 0}-{source}"
+
+
+def _run(argv: Sequence[str], **variables: str) -> None:
+    _say(shlex.join(argv))
+    try:
+        # Its stdout goes to stderr: ours may be JSON.
+        done = leaving.run(
+            argv, env=os.environ | variables, stdin=subprocess.DEVNULL, stdout=2, timeout=INSTALL_SECONDS
+        )
+    except subprocess.TimeoutExpired:
+        raise BuildError(f"{argv[0]} did not finish within {INSTALL_SECONDS:g} seconds") from None
+    if done.returncode:
+        raise BuildError(f"{argv[0]} failed (exit code {done.returncode})")
+
+
+def _say(words: str) -> None:
+    sys.stderr.write(f"recorder: {words}\n")
