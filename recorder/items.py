@@ -5,8 +5,10 @@ import threading
 from collections.abc import Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import ExitStack
+from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
+from queue import SimpleQueue
 from typing import Final
 
 import pytest
@@ -18,7 +20,8 @@ from recorder.differences import check_replay
 from recorder.kube import AdminError
 from recorder.located import ScenarioError
 from recorder.plugin import DIRECTORY, WORKSHOP, ScenarioTest
-from recorder.recording import Session, record
+from recorder.progress import Progress
+from recorder.recording import Session, find_tools, record
 from recorder.replaying import Replayed, replay
 from recorder.snapshots import ScenarioSnapshots
 from recorder.stage import Stage
@@ -41,25 +44,48 @@ def plays(request: pytest.FixtureRequest, snapshot: SnapshotAssertion, record_mo
     """Play a scenario with one version of its tool, and hold what Sluiceway shows against the snapshot."""
     test = request.node
     assert isinstance(test, ScenarioTest)  # noqa: S101 # the plugin makes no others
+    if test.file.mistake:
+        raise test.file.mistake
     workshop = request.config.stash[WORKSHOP]
-    replayed = workshop.recorded(test) if workshop.is_due(test, record_mode) else _replayed(test, workshop, record_mode)
+    replayed = workshop.recorded(test) if test in workshop.due(record_mode) else _replayed(test)
     shown = [{"step": name, "stacks": seen} for name, seen in replayed.seen.items()]
     assert shown == snapshot.use_extension(ScenarioSnapshots)  # noqa: S101 # this is a test
 
 
-def _replayed(test: ScenarioTest, workshop: "Workshop", record_mode: str) -> Replayed:
-    try:
-        return replay(test.scenario, shelf.kept(test.scenario, test.version))
-    except RecordingError:
+def _replayed(test: ScenarioTest) -> Replayed:
+    recording = shelf.kept(test.scenario, test.version)
+    if recording.versions.get(test.scenario.tool) != test.version:
+        raise RecordingError(
+            f"{recording.path} was not made with {test.scenario.tool} {test.version}: it was copied or edited"
+            f"{shelf.how_to_record(test.scenario)}"
+        )
+    return replay(test.scenario, recording)
+
+
+def _is_due(test: ScenarioTest, record_mode: str) -> bool:
+    if record_mode == "once":
+        return find(place(test)) is None
+    if record_mode == "new_episodes":
         # A scenario's commands depend on each other through the cluster: what is new is recorded with all the rest.
-        if record_mode != "new_episodes":
-            raise
-    return workshop.recorded(test)
+        try:
+            _replayed(test)
+        except Exception as error:  # noqa: BLE001 # any other error is raised again by its own test
+            return isinstance(error, RecordingError)
+    return record_mode in ("all", "rewrite")
 
 
 def place(test: ScenarioTest) -> Path:
     """Return where the test's recording stands."""
     return shelf.place(test.scenario, test.version)
+
+
+@dataclass
+class _Order:
+    """One recording in the making. ``takes`` gets the number of each take as it begins, and None after the last."""
+
+    result: Future[Finished] = field(default_factory=Future)
+    takes: SimpleQueue[int | None] = field(default_factory=SimpleQueue)
+    stderr: list[str] = field(default_factory=list)
 
 
 class Workshop:
@@ -68,31 +94,41 @@ class Workshop:
     def __init__(self, tests: Sequence[ScenarioTest], config: pytest.Config) -> None:
         self._tests = tests
         self._cluster: str | None = config.getoption("cluster")
-        self._results: dict[ScenarioTest, Future[Finished]] = {}
+        self._due: list[ScenarioTest] | None = None
+        self._orders: dict[ScenarioTest, _Order] = {}
         self._workers: dict[tuple[str, str | None], ThreadPoolExecutor] = {}
         self._held = ExitStack()
-        self._stage: Stage | None = None
-        self._words: dict[ScenarioTest, list[str]] = {}
+        self._progress = Progress(config)
+        self._saved = {"new": 0, "changed": 0, "unchanged": 0}
         self._stopped = threading.Event()
 
-    def is_due(self, test: ScenarioTest, record_mode: str) -> bool:
-        """Tell whether the test's recording is to be made anew, whatever it holds now."""
-        if record_mode in ("once", "new_episodes"):
-            return find(place(test)) is None
-        return record_mode in ("all", "rewrite")
+    def due(self, record_mode: str) -> list[ScenarioTest]:
+        """Return the tests whose recordings this session makes."""
+        if self._due is None:
+            self._due = [test for test in self._tests if _is_due(test, record_mode)]
+        return self._due
 
     def recorded(self, test: ScenarioTest) -> Replayed:
-        """Record the test's scenario, save that, and return what its replay gives: the same as was seen live."""
-        if test not in self._results:
-            self._begin(test)
-        try:
-            finished = self._results[test].result()
-        finally:
-            test.add_report_section("call", "stderr of the tools", "\n".join(self._words[test]))
+        """Record the test's scenario and return its replay. It is saved only if that shows what was seen live."""
+        if not self._orders:
+            self._begin()
+        finished = self._wait_for(test)
         replayed = replay(test.scenario, finished.recording)
         check_replay(finished, replayed.seen)
+        outcome = "unchanged" if shelf.holds(finished.recording) else "changed" if find(place(test)) else "new"
         shelf.save(finished.recording)
+        self._saved[outcome] += 1
         return replayed
+
+    def summary(self) -> str:
+        """Return what became of the recordings; nothing if none was to be made."""
+        if not self._orders:
+            return ""
+        counts = ", ".join(f"{count} {outcome}" for outcome, count in self._saved.items())
+        if lost := len(self._orders) - sum(self._saved.values()):
+            counts += f", {lost} not saved"
+        differs = self._saved["new"] or self._saved["changed"]
+        return f"{counts}. Go through them with: sluiceway-recorder review" if differs else f"{counts}."
 
     def interrupt(self) -> None:
         """End the tools that run, so that :meth:`close` need not wait for them."""
@@ -108,35 +144,44 @@ class Workshop:
         if self._workers:
             forget_interrupt()
 
-    def _begin(self, test: ScenarioTest) -> None:
-        """Start recording ``test`` and, in the background, all that will be asked for after it."""
-        mode = test.config.getoption("record_mode")
-        following = self._tests[self._tests.index(test) :]
-        for other in [test, *(other for other in following if other is not test and self.is_due(other, mode))]:
-            if other not in self._results:
-                self._results[other] = self._submit(other)
+    def _begin(self) -> None:
+        """Start all recordings in the background. What is missing for any of them is told before the first starts."""
+        stage = self._held.enter_context(Stage(partial(open_cluster, home=self._tests[0].scenario.home)))
+        ready: list[tuple[_Order, Session, ThreadPoolExecutor]] = []
+        missing: list[str] = []
+        for test in self._due or ():
+            order = self._orders[test] = _Order()
+            kind, stopped = self._kind(test), self._stopped.is_set
+            session = Session(test.scenario, test.version, stage, kind, order.stderr.append, stopped, order.takes.put)
+            try:
+                find_tools(session)
+                ready.append((order, session, self._worker(session)))
+            except Exception as error:  # noqa: BLE001 # raised by the test that it belongs to
+                order.result.set_exception(error)
+                missing.append(str(error))
+        for text in dict.fromkeys(missing):
+            self._progress.tell(text)
+        for order, session, worker in ready:
+            order.result = worker.submit(record, session)
 
-    def _submit(self, test: ScenarioTest) -> Future[Finished]:
-        kind = self._kind(test)
-        scenarios = test.scenario.home / DIRECTORY
-        key = (kind, server_minor(scenarios, test.scenario.tool, test.version))
+    def _worker(self, session: Session) -> ThreadPoolExecutor:
+        key = (session.kind, server_minor(session.scenario.home / DIRECTORY, session.scenario.tool, session.version))
         if key not in self._workers:
             self._workers[key] = ThreadPoolExecutor(1, thread_name_prefix="record")
-        words = self._words.setdefault(test, [])
-        session = Session(
-            test.scenario,
-            test.version,
-            self._open_stage(),
-            kind,
-            words.append,
-            self._stopped.is_set,
-        )
-        return self._workers[key].submit(record, session)
+        return self._workers[key]
 
-    def _open_stage(self) -> Stage:
-        if self._stage is None:
-            self._stage = self._held.enter_context(Stage(partial(open_cluster, home=self._tests[0].scenario.home)))
-        return self._stage
+    def _wait_for(self, test: ScenarioTest) -> Finished:
+        order = self._orders[test]
+        order.result.add_done_callback(lambda _result: order.takes.put(None))
+        which = f"{list(self._orders).index(test) + 1} of {len(self._orders)}"
+        name = f"{test.scenario.tool}/{test.scenario.name} {test.version}"
+        try:
+            for take in iter(order.takes.get, None):
+                self._progress.show(f"recording {which}: {name}, take {take}")
+            return order.result.result()
+        finally:
+            self._progress.show("")
+            test.add_report_section("call", "stderr of the tools", "\n".join(order.stderr))
 
     def _kind(self, test: ScenarioTest) -> str:
         if self._cluster:

@@ -1,4 +1,4 @@
-"""The pytest plugin: each scenario file is collected, one test a version (``spec/recordings.md``).
+"""The pytest plugin: each scenario file is collected, one test a version.
 
 ``--record-mode`` is pytest-recording's own option and means for recordings of commands what it means for cassettes.
 Loaded by a ``conftest.py`` (``pytest_plugins = ["recorder.plugin"]``) or by ``-p recorder``; not by an entry point,
@@ -6,6 +6,7 @@ because it would then load in every pytest of whoever installed Sluiceway.
 """
 
 from collections.abc import Iterator
+from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Self
 
@@ -14,6 +15,7 @@ import pytest
 from recorder.located import ScenarioError
 from recorder.versions import FILE as VERSIONS
 from recorder.versions import versions
+from sluiceway.adapters.registry import known_tools
 
 if TYPE_CHECKING:
     from recorder.items import Workshop
@@ -44,17 +46,41 @@ def pytest_configure(config: pytest.Config) -> None:
             raise pytest.UsageError(f"the plugin recorder needs {package}: pip install 'sluiceway[recorder]'")
 
 
-def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> "ScenarioFile | None":
-    """Collect ``scenarios/<tool>/<name>.yaml``, where ``scenarios/versions.yaml`` says which versions to play."""
-    scenarios = file_path.parent.parent
-    if file_path.suffix == ".yaml" and scenarios.name == DIRECTORY and (scenarios / VERSIONS).is_file():
-        return ScenarioFile.from_parent(parent, path=file_path)
-    return None
+def is_yaml(file: Path) -> bool:
+    """Tell whether ``file`` is meant as YAML, however its ending is spelt. An editor's hidden file is not."""
+    return file.suffix.lower() in (".yaml", ".yml") and not file.name.startswith(".")
+
+
+def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.Collector | None:
+    """Collect ``scenarios/<tool>/<name>.yaml``; and ``scenarios/versions.yaml``, which stands for the whole."""
+    if file_path.parts[-2:] == (DIRECTORY, VERSIONS):
+        return VersionsFile.from_parent(parent, path=file_path)
+    tool = file_path.parent
+    if not is_yaml(file_path) or tool.parent.name != DIRECTORY:
+        return None
+    ours = (tool.parent / VERSIONS).is_file() or tool.name in known_tools()
+    return ScenarioFile.from_parent(parent, path=file_path) if ours else None
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    """Check the selected scenarios. A file with a mistake is one failing test, and runs before all others."""
+    wrong: dict[Path, pytest.Item] = {}
+    for item in items:
+        if isinstance(item, ScenarioTest) and item.file.mistake:
+            wrong.setdefault(item.path, item)
+    items[:] = [*wrong.values(), *(item for item in items if item.path not in wrong)]
+
+
+def pytest_report_collectionfinish(config: pytest.Config, items: list[pytest.Item]) -> list[str]:
+    """Tell the mistakes at once when recording: pytest's own report may be many minutes away."""
+    mistakes = (str(item.file.mistake) for item in items if isinstance(item, ScenarioTest) and item.file.mistake)
+    return list(dict.fromkeys(mistakes)) if _records(config) else []
 
 
 def pytest_collection_finish(session: pytest.Session) -> None:
     """Note what is to be recorded, so that the versions can be recorded side by side."""
-    tests = [item for item in session.items if isinstance(item, ScenarioTest)]
+    tests = [item for item in session.items if isinstance(item, ScenarioTest) and not item.file.mistake]
     if tests:
         from recorder.items import Workshop  # noqa: PLC0415 # only a session that plays scenarios pays for it
 
@@ -71,6 +97,48 @@ def pytest_sessionfinish(session: pytest.Session, exitstatus: int) -> None:
     workshop.close()
 
 
+def pytest_terminal_summary(terminalreporter: "pytest.TerminalReporter", config: pytest.Config) -> None:
+    """Say how many recordings are new, changed and unchanged."""
+    workshop = config.stash.get(WORKSHOP, None)
+    if workshop and (summary := workshop.summary()):
+        terminalreporter.write_sep("-", "recordings")
+        terminalreporter.write_line(summary)
+
+
+def _records(config: pytest.Config) -> bool:
+    return config.getoption("record_mode") not in (None, "none")
+
+
+class VersionsFile(pytest.File):
+    """Adds a failing test when all scenarios are replayed and some recordings or snapshots belong to none."""
+
+    def collect(self) -> Iterator["OrphansTest"]:
+        """Look for orphans, unless this run records, updates snapshots or selects with ``-k``."""
+        from recorder import orphans  # noqa: PLC0415 # as above
+
+        if _records(self.config) or self.config.option.keyword or self.config.option.update_snapshots:
+            return
+        scenarios = self.path.parent
+        if found := [*orphans.recordings(scenarios), *orphans.snapshots(scenarios)]:
+            test = OrphansTest.from_parent(self, name="orphans")
+            test.lines = [f"{path.relative_to(scenarios.parent)}: {why}" for path, why in found]
+            yield test
+
+
+class OrphansTest(pytest.Item):
+    """The failing test that lists the orphans."""
+
+    lines: list[str]
+
+    def runtest(self) -> None:
+        """Fail with the list."""
+        pytest.fail("\n  ".join(["No test plays these files. Delete or rename them:", *self.lines]), pytrace=False)
+
+    def reportinfo(self) -> tuple[Path, int, str]:
+        """Give the failure its heading."""
+        return self.path, 0, self.name
+
+
 class ScenarioFile(pytest.Module):
     """A scenario file: one test for each version of its tool. A module to pytest, so that fixtures work as usual."""
 
@@ -80,36 +148,60 @@ class ScenarioFile(pytest.Module):
         return items
 
     def collect(self) -> Iterator["ScenarioTest"]:
-        """Read the scenario and give its tests; what is wrong with the file is an error with its line."""
+        """Give the tests, of a wrong file too: an error here would keep pytest from running any test."""
+        try:
+            listed = self._versions
+        except ScenarioError:
+            listed = ("versions",)
+        for version in listed:
+            yield ScenarioTest.of(self, version)
+
+    @cached_property
+    def _versions(self) -> tuple[str, ...]:
+        return versions(self.path.parent.parent, self.path.parent.name)
+
+    @cached_property
+    def scenario(self) -> "Scenario":
+        """What the file says."""
         from recorder.scenario import Scenario  # noqa: PLC0415 # as above
 
+        return Scenario.load(self.path)
+
+    @cached_property
+    def mistake(self) -> Exception | None:
+        """Why the scenario can't be played, as far as its files show."""
+        from recorder.checking import check  # noqa: PLC0415 # as above
+
         try:
-            scenario = Scenario.load(self.path)
-            listed = versions(self.path.parent.parent, scenario.tool)
-        except ScenarioError as error:
-            raise self.CollectError(str(error)) from None
-        for version in listed:
-            yield ScenarioTest.of(self, scenario, version)
+            check(self.scenario, self._versions)
+        except Exception as error:  # noqa: BLE001 # an adapter's bug too fails this file's test, and no other
+            return error
+        return None
 
 
 class ScenarioTest(pytest.Function):
     """One scenario with one version of its tool; what it does is :func:`recorder.items.plays`."""
 
-    scenario: "Scenario"
+    file: ScenarioFile
     version: str
 
+    @property
+    def scenario(self) -> "Scenario":
+        """The scenario that is played."""
+        return self.file.scenario
+
     @classmethod
-    def of(cls, parent: ScenarioFile, scenario: "Scenario", version: str) -> Self:
-        """Make the test of ``scenario`` with ``version``."""
+    def of(cls, parent: ScenarioFile, version: str) -> Self:
+        """Make the test of a scenario with ``version``."""
         test = cls.from_parent(parent, name=version, callobj=parent.obj.plays)
-        test.scenario, test.version = scenario, version
+        test.file, test.version = parent, version
         # A replay reaches no network, whatever else is asked for; recording reaches its own cluster on loopback.
         test.add_marker(pytest.mark.block_network(allowed_hosts=[r"127\.0\.0\.1", "::1", "localhost"]))
         return test
 
     def reportinfo(self) -> tuple[Path, int, str]:
         """Say where the test is: in the scenario's file."""
-        return self.path, 0, f"{self.scenario.name} {self.version}"
+        return self.path, 0, f"{self.path.stem} {self.version}"
 
     def repr_failure(self, excinfo: pytest.ExceptionInfo[BaseException], style: Any = None) -> Any:
         """Show what is wrong with a scenario or a recording as it reads, without the way there."""

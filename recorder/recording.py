@@ -63,6 +63,14 @@ class Session:
     taking: Callable[[int], None] = lambda _number: None
 
 
+def find_tools(session: Session) -> None:
+    """Raise ``MissingToolError`` unless every tool that the scenario runs is there. Starts no cluster."""
+    for tool, version in tools_of(session.scenario, session.version).values():
+        session.stage.tools(tool, version)
+        if tool == "helm":
+            session.stage.plugin()
+
+
 def record(session: Session) -> Finished:
     """Return the scenario's recording: a take gave the bytes of the one before, or those kept.
 

@@ -7,10 +7,7 @@ from syrupy.data import SnapshotCollections
 from syrupy.extensions.json import JSONSnapshotExtension
 from syrupy.location import PyTestLocation
 
-from recorder.located import ScenarioError
-from recorder.versions import versions
-
-DIRECTORY = "snapshots"
+from recorder.orphans import SNAPSHOTS, Played
 
 
 class ScenarioSnapshots(JSONSnapshotExtension):
@@ -24,22 +21,14 @@ class ScenarioSnapshots(JSONSnapshotExtension):
     def dirname(cls, *, test_location: PyTestLocation) -> str:
         """Return where a scenario's snapshots are: not where syrupy's other extensions look for theirs."""
         scenario = Path(test_location.filepath)
-        return str(scenario.parent / DIRECTORY / scenario.stem)
+        return str(scenario.parent / SNAPSHOTS / scenario.stem)
 
     def discover_snapshots(self, **terms: Any) -> SnapshotCollections:
         """Return the snapshots that may be unused."""
+        played = Played(Path(terms["test_location"].filepath).parent)
         unused = SnapshotCollections()
         for collection in super().discover_snapshots(**terms):
-            if not _is_expected(Path(collection.location)):
+            file = Path(collection.location)
+            if played.why_not(file.parent.name, file.stem):
                 unused.add(collection)
         return unused
-
-
-def _is_expected(snapshot: Path) -> bool:
-    tool = snapshot.parents[2]
-    if not (tool / f"{snapshot.parent.name}.yaml").is_file():
-        return False
-    try:
-        return snapshot.stem in versions(tool.parent, tool.name)
-    except ScenarioError:
-        return True

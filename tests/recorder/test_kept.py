@@ -86,19 +86,10 @@ def test_every_scenario_of_the_record_is_there(tool: str) -> None:
     assert OF_THE_RECORD[tool] <= {file.stem for file in SCENARIOS if file.parent.name == tool}
 
 
-def test_there_is_no_recording_and_no_snapshot_without_a_scenario() -> None:
-    expected = {(file.parent.name, version, file.stem) for file, version in PLAYED}
-    recorded = {path.with_suffix("").parts[-3:] for path in HOME.glob("recordings/*/*/*")}
-    assert recorded == expected
-    shown = {(path.parts[-4], path.stem, path.parent.name) for path in HOME.glob("scenarios/*/snapshots/*/*.json")}
-    assert shown == expected
-
-
 @each_played
 def test_a_recording_says_which_cluster_and_versions_made_it(file: Path, version: str) -> None:
     scenario, recording, _ = played(file, version)
     assert recording.cluster in (("kind", "local") if scenario.needs_cluster else ("none",))
-    assert recording.versions[scenario.tool] == version
     if scenario.needs_cluster:
         minor = server_minor(HOME / "scenarios", scenario.tool, version)
         assert recording.versions["server"].startswith(f"v{minor}.")

@@ -11,8 +11,10 @@ from pathlib import Path
 import pytest
 import yaml
 
-import recorder.items  # noqa: F401 # loaded once, so that a class is the same one in every pytest of this file
+import recorder.items  # loaded once, so that a class is the same one in every pytest of this file
+from recorder.replaying import Replayed, replay
 from sluiceway.recordings import Recording
+from sluiceway.recordings.reading import files_in
 from tests.recorder.repo import OTHER, SCENARIO, VERSION, Repo
 
 PREVIEW = SCENARIO.replace("check_version", "preview")
@@ -63,11 +65,69 @@ def test_other_yaml_files_are_no_scenarios(pytester: pytest.Pytester, repo: Repo
     assert result.parseoutcomes() == {"tests": 1, "test": 1} or "1 test collected" in result.stdout.str()
 
 
-def test_a_mistake_in_a_scenario_is_an_error_with_its_line(pytester: pytest.Pytester, repo: Repo) -> None:
-    repo.scenario("version", SCENARIO + "colour: red\n")
-    result = run(pytester, outcome={"errors": 1})
-    result.stdout.fnmatch_lines(["*version.yaml:6: unknown key 'colour'; known here: description, example, *"])
-    result.stdout.no_fnmatch_line("*Traceback*")
+def test_a_wrong_file_is_one_failing_test_and_is_told_before_anything_is_recorded(
+    pytester: pytest.Pytester, repo: Repo
+) -> None:
+    repo.versions(VERSION, "v1.34.99")
+    repo.scenario("x", SCENARIO + "colour: red\n")
+    repo.scenario("y", SCENARIO + "  - remove: absent\n")
+    repo.write("scenarios/kubectl/z.yml", SCENARIO)
+    repo.scenario("a", SCENARIO, tool="unlisted")
+    record(pytester, "rewrite", failed=5, passed=1).stdout.fnmatch_lines(
+        [
+            "*/x.yaml:6: unknown key 'colour'; known here: description, example, *",
+            "*/y.yaml:6: remove absent: there is no such file",
+            "*/z.yml:1: * rename it to z.yaml",
+            "*/versions.yaml:1: the versions of unlisted are missing",
+            "kubectl 1.34.99 was not found*",
+            f"recording 1 of 2: kubectl/version {VERSION}, take 1",
+            f"recording 1 of 2: kubectl/version {VERSION}, take 2",
+            "1 new, 0 changed, 0 unchanged, 1 not saved. * sluiceway-recorder review",
+        ]
+    )
+    run(pytester, "scenarios/kubectl/x.yaml::v1.34.99", outcome={"failed": 1})
+
+
+def test_the_summary_counts_changed_and_unchanged_recordings(pytester: pytest.Pytester, repo: Repo) -> None:
+    repo.scenario("other", SCENARIO)
+    record(pytester, "once", passed=2)
+    repo.says("v1.34.5")
+    record(pytester, "rewrite", passed=2).stdout.fnmatch_lines(["0 new, 1 changed, 1 unchanged. *"])
+
+
+def test_a_failed_recording_writes_and_deletes_nothing(
+    pytester: pytest.Pytester, repo: Repo, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    renamed = repo.scenario("renamed", SCENARIO)
+    repo.scenario("sound", SCENARIO)
+    record(pytester, "once", passed=3)
+    renamed.rename(renamed.with_suffix(".yml"))
+    repo.scenario("version", SCENARIO + "  - check_version: recorded\n")
+    monkeypatch.setattr(
+        recorder.items,
+        "replay",
+        lambda it, kept: replay(it, kept) if it.name == "sound" else Replayed({"check_version": []}),
+    )
+    before = files_in(repo.root)
+    record(pytester, "rewrite", failed=2, passed=1).stdout.fnmatch_lines(["*its replay does not show what was seen*"])
+    assert files_in(repo.root) == before
+
+
+def test_orphans_fail_a_whole_replay_and_no_other_run(pytester: pytest.Pytester, repo: Repo) -> None:
+    repo.write(f"recordings/kubectl/{VERSION}/gone.yaml", "")
+    record(pytester, "once", passed=1)
+    run(pytester, "-k", "version", outcome={"passed": 1})
+    run(pytester, "scenarios/kubectl", outcome={"passed": 1})
+    result = run(pytester, "scenarios", outcome={"passed": 1, "failed": 1})
+    result.stdout.fnmatch_lines([f"  recordings/kubectl/{VERSION}/gone.yaml: there is no scenario kubectl/gone"])
+
+
+def test_a_recording_that_was_copied_from_another_version_fails(pytester: pytest.Pytester, repo: Repo) -> None:
+    record(pytester, "once", passed=1)
+    repo.versions(VERSION, OTHER)
+    repo.write(f"recordings/kubectl/{OTHER}/version.yaml", repo.recording().read_text())
+    result = run(pytester, "--snapshot-update", outcome={"passed": 1, "failed": 1})
+    result.stdout.fnmatch_lines([f"*version.yaml was not made with kubectl {OTHER}: it was copied or edited"])
 
 
 def test_without_a_mode_a_missing_recording_is_a_failing_test_for_each_version(
@@ -179,10 +239,13 @@ import pathlib, socket, pytest
 
 @pytest.fixture(autouse=True)
 def peek(block_network):
-    with socket.socket() as outside:
+    pathlib.Path("own").unlink(missing_ok=True)
+    with socket.socket(socket.AF_UNIX) as server, socket.socket(socket.AF_UNIX) as outside:
+        server.bind("own")
+        server.listen()
         outside.settimeout(0.2)
         try:
-            outside.connect(("192.0.2.1", 9))
+            outside.connect("own")
         except Exception as error:
             pathlib.Path("reached").write_text(str(error))
 """
@@ -227,9 +290,7 @@ def test_a_subset_never_deletes_other_snapshots(pytester: pytest.Pytester, repo:
     snapshots = sorted(repo.root.rglob("snapshots/*/*.json"))
     assert len(snapshots) == 6
     # Without its recording a test does not get as far as its snapshot.
-    for file in repo.recording("one", OTHER).rglob("*"):
-        if file.is_file():
-            file.unlink()
+    repo.recording("one", OTHER).unlink()
     run(pytester, "--snapshot-update", *subset)
     assert sorted(repo.root.rglob("snapshots/*/*.json")) == snapshots
 
