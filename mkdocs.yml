@@ -93,6 +93,7 @@ nav:
   - Work on it:
       - recording.md
       - adapters.md
+      - recording-rules.md
       - ../CONTRIBUTING.md
       - ../CHANGELOG.md
   - Decisions: decisions/

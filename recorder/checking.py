@@ -8,6 +8,7 @@ from recorder.located import told
 from recorder.scenario import Ask, Outside, Publish, Scenario, ScenarioError
 from recorder.services.catalog import SERVICES
 from recorder.steps import WrongStacks, chosen, stacks_in
+from recorder.tools import described
 from recorder.versions import all_versions, outside_tool
 from sluiceway.adapters.registry import BUILT_IN
 from sluiceway.discovery import key_path
@@ -67,7 +68,7 @@ def _check_stacks(scenario: Scenario, index: int, ask: Ask, root: Path) -> None:
 
 def tools_of(scenario: Scenario, version: str) -> dict[str, tuple[str, str]]:
     """Return the tool and version behind each name that ``scenario`` runs when it is recorded with ``version``."""
-    found = {scenario.tool: (scenario.tool, version)}
+    found = dict.fromkeys((scenario.tool, described(scenario.tool).program), (scenario.tool, version))
     for index, step in enumerate(scenario.steps):
         name = step.argv[0] if isinstance(step, Outside) else "helm" if isinstance(step, Publish) else scenario.tool
         if name not in found:

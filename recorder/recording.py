@@ -14,7 +14,7 @@ from recorder.checking import tools_of
 from recorder.differences import difference
 from recorder.pace import Pace
 from recorder.recording_runner import RecordingRunner, Tape
-from recorder.rules.loading import UNDECLARED, rules_of
+from recorder.rules.loading import UNDECLARED, declared_variables, rules_of
 from recorder.scenario import Ask, Outside, Publish, Scenario, ScenarioError
 from recorder.services.charts import publish
 from recorder.services.starting import open_services
@@ -22,7 +22,7 @@ from recorder.stage import Stage, Standing
 from recorder.steps import Player, failure_of
 from recorder.take import Finished, Take, TakeError, TakenStep, UnsteadyError, finish
 from recorder.timeline import Timeline
-from recorder.tools import PLUGIN
+from recorder.tools import PLUGIN, described
 from recorder.versions import server_minor
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import ProcessRunner, Runner
@@ -211,7 +211,7 @@ class _Taking:
     def _outside(self, step: Outside, number: int, advice: str = _MAY_FAIL) -> None:
         tool, version = self.tools[step.argv[0]]
         environment = self._environment(tool, version, number)
-        done = _run_outside(step, Path(environment["PATH"]) / tool, self.root, environment)
+        done = _run_outside(step, described(tool).program, self.root, environment)
         if done is None:
             return
         for line in done.stderr.decode("utf-8", "replace").splitlines():
@@ -232,12 +232,12 @@ class _Taking:
         for each in (home, temporary, state):
             each.mkdir(mode=0o700, exist_ok=True)
         variables = {**self.session.stage.variables(tool, version, home, temporary), **self.service_variables}
-        variables |= {name: value.replace("<state>", str(state)) for name, value in self.rules.environment.items()}
+        variables |= declared_variables(self.rules, state)
         return variables | (self.standing.cluster.environment() if self.standing else {})
 
 
 def _run_outside(
-    step: Outside, program: Path, directory: Path, environment: Mapping[str, str]
+    step: Outside, program: str, directory: Path, environment: Mapping[str, str]
 ) -> subprocess.CompletedProcess[bytes] | None:
     """Run ``step``; return how it ended, None when it was killed as it says."""
     seconds = step.killed_after or OUTSIDE_SECONDS

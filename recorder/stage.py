@@ -20,7 +20,7 @@ from recorder.tools import Found
 from sluiceway.private import private_directory, sweep
 
 _HELPERS = ("diff",)
-"""What a recorded tool starts itself, taken from the system."""
+"""What kubectl and helm start themselves, taken from the system."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,8 +79,7 @@ class Stage:
             if not directory.is_dir():
                 found = self.need(tool, version.removeprefix("v"))
                 directory.mkdir(parents=True)
-                for name in {tool, found.path.name}:  # opentofu's program is tofu
-                    (directory / name).symlink_to(found.path.resolve())
+                (directory / tool).symlink_to(found.path.resolve())
                 for helper in _HELPERS:
                     (directory / helper).symlink_to(self._helper(helper))
         return directory
@@ -104,17 +103,24 @@ class Stage:
         return standing
 
     def variables(self, tool: str, version: str, home: Path, temporary: Path) -> dict[str, str]:
-        """Return the environment of every recorded process, whatever machine it runs on; nothing else is in it."""
-        path = self.tools(tool, version)
+        """Return the environment of every recorded process; nothing else is in it."""
+        path = self._path(tool, version)
         plugins = {"HELM_PLUGINS": str(self._plugins())} if tool == "helm" else {}
         return {
             "HOME": str(home),
             "LC_ALL": "C",
-            "PATH": str(path),
+            "PATH": path,
             "TMPDIR": str(temporary),
             "TZ": "UTC",
             **plugins,
         }
+
+    def _path(self, tool: str, version: str) -> str:
+        if tool in ("kubectl", "helm"):
+            return str(self.tools(tool, version))
+        # Another tool may need an interpreter, files beside it or any program: it runs where it is installed.
+        found = self.need(tool, version.removeprefix("v"))
+        return os.pathsep.join([str(found.path.parent), *os.get_exec_path(self.environment)])
 
     def _plugins(self) -> Path:
         """Return a directory that holds the diff plugin and no other, to be ``HELM_PLUGINS``."""

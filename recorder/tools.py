@@ -11,6 +11,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from recorder.rules.loading import declared_variables, rules_of
+from sluiceway.private import private_directory
+
 VERSION_SECONDS = 20.0
 """How long a tool may take to say its version, in seconds."""
 
@@ -140,7 +143,7 @@ def find(name: str, wanted: str = "", environment: Mapping[str, str] = os.enviro
 
 def described(name: str) -> Tool:
     """Return the tool ``name``: one that the recorder knows, or one of another package."""
-    return TOOLS.get(name) or Tool(name, name, (), "whoever makes it")
+    return TOOLS.get(name) or Tool(rules_of(name).program or name, name, (), "whoever makes it")
 
 
 def need(name: str, wanted: str = "", environment: Mapping[str, str] = os.environ) -> Found:
@@ -170,15 +173,23 @@ def version_of(name: str, path: Path, environment: Mapping[str, str] = os.enviro
     except OSError:
         return None
     key = (str(executable), status.st_mtime_ns, status.st_size)
-    # A tool of another package takes one of the two usual ways to ask.
-    ways = [TOOLS[name].arguments] if name in TOOLS else [("--version",), ("version",)]
-    version = _said.get(key) or next(filter(None, (_ask_version(executable, way, environment) for way in ways)), None)
+    if name in TOOLS:
+        version = _said.get(key) or _ask_version(executable, TOOLS[name].arguments, environment)
+    else:
+        version = _said.get(key) or _ask_other_tool(name, executable, environment)
     if version is not None:
         _said[key] = version
     return version
 
 
 _said: dict[tuple[str, int, int], str] = {}
+
+
+def _ask_other_tool(name: str, executable: Path, environment: Mapping[str, str]) -> str | None:
+    """Ask a tool of another package in the two usual ways, with the variables that its adapter declares."""
+    with private_directory() as state:
+        variables = {**environment, **declared_variables(rules_of(name), state)}
+        return _ask_version(executable, ["--version"], variables) or _ask_version(executable, ["version"], variables)
 
 
 def _ask_version(executable: Path, arguments: Sequence[str], environment: Mapping[str, str]) -> str | None:

@@ -7,6 +7,7 @@ lists every console block of the pages, and who runs it. A page says so itself, 
 - nothing: ``tests/live/test_pages.py`` types it, in a repo of its own, and what it prints stands below it,
 - ``<!-- not run: REASON -->``: nobody does, for that reason,
 - ``<!-- run by .ci/run -->``: it is a step of that script,
+- ``<!-- run by tests/test_adapter_example.py -->``: that test types it, without a cluster; ``…`` is any text,
 - between ``<!-- generated: ... -->`` and ``<!-- /generated -->``: ``docs/generate.py`` makes it of a recording.
 
 A block below a line `` `FILE`: `` is that file; where it is a diff, its ``-`` lines become its ``+`` lines.
@@ -27,6 +28,7 @@ _BLOCK = re.compile(
 )
 _NOT_RUN = re.compile(r"not run: (\w.+)")
 BY_CI = "run by .ci/run"
+BY_ADAPTER_TEST = "run by tests/test_adapter_example.py"
 
 
 @dataclass(frozen=True)
@@ -77,7 +79,7 @@ def blocks(text: str) -> list[Block]:
 
 def is_known(block: Block) -> bool:
     """Tell whether the comment in front of a console block is one that says who runs it."""
-    return not block.marker or bool(block.reason) or block.marker == BY_CI or block.marker.startswith("generated: ")
+    return block.marker in ("", BY_CI, BY_ADAPTER_TEST) or bool(block.reason) or block.marker.startswith("generated: ")
 
 
 def main() -> None:

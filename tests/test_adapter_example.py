@@ -1,32 +1,42 @@
 """The example of an adapter from another package: found by its entry point, replayed, and recorded by our recorder."""
 
 import os
+import re
 import shutil
 import subprocess
 import sys
 import tomllib
 from pathlib import Path
+from typing import Any
 
 import pytest
+
+from tests.live.reader import Reader
+from tests.pages import BY_ADAPTER_TEST, blocks
 
 ROOT = Path(__file__).parents[1]
 EXAMPLE = ROOT / "examples" / "adapter"
 METADATA = tomllib.loads((EXAMPLE / "pyproject.toml").read_text(encoding="utf-8"))
 
 
-@pytest.fixture
-def installed(tmp_path: Path) -> dict[str, str]:
-    """Give the environment of a machine where the example's package is installed: what pip writes, by hand."""
-    project = METADATA["project"]
+def register(project: dict[str, Any], site: Path) -> None:
+    """Write the entry points of a package as pip would."""
     name, version = project["name"], project["version"]
-    information = tmp_path / "site" / f"{name.replace('-', '_')}-{version}.dist-info"
+    information = site / f"{name.replace('-', '_')}-{version}.dist-info"
     information.mkdir(parents=True)
     (information / "METADATA").write_text(f"Metadata-Version: 2.1\nName: {name}\nVersion: {version}\n")
-    groups = {"console_scripts": project["scripts"], **project["entry-points"]}
+    groups = {"console_scripts": project.get("scripts", {}), **project["entry-points"]}
     lines = (
         f"[{group}]\n" + "".join(f"{key} = {value}\n" for key, value in of.items()) for group, of in groups.items()
     )
     (information / "entry_points.txt").write_text("\n".join(lines))
+
+
+@pytest.fixture
+def installed(tmp_path: Path) -> dict[str, str]:
+    """Give the environment of a machine where the example's package is installed: what pip writes, by hand."""
+    project = METADATA["project"]
+    register(project, tmp_path / "site")
     program = tmp_path / "bin" / "filesync"
     program.parent.mkdir()
     module, _, function = project["scripts"]["filesync"].partition(":")
@@ -40,7 +50,7 @@ def installed(tmp_path: Path) -> dict[str, str]:
         "HOME": str(tmp_path),
         "PATH": f"{program.parent}{os.pathsep}{os.environ['PATH']}",
         "PYTHONDONTWRITEBYTECODE": "1",
-        "PYTHONPATH": os.pathsep.join(map(str, [ROOT, EXAMPLE, information.parent])),
+        "PYTHONPATH": os.pathsep.join(map(str, [ROOT, EXAMPLE, tmp_path / "site"])),
         "TMPDIR": str(tmp_path / "tmp"),
     }
 
@@ -111,3 +121,19 @@ def test_what_is_wrong_with_its_options_is_said_like_that_of_any_other(
     assert "sluiceway.yaml:4: error: stacks[0].options.target: is required" in told
     assert "stacks[0].options.traget: unknown key; did you mean `target`?" in told
     assert "www holds no file: put some into it" in told
+
+
+def test_the_guide_records_a_tool_that_prints_ids_in_any_order(tmp_path: Path) -> None:
+    repo = tmp_path / "repo"
+    path = f"{Path(sys.executable).parent}:/usr/bin:/bin"
+    reader = Reader(repo, {}, {"HOME": str(tmp_path), "PATH": path, "PYTHONPATH": f"{ROOT}:{repo}"})
+    for block in blocks((ROOT / "docs/how-to/record-any-tool.md").read_text(encoding="utf-8")):
+        if block.title:
+            reader.write(block)
+        if block.title == "pyproject.toml":
+            register(tomllib.loads(block.text)["project"], repo)
+        for command, shown in block.steps() if block.marker == BY_ADAPTER_TEST else ():
+            printed = reader.run(command)
+            assert re.fullmatch("(?s:.*)".join(map(re.escape, shown.split("…\n"))), printed), printed
+
+    assert "1 passed" in reader.run("pytest -q")

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from tests.live.reader import DifferentError, Reader, steady
-from tests.pages import BY_CI, PAGES, ROOT, Block, blocks, is_known
+from tests.pages import BY_ADAPTER_TEST, BY_CI, PAGES, ROOT, Block, blocks, is_known
 
 
 def console_blocks() -> list[tuple[str, Block]]:
@@ -27,6 +27,7 @@ def test_every_console_block_says_who_runs_it() -> None:
         "docs/generate.py",
         "nobody",
         BY_CI,
+        BY_ADAPTER_TEST,
     }
 
 

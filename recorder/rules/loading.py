@@ -32,6 +32,11 @@ def rules_of(tool: str) -> RecordingRules:
     return rules
 
 
+def declared_variables(rules: RecordingRules, state: Path) -> dict[str, str]:
+    """Return the variables that ``rules`` give a tool whose state is in the directory ``state``."""
+    return {name: value.replace("<state>", str(state)) for name, value in rules.environment.items()}
+
+
 def _mistakes(rules: RecordingRules) -> Iterator[str]:
     for name, kinds in _LISTS.items():
         given = getattr(rules, name)

@@ -72,11 +72,11 @@ class Reader:
         for block in blocks(text):
             new = self._typed(block) if block.is_typed else block.text
             if block.title:
-                self._write(block)
+                self.write(block)
             done, at = f"{done}{text[at : block.start]}{new}", block.start + len(block.text)
         return done + text[at:]
 
-    def _write(self, block: Block) -> None:
+    def write(self, block: Block) -> None:
         file = self.directory / block.title
         file.parent.mkdir(parents=True, exist_ok=True)
         if block.language != "diff":
@@ -99,7 +99,7 @@ class Reader:
             name, _, value = command.removeprefix("export ").partition("=")
             self.environment[name] = value
             return command, shown
-        printed = self._as_shown(steady(self._run(_swapped(command, self.hashes))), shown)
+        printed = self._as_shown(steady(self.run(_swapped(command, self.hashes))), shown)
         if "Sluiceway itself failed" in printed:
             raise DifferentError(f"$ {command}\n{printed}")
         if not self.rewrites and printed != shown:
@@ -113,7 +113,7 @@ class Reader:
                 self.hashes.setdefault(written, real)
         return _swapped(printed, {real: written for written, real in self.hashes.items()})
 
-    def _run(self, command: str) -> str:
+    def run(self, command: str) -> str:
         done = subprocess.run(
             ["/bin/sh", "-c", command],
             cwd=self.directory,

@@ -3,6 +3,8 @@
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
 
 import pytest
 
@@ -10,9 +12,11 @@ from recorder import admin as admin_module
 from recorder import recording, shelf
 from recorder.clusters.base import ClusterError
 from recorder.recording import Session, record, take
+from recorder.rules import loading
 from recorder.scenario import Scenario, ScenarioError
 from recorder.take import Finished, TakeError
 from recorder.tools import MissingToolError
+from sluiceway.adapters.recording import RecordingRules
 from tests.recorder.repo import HELM, HELM_4, OTHER, VERSION, Repo
 from tests.recorder.stand import Clock, SaidStage, in_cache
 from tests.recorder.test_writing import sample
@@ -337,3 +341,37 @@ def test_a_recorder_that_was_stopped_begins_no_step(repo: Repo, session: Open) -
     repo.kubectl()
     with pytest.raises(TakeError, match="a: stopped before step 1"):
         take(session("  - preview: recorded\n", stopped=lambda: True))
+
+
+def declare(monkeypatch: pytest.MonkeyPatch, **rules: Any) -> None:
+    adapter = SimpleNamespace(recording_rules=lambda: RecordingRules(**rules))
+    monkeypatch.setattr(loading, "find_adapter", lambda _tool: adapter)
+
+
+def test_another_tool_has_its_name_its_programs_its_variables_and_its_state(
+    repo: Repo, session: Open, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    declare(monkeypatch, program="mt", environment={"STORE": "<state>/store"}, state_files=["*.state"])
+    script = """#!/usr/bin/env sh
+        [ $1 = --version ] && exec echo ${STORE:+1.0.0}
+        echo $1 | tee -a $STORE a.state a.built
+        echo $(cat $STORE) / $(cat a.state) / $(cat a.built) >&2"""
+    repo.write(f"{repo.cache}/sluiceway/assets/mint/v1.0.0/mt", script).chmod(0o755)
+    monkeypatch.setattr("recorder.steps.Player.play", lambda *_: [])
+    said: list[str] = []
+    steps = "  - outside: [mt, a]\n  - preview: recorded\n  - outside: [mint, b]\n"
+    opened = session(steps, tool="mint", version="v1.0.0", say=said.append)
+    repo.write("scenarios/versions.yaml", "mint: [v1.0.0]\nservers: {mint: none}\n")
+    record(opened)
+    assert said == ["a / a / a", "a b / a b / b"] * 2
+
+
+def test_without_a_cluster_a_missing_rule_is_not_left_to_luck(
+    repo: Repo, session: Open, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    declare(monkeypatch)
+    repo.kubectl().write_text(f"#!/bin/sh\necho {VERSION} $$\n")
+    takes: list[int] = []
+    with pytest.raises(TakeError, match="two takes differ in step check_version, command 1"):
+        record(session("  - check_version: recorded\n", taking=takes.append))
+    assert takes == [1, 2]
