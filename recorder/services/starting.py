@@ -7,7 +7,7 @@ import shlex
 import shutil
 import sys
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 
 from pytest_docker.plugin import get_docker_ip, get_docker_services
@@ -79,7 +79,11 @@ def _start_containers(names: Sequence[str], held: Held, docker: Path, stopped: C
         with get_docker_services(shlex.join(compose), file, project, up, docker_cleanup=[]) as started:
             ports = {name: started.port_for(name, SERVICES[name].port) for name in names}
     except Exception as error:  # noqa: BLE001 # pytest-docker raises no narrower class
-        raise ClusterError(f"Docker Compose could not start {', '.join(names)}: {error}") from None
+        with suppress(ClusterError):  # without Compose `down` fails too, and would hide the cause
+            held.close()
+        raise ClusterError(
+            f"Docker Compose could not start {', '.join(names)}: {error} Check that `docker compose version` works."
+        ) from None
     for name, port in ports.items():
         _wait_for(name, port, held)
     return ports

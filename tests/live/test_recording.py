@@ -1,5 +1,6 @@
 """Recording on real servers: what is kept is what is recorded now, byte for byte."""
 
+import os
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -10,6 +11,9 @@ from recorder.recording import Session, record
 from recorder.scenario import Scenario
 from recorder.stage import Stage
 from recorder.versions import versions
+from tests.live import helm_repo, registry
+from tests.recorder import compose
+from tests.recorder.programs import write_program
 
 HOME = Path(__file__).parents[2]
 
@@ -29,3 +33,17 @@ def test_a_scenario_recorded_again_is_the_one_that_is_kept(stage: Stage, name: s
     finished = record(Session(scenario, version, stage, "local"))
     assert dict(finished.recording.printed()) == dict(shelf.kept(scenario, version).printed())
     assert shelf.holds(finished.recording)
+
+
+@pytest.mark.parametrize("engine", [True, False], ids=["containers", "processes"])
+@pytest.mark.parametrize("name", ["registry-upgrade", "dependencies-remote"])
+def test_services_give_the_same_recording_either_way(stage: Stage, name, engine, tmp_path, monkeypatch) -> None:
+    if missing := helm_repo.missing() or registry.missing():
+        pytest.skip(missing)
+    write_program(tmp_path / "docker", compose.script(tmp_path) if engine else "exit 1")
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=os.pathsep)
+    monkeypatch.setenv("DOCKER_HOST", f"unix://{tmp_path}/none")  # the machine's own docker finds no engine
+    scenario = Scenario.load(HOME / "scenarios" / "helm" / f"{name}.yaml")
+    finished = record(Session(scenario, versions(HOME / "scenarios", "helm")[-1], stage, "local"))
+    assert shelf.holds(finished.recording)
+    assert (tmp_path / "calls").exists() == engine

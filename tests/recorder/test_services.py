@@ -63,6 +63,12 @@ def test_containers_that_started_half_way_are_removed(docker, tmp_path):
     assert docker.calls() == ["pull charts", "up charts", "down"]
 
 
+def test_an_engine_without_compose_is_told(machine, tmp_path):
+    machine.says("docker", "29.0.1", script="echo unknown command; exit 1")
+    with pytest.raises(ClusterError, match="unknown command"), open_services(["charts"], tmp_path / "s"):
+        pass
+
+
 def test_an_interrupt_does_not_wait_for_images(docker, tmp_path):
     (docker.root / "slow").touch()
     with pytest.raises(ClusterError, match="stopped"), open_services(["charts"], tmp_path / "s", docker.calls):
