@@ -92,6 +92,7 @@ nav:
       - figures.md
   - Work on it:
       - recording.md
+      - recording-services.md
       - adapters.md
       - recording-rules.md
       - ../CONTRIBUTING.md
