@@ -17,7 +17,7 @@ def choose(
     With ``unlisted``, a version counts too that has recordings but is not in ``versions.yaml``.
     """
     scenarios, mistakes = [], []
-    for file in _with_versions(home, _named(home, names), wanted, unlisted=unlisted):
+    for file in _with_versions(home, _named(home.resolve(), names), wanted, unlisted=unlisted):
         try:
             versions(home / "scenarios", file.parent.name)
             scenarios.append(Scenario.load(file))
@@ -29,7 +29,7 @@ def choose(
 def _named(home: Path, names: Sequence[str]) -> list[Path]:
     found = sorted(file for file in home.glob("scenarios/*/[!.]*") if file.suffix in (".yaml", ".yml"))
     if not found:
-        raise ScenarioError(f"there are no scenarios in {home.absolute()}")
+        raise ScenarioError(f"there are no scenarios in {home}")
     chosen: list[Path] = []
     for name in names:
         matching = [file for file in found if name in (file.stem, f"{file.parent.name}/{file.stem}")]

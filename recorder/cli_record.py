@@ -133,7 +133,7 @@ def _chosen(
 
 
 def _pytest(home: Path, tests: Sequence[tuple[Scenario, str | None]], options: Sequence[str]) -> int:
-    ids = [f"{each.file.relative_to(home)}{f'::{version}' if version else ''}" for each, version in tests]
+    ids = [f"{each.file}::{version}" if version else str(each.file) for each, version in tests]
     argv = [sys.executable, "-m", "pytest", "-p", "recorder", *options, *ids]
     return leaving.run(argv, cwd=home).returncode if tests else 0
 

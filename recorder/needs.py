@@ -46,8 +46,9 @@ def to_record(scenario: Scenario, version: str, cluster: str) -> list[Need]:
     needed += _helpers(*sorted({SERVICES[name].process[0] for name in scenario.services} - {"python"}))
     if scenario.needs_cluster and (minor := versions.server_minor(scenario.home / "scenarios", scenario.tool, version)):
         needed += _of_cluster(cluster, [minor])
-        if cluster == "kind" and not any(tool == "kubectl" and tools.satisfies(its, minor) for tool, its in needed):
-            needed.append(("kubectl", minor))  # it asks whether the node is ready
+        if cluster == "kind":  # a kubectl asks whether the node is ready
+            kubectl = versions.outside_tool(scenario.home / "scenarios", "kubectl", scenario.tool, version)
+            needed.append(("kubectl", kubectl[1][1:] if kubectl else minor))
     return needed
 
 

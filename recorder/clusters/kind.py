@@ -204,7 +204,7 @@ def _need(name: str, wanted: str) -> Path:
     try:
         return tools.need(name, wanted).path
     except MissingToolError as error:
-        raise ClusterError(f"a kind cluster can't be made: {error} Or use --cluster=local") from None
+        raise ClusterError(f"a kind cluster can't be made: {error}\nOr use --cluster=local") from None
 
 
 def _environment() -> dict[str, str]:

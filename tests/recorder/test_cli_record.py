@@ -1,6 +1,7 @@
 """The commands ``record``, ``sync``, ``compare`` and ``matrix``."""
 
 import json
+import os
 from pathlib import Path
 
 import pytest
@@ -27,7 +28,7 @@ def repo(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Repo:
 
 
 def run(repo: Repo, *words: str) -> Result:
-    return CliRunner().invoke(app, [*words, "--home", str(repo.root)])
+    return CliRunner().invoke(app, [*words, "--home", os.path.relpath(repo.root)])
 
 
 def record(repo: Repo, *words: str) -> int:
@@ -104,7 +105,10 @@ def test_a_wrong_file_is_told_and_stops_no_other(repo: Repo) -> None:
     wrong = repo.scenario("a", "stepz: []")
     for command in (["sync", "--cluster=local"], ["compare", VERSION, OTHER]):
         result = run(repo, *command)
-        assert (result.exit_code, result.stderr.startswith(f"recorder: {wrong}:1: unknown key")) == (2, True)
+        assert (result.exit_code, result.stderr.startswith(f"recorder: {wrong}:1: unknown key")) == (
+            2,
+            True,
+        )
     assert result.stderr.endswith("0 differences in 1 scenario\n")
 
 
@@ -139,7 +143,7 @@ def test_a_job_has_the_tools_of_its_services_and_its_cluster(repo: Repo) -> None
     steps = "services: [registry, charts]\nsteps: [preview: recorded]"
     repo.scenario("a", SCENARIO.partition("steps:")[0] + steps, tool="helm")
     job = json.loads(run(repo, "matrix").stdout)["include"][-1]
-    assert job["needs"] == "helm=4.3.0 helm-diff crane docker kind kubectl=1.37"
+    assert job["needs"] == "helm=4.3.0 helm-diff crane docker kind kubectl=1.37.1"
 
 
 def test_a_difference_reads_as_a_sentence() -> None:

@@ -136,7 +136,7 @@ def test_a_missing_kind_is_named_with_the_other_way(machine: Machine) -> None:
     machine.with_kind()
     (machine.bin / "kind").unlink()
 
-    with pytest.raises(ClusterError, match=r"kind >=0.33.0 was not found: looked in .* Or use --cluster=local$"):
+    with pytest.raises(ClusterError, match=r"kind >=0.33.0 was not found: looked in .*\nOr use --cluster=local$"):
         KindCluster("1.34").__enter__()
 
 
