@@ -47,7 +47,7 @@ def _is_seen(item: Object, objects: list[Object]) -> bool:
         return any((it["type"], it["status"]) in ends for it in status.get("conditions") or [])
     if "deletionTimestamp" in metadata and not metadata.get("finalizers"):
         return False
-    if kind == "Job":
+    if kind in ("Job", "ResourceQuota"):
         return bool(status)
     if kind in (*_REPLICATED, "DaemonSet") and "observedGeneration" not in status:
         return False

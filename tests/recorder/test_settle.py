@@ -55,6 +55,7 @@ SEEN = {"observedGeneration": 2, "replicas": 2}
         ([deployment(2, {"observedGeneration": 2, "conditions": [{"type": "ReplicaFailure"}]})], True),
         ([thing("StatefulSet", metadata={"generation": 2}, spec={"replicas": 3}, status=SEEN)], True),
         ([thing("DaemonSet", metadata={"generation": 1}, status={"numberReady": 0})], False),
+        ([thing("ResourceQuota", status={})], False),
         ([thing("Job", status={})], False),
         ([thing("Job", status={"active": 1})], True),
         ([thing(CRD, status={"conditions": None})], False),
