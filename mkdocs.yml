@@ -93,6 +93,7 @@ nav:
   - Work on it:
       - recording.md
       - recording-services.md
+      - recording-clusters.md
       - adapters.md
       - recording-rules.md
       - ../CONTRIBUTING.md

@@ -165,6 +165,7 @@ class Workshop:
             order.result = worker.submit(record, session)
 
     def _worker(self, session: Session) -> ThreadPoolExecutor:
+        # One take at a time on a cluster: it empties the namespaces, and cordons the node or not.
         key = (session.kind, server_minor(session.scenario.home / DIRECTORY, session.scenario.tool, session.version))
         if key not in self._workers:
             self._workers[key] = ThreadPoolExecutor(1, thread_name_prefix="record")
