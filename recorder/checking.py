@@ -51,7 +51,7 @@ def _check_stacks(scenario: Scenario, index: int, ask: Ask, root: Path) -> None:
         # After a step has changed sluiceway.yaml, its keys are no longer those of the scenario's own stacks.
         changed = any(getattr(step, "file", "") == world.CONFIG for step in scenario.steps[:index])
         lines = [
-            f"{scenario.where(*key_path(it.key))}: {it.key}: {it.problem} (at step {index + 1})"
+            f"{scenario.where(*key_path(it.key))}: at step {index + 1}, {it.key}: {it.problem}"
             if scenario.stacks and not changed and it.file == world.CONFIG
             else f"{scenario.where('steps', index)}: {told([it])}"
             for it in wrong.problems

@@ -120,7 +120,7 @@ class Located:
         loader = yaml.SafeLoader("")
         try:
             return loader.construct_document(self.node)
-        except (yaml.YAMLError, ValueError, LookupError):
+        except (yaml.YAMLError, AttributeError, LookupError, ValueError):
             self.fail("a value here looks like a date or another YAML type, but is none: put it in quotes")
         finally:
             loader.dispose()

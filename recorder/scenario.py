@@ -3,6 +3,7 @@
 One YAML file, ``scenarios/<tool>/<name>.yaml``. A step is a mapping whose first key names what it does.
 """
 
+import re
 from collections import Counter
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -266,8 +267,10 @@ def _stack(node: Located) -> dict[str, Any]:
 def _inside(node: Located) -> str:
     text = node.text()
     path = PurePosixPath(text)
-    if path.is_absolute() or ".." in path.parts or not path.parts or "\0" in text:
+    if path.is_absolute() or ".." in path.parts or not path.parts:
         node.fail("a relative path inside the example is expected")
+    if re.search(rb"\0|[^/]{256}", text.encode()):
+        node.fail("no file can have this name")
     return text
 
 

@@ -24,9 +24,12 @@ class ScenarioSnapshots(JSONSnapshotExtension):
         return str(scenario.parent / SNAPSHOTS / scenario.stem)
 
     def discover_snapshots(self, **terms: Any) -> SnapshotCollections:
-        """Return the snapshots that may be unused."""
-        played = Played(Path(terms["test_location"].filepath).parent)
+        """Return the snapshots that ``--snapshot-update`` may delete. Without it, the test of orphans names them."""
+        test = terms["test_location"].item
         unused = SnapshotCollections()
+        if not test.config.option.update_snapshots:
+            return unused
+        played = Played(test.path.parent)
         for collection in super().discover_snapshots(**terms):
             file = Path(collection.location)
             if played.why_not(file.parent.name, file.stem):

@@ -78,10 +78,11 @@ class Stage:
         with self._lock:
             if not directory.is_dir():
                 found = self.need(tool, version.removeprefix("v"))
+                helpers = {name: self._helper(name) for name in _HELPERS}
                 directory.mkdir(parents=True)
                 (directory / tool).symlink_to(found.path.resolve())
-                for helper in _HELPERS:
-                    (directory / helper).symlink_to(self._helper(helper))
+                for name, helper in helpers.items():
+                    (directory / name).symlink_to(helper)
         return directory
 
     def plugin(self) -> Found:

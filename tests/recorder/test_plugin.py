@@ -299,8 +299,8 @@ def test_the_snapshot_of_a_scenario_that_is_gone_is_unused(pytester: pytest.Pyte
     gone = repo.scenario("gone", SCENARIO)
     record(pytester, "once", passed=2)
     gone.unlink()
-    result = run(pytester)
-    result.stdout.fnmatch_lines(["*1 snapshot unused*"])
+    run(pytester).stdout.fnmatch_lines([f"*snapshots/gone/{VERSION}.json: there is no scenario kubectl/gone"])
+    assert run(pytester, "--record-mode=once").ret == pytest.ExitCode.OK
     run(pytester, "--snapshot-update", outcome={"passed": 1})
     assert not snapshot(repo, name="gone").exists()
     assert snapshot(repo).exists()

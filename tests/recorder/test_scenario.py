@@ -1,7 +1,10 @@
+import random
+import re
 from pathlib import Path
 
 import pytest
 
+from recorder.checking import check
 from recorder.scenario import Ask, Edit, Outside, Remove, Scenario, ScenarioError, Write
 from tests.recorder.repo import Repo
 
@@ -158,6 +161,21 @@ def test_what_is_wrong_is_named_with_its_line(repo: Repo, text: str, line: int, 
     with pytest.raises(ScenarioError) as error:
         Scenario.load(file)
     assert str(error.value).startswith(f"{file}:{line}: {problem}")
+
+
+def test_whatever_is_mistyped_is_accepted_or_told_with_a_line(repo: Repo) -> None:
+    chance = random.Random(0)  # noqa: S311 # seeded
+    slips = [*"[]{}:-#&*!?|>'\"\t\n\r\0\xa0 ~=", "", "<<: ", "!!int ", "!!timestamp ", "x" * 300]
+    told = []
+    for _ in range(200):
+        at = chance.randrange(len(ALL))
+        file = repo.scenario("a", ALL[:at] + chance.choice(slips) + ALL[at + chance.randrange(4) :])
+        try:
+            check(Scenario.load(file), ["v1.34.0"])
+        except ScenarioError as error:
+            told.append(str(error))
+    assert 0 < len(told) < 200
+    assert [text for text in told if not re.match(r".*/a\.yaml:\d+: ", text)] == []
 
 
 def test_an_empty_file_and_one_that_is_no_text_are_errors(repo: Repo) -> None:

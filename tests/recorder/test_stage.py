@@ -81,8 +81,10 @@ def test_a_machine_without_diff_is_told_so(tmp_path: Path, clusters: Clusters) -
     repo = Repo(tmp_path / "repo", tmp_path / "cache")
     repo.kubectl()
     stage = Stage(clusters.open, in_cache(repo.cache), {"PATH": str(tmp_path)})
-    with stage, pytest.raises(TakeError, match="diff is not on PATH"):
-        stage.tools("kubectl", VERSION)
+    with stage:
+        for _scenario in range(2):
+            with pytest.raises(TakeError, match="diff is not on PATH"):
+                stage.tools("kubectl", VERSION)
 
 
 def test_a_cluster_is_made_once_for_a_minor_and_thrown_away_at_the_end(clusters: Clusters, stage: Stage) -> None:
