@@ -14,6 +14,7 @@ from recorder import cli_record, installing, needs, tools, versions
 from recorder.clusters import standing
 from recorder.clusters.base import ClusterError, ClusterKind
 from recorder.convert import convert
+from recorder.review.cli import review
 from recorder.tools import Found, Missing
 
 app = typer.Typer(
@@ -25,6 +26,7 @@ app = typer.Typer(
 cluster_app = typer.Typer(no_args_is_help=True, help="Clusters of the recorder's own, which stand until 'down'.")
 app.add_typer(cluster_app, name="cluster")
 cli_record.add_to(app)
+app.command()(review)
 app.command()(convert)
 
 

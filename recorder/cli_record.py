@@ -97,7 +97,7 @@ def compare_versions(
             code = _tell(error)
     differences = [difference for each in compared for difference in each]
     for difference in differences:
-        typer.echo(str(difference))
+        typer.echo(difference)
     summary = f"{len(differences)} differences" if len(differences) != 1 else "1 difference"
     typer.echo(f"{summary} in {len(compared)} scenario{'' if len(compared) == 1 else 's'}", err=True)
     raise typer.Exit(code or (1 if differences else 0))

@@ -23,7 +23,7 @@ from recorder.plugin import DIRECTORY, WORKSHOP, ScenarioTest
 from recorder.progress import Progress
 from recorder.recording import Session, find_tools, record
 from recorder.replaying import Replayed, replay
-from recorder.snapshots import ScenarioSnapshots
+from recorder.snapshots import ScenarioSnapshots, document
 from recorder.stage import Stage
 from recorder.take import Finished, TakeError
 from recorder.tools import MissingToolError
@@ -48,7 +48,7 @@ def plays(request: pytest.FixtureRequest, snapshot: SnapshotAssertion, record_mo
         raise test.file.mistake
     workshop = request.config.stash[WORKSHOP]
     replayed = workshop.recorded(test) if test in workshop.due(record_mode) else _replayed(test)
-    shown = [{"step": name, "stacks": seen} for name, seen in replayed.seen.items()]
+    shown = document(replayed.seen)
     assert shown == snapshot.use_extension(ScenarioSnapshots)  # noqa: S101 # this is a test
 
 

@@ -40,6 +40,13 @@ def replay(scenario: Scenario, recording: Recording) -> Replayed:
     return result
 
 
+def replay_step(scenario: Scenario, recording: Recording, name: str) -> list[Seen]:
+    """Play one step, with the files that ``recording`` holds for it, and return what was seen."""
+    ask = next(ask for ask in scenario.recorded if ask.name == name)
+    with private_directory() as scratch:
+        return _step(scenario, recording, ask, scratch, Replayed())
+
+
 def _step(scenario: Scenario, recording: Recording, ask: Ask, scratch: Path, result: Replayed) -> list[Seen]:
     replay = Replay(recording, recording.step(ask.name))
     concealed = Concealed()

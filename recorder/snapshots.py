@@ -1,5 +1,6 @@
 """The snapshots of scenarios: ``snapshots/<scenario>/<version>.json`` beside the scenario's file."""
 
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
@@ -35,3 +36,14 @@ class ScenarioSnapshots(JSONSnapshotExtension):
             if played.why_not(file.parent.name, file.stem):
                 unused.add(collection)
         return unused
+
+
+def document(seen: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Return what a snapshot holds of what was ``seen`` in each step."""
+    return [{"step": name, "stacks": stacks} for name, stacks in seen.items()]
+
+
+def write(file: Path, seen: Mapping[str, Any]) -> None:
+    """Write a snapshot as ``--snapshot-update`` would."""
+    file.parent.mkdir(parents=True, exist_ok=True)
+    file.write_text(str(ScenarioSnapshots().serialize(document(seen))), "utf-8")

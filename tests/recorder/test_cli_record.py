@@ -8,7 +8,7 @@ import pytest
 from typer.testing import CliRunner, Result
 
 from recorder.cli import app
-from recorder.compare import Difference
+from recorder.compare import changed_line
 from tests.recorded import VERSIONS
 from tests.recorder.repo import OTHER, SCENARIO, VERSION, Repo
 
@@ -147,6 +147,4 @@ def test_a_job_has_the_tools_of_its_services_and_its_cluster(repo: Repo) -> None
 
 
 def test_a_difference_reads_as_a_sentence() -> None:
-    assert str(Difference("update", "preview.app.state", '"pending"', None)) == (
-        'update: preview.app.state: "pending" → nothing'
-    )
+    assert changed_line({"state": "pending"}, {}, ("state",)) == 'state: "pending" → nothing'
