@@ -6,12 +6,19 @@ from collections import Counter
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from recorder.replaying import Replayed, replay
 from recorder.rules.applying import outputs
 from recorder.rules.loading import UNDECLARED
+from recorder.scenario import Scenario
 from recorder.steps import Seen
 from recorder.take import Finished
 from recorder.volatile import DECLARE, STAND_IN, position
 from sluiceway.recordings import RecordedStep, RecordingError
+
+_MISREAD = (
+    "If the adapter parses a value that has a stand-in, give the stand-in a text of the same form. "
+    "If a pattern replaces or sorts too much, narrow it."
+)
 
 
 def difference(one: Finished, other: Finished) -> str | None:
@@ -23,14 +30,19 @@ def difference(one: Finished, other: Finished) -> str | None:
     return step and f"step {step}, in what Sluiceway showed"
 
 
-def check_replay(finished: Finished, replayed: Mapping[str, list[Seen]]) -> None:
-    """Raise :class:`RecordingError` when the stand-ins or the sorting changed what the adapter makes of a take."""
-    if step := _shown_otherwise(finished, replayed):
-        raise RecordingError(
-            f"{finished.recording.path}: its replay does not show what was seen while it was recorded (step {step}).\n"
-            "If the adapter parses a value that has a stand-in, give the stand-in a text of the same form. "
-            "If a pattern replaces or sorts too much, narrow it."
-        )
+def checked_replay(scenario: Scenario, finished: Finished) -> Replayed:
+    """Replay a new recording; raise :class:`RecordingError` when the adapter makes something else of it than live."""
+    told = f"{finished.recording.path}: its replay does not show what was seen while it was recorded"
+    try:
+        replayed = replay(scenario, finished.recording)
+    except RecordingError as error:
+        raise RecordingError(f"{told}.\n{_MISREAD}\n{error}") from None
+    except Exception as error:
+        error.add_note(f"{told}.\n{_MISREAD}")
+        raise
+    if step := _shown_otherwise(finished, replayed.seen):
+        raise RecordingError(f"{told} (step {step}).\n{_MISREAD}")
+    return replayed
 
 
 def _in_step(one: RecordedStep, other: RecordedStep) -> Iterator[str]:

@@ -16,7 +16,7 @@ from syrupy.assertion import SnapshotAssertion
 
 from recorder import shelf
 from recorder.clusters.base import ClusterError, open_cluster
-from recorder.differences import check_replay
+from recorder.differences import checked_replay
 from recorder.kube import AdminError
 from recorder.located import ScenarioError
 from recorder.plugin import DIRECTORY, WORKSHOP, ScenarioTest
@@ -113,8 +113,7 @@ class Workshop:
         if not self._orders:
             self._begin()
         finished = self._wait_for(test)
-        replayed = replay(test.scenario, finished.recording)
-        check_replay(finished, replayed.seen)
+        replayed = checked_replay(test.scenario, finished)
         outcome = "unchanged" if shelf.holds(finished.recording) else "changed" if find(place(test)) else "new"
         shelf.save(finished.recording)
         self._saved[outcome] += 1

@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+import recorder.differences
 import recorder.items  # loaded once, so that a class is the same one in every pytest of this file
 from recorder.replaying import Replayed, replay
 from sluiceway.recordings import Recording
@@ -104,7 +105,7 @@ def test_a_failed_recording_writes_and_deletes_nothing(
     renamed.rename(renamed.with_suffix(".yml"))
     repo.scenario("version", SCENARIO + "  - check_version: recorded\n")
     monkeypatch.setattr(
-        recorder.items,
+        recorder.differences,
         "replay",
         lambda it, kept: replay(it, kept) if it.name == "sound" else Replayed({"check_version": []}),
     )

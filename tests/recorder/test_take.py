@@ -2,11 +2,13 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 
-from recorder.differences import check_replay, difference
+from recorder.differences import checked_replay, difference
 from recorder.recording_runner import Taken, Tape
+from recorder.replaying import Replayed
 from recorder.scenario import Ask, Scenario
 from recorder.take import Finished, Take, TakeError, TakenStep, UnsteadyError, finish
 from recorder.timeline import Timeline
@@ -169,8 +171,12 @@ def test_two_takes_that_differ_say_where(commands: list[Taken], said: str) -> No
     assert said in str(difference(declared(take(ONE, TWO)), declared(take(*commands))))
 
 
-def test_ids_and_order_may_reach_the_row_but_not_change_its_state() -> None:
-    finished = declared(take(ONE, seen=[{"state": "pending", "notes": ["took 3 s", "plan 2f1a"]}]))
-    check_replay(finished, {"preview": [{"state": "pending", "notes": ["plan <id-", "took 0 s"]}]})
-    with pytest.raises(RecordingError, match=r"does not show what was seen .*step preview"):
-        check_replay(finished, {"preview": [{"state": "failed"}]})
+def test_ids_and_order_may_reach_the_row_but_not_change_its_state(monkeypatch: pytest.MonkeyPatch) -> None:
+    made = take(ONE, seen=[{"state": "pending", "notes": ["took 3 s", "plan 2f1a"]}])
+    alike = Replayed({"preview": [{"state": "pending", "notes": ["plan <id-", "took 0 s"]}]})
+    wrong = [Replayed({"preview": [{"state": "failed"}]}), RecordingError("no answer"), KeyError()]
+    monkeypatch.setattr("recorder.differences.replay", Mock(side_effect=[alike, *wrong]))
+    assert checked_replay(made.scenario, declared(made)) is alike
+    for kind in (RecordingError, RecordingError, KeyError):
+        with pytest.raises(kind, match="give the stand-in a text of the same form"):
+            checked_replay(made.scenario, declared(made))
