@@ -54,11 +54,7 @@ def plays(request: pytest.FixtureRequest, snapshot: SnapshotAssertion, record_mo
 
 def _replayed(test: ScenarioTest) -> Replayed:
     recording = shelf.kept(test.scenario, test.version)
-    if recording.versions.get(test.scenario.tool) != test.version:
-        raise RecordingError(
-            f"{recording.path} was not made with {test.scenario.tool} {test.version}: it was copied or edited"
-            f"{shelf.how_to_record(test.scenario)}"
-        )
+    shelf.refuse_copied(test.scenario, test.version, recording)
     return replay(test.scenario, recording)
 
 

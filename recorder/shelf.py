@@ -24,6 +24,15 @@ def kept(scenario: Scenario, version: str) -> Recording:
         raise RecordingError(f"{error}{how_to_record(scenario)}") from None
 
 
+def refuse_copied(scenario: Scenario, version: str, recording: Recording) -> None:
+    """Raise ``RecordingError`` if ``recording`` stands in the place of a ``version`` that did not make it."""
+    if recording.versions.get(scenario.tool) != version:
+        raise RecordingError(
+            f"{recording.path} was not made with {scenario.tool} {version}: it was copied or edited"
+            f"{how_to_record(scenario)}"
+        )
+
+
 def how_to_record(scenario: Scenario) -> str:
     """Return the last line of an error that a new recording mends."""
     return f"\n  record:   pytest --record-mode=rewrite scenarios -k {scenario.name}"

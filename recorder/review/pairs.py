@@ -13,6 +13,7 @@ from typing import NamedTuple
 from recorder.replaying import replay
 from recorder.review.git import Index
 from recorder.scenario import Scenario, ScenarioError
+from recorder.shelf import refuse_copied
 from recorder.steps import Seen
 from recorder.tools import numbers
 from sluiceway.private import private_directory
@@ -124,6 +125,7 @@ def _read_new(pair: Pair, home: Path) -> None:
         pair.new = _load(home, pair.name)
         if pair.new:
             pair.scenario = Scenario.load(home / "scenarios" / pair.name.tool / f"{pair.name.scenario}.yaml")
+            refuse_copied(pair.scenario, pair.name.version, pair.new)
             pair.after = json.loads(json.dumps(replay(pair.scenario, pair.new).seen))
     except (RecordingError, ScenarioError) as error:
         pair.problem = str(error).replace(f"{home}/", "")

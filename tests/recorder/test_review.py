@@ -46,7 +46,8 @@ class Home:
         commands = recording.steps[0].commands
         for old, new in edits:
             commands = [replace(each, stdout=each.stdout.replace(old.encode(), new.encode())) for each in commands]
-        shelf.save(replace(with_commands(recording, *commands), path=self.file(name, version)))
+        recording = replace(recording, path=self.file(name, version), versions={"kubectl": version})
+        shelf.save(with_commands(recording, *commands))
 
     def review(self, *words, answers="", code=0):
         result = CliRunner().invoke(app, ["review", f"--home={self.path}", *words], answers, catch_exceptions=False)
@@ -156,6 +157,12 @@ def test_an_edited_recording_can_only_be_rejected(home):
     assert home.status() == [f" M {UPDATE}"]
     home.review("--reject=all")
     assert home.status() == []
+
+
+def test_a_copy_is_no_recording_of_a_new_version(home):
+    shutil.copytree(home.file("update").parent, home.file("update", "v1.34.3").parent)
+
+    assert "0 recordings staged" in home.review("--accept=all", code=1)
 
 
 def test_a_new_version_is_shown_against_the_nearest(home):
