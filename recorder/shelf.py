@@ -6,7 +6,7 @@ from pathlib import Path
 
 from recorder.scenario import Scenario
 from recorder.writing import dump
-from sluiceway.recordings import Recording, RecordingError
+from sluiceway.recordings import RecordedCommand, RecordedStep, Recording, RecordingError
 from sluiceway.recordings.format import MANIFEST, SUFFIX
 from sluiceway.recordings.reading import load, parse
 
@@ -41,13 +41,26 @@ def how_to_record(scenario: Scenario) -> str:
 def holds(recording: Recording) -> bool:
     """Tell whether ``recording``'s file says the same already, whichever cluster and server made either."""
     try:
-        return recording.path.is_file() and _compared(load(recording.path)) == _compared(recording)
+        there = load(recording.path)
     except RecordingError:
         return False
+    alike = there.path == recording.path and _heading(there) == _heading(recording)
+    return alike and there.steps in (recording.steps, _steps_on(there.versions.get("server", ""), recording))
 
 
-def _compared(recording: Recording) -> Recording:
-    return replace(recording, cluster="", versions={**recording.versions, "server": ""})
+def _heading(recording: Recording) -> Recording:
+    return replace(recording, cluster="", versions={**recording.versions, "server": ""}, steps=())
+
+
+def _steps_on(server: str, recording: Recording) -> tuple[RecordedStep, ...]:
+    """Return the steps with the version ``server`` in place of their own server's, which helm prints and is told."""
+    own = recording.versions.get("server", server)
+
+    def moved(command: RecordedCommand) -> RecordedCommand:
+        asked = replace(command.asked, argv=tuple(word.replace(own, server) for word in command.asked.argv))
+        return replace(command, asked=asked, stdout=command.stdout.replace(own.encode(), server.encode()))
+
+    return tuple(replace(step, commands=tuple(map(moved, step.commands))) for step in recording.steps)
 
 
 def save(recording: Recording) -> None:

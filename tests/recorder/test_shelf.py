@@ -30,6 +30,15 @@ def test_the_same_steps_from_another_cluster_leave_the_file_as_it_is(kept):
     assert Recording.load(kept.path) == kept
 
 
+def test_the_servers_version_is_not_compared_where_a_tool_prints_it(kept):
+    def on(server, printed):
+        return replace(sample(printed, kept.path), versions={"server": server})
+
+    shelf.save(on("v1.34.4", b"served: v1.34.4 apps/v1"))
+    assert shelf.holds(on("v1.34.11", b"served: v1.34.11 apps/v1"))
+    assert not shelf.holds(on("v1.34.11", b"served: v1.34.11 apps/v2"))
+
+
 def test_an_edited_file_is_replaced(kept):
     kept.path.write_text(kept.path.read_text().replace("exit: 1", "exit: 2"))
     shelf.save(kept)
