@@ -22,8 +22,9 @@ _CONDA_PACKAGES = {
     "kind": "kubernetes-kind",
     "tofu": "opentofu",
     **dict.fromkeys(tools.CONTROL_PLANE, "kubernetes-server"),
-    **{name: name for name in ("etcd", "crane", "opentofu", "terraform")},
+    **{name: name for name in ("etcd", "crane", "terraform")},
 }
+"""conda-forge's package for each program."""
 
 
 def install(needed: Iterable[tuple[str, str]], *, only_build: bool = False, guess: bool = False) -> bool:
@@ -51,7 +52,7 @@ def _ways(name: str, wanted: str, *, only_build: bool, guess: bool) -> Iterator[
     if not only_build:
         if name == tools.PLUGIN:
             yield partial(_with_helm, wanted)
-        elif name in _CONDA_PACKAGES or (guess and name not in tools.TOOLS):
+        elif tools.described(name).program in _CONDA_PACKAGES or (guess and name not in tools.TOOLS):
             yield partial(_from_conda_forge, name, wanted)
     if recipe := building.recipe_for(name, wanted):
         yield partial(_with_go, recipe)
@@ -61,7 +62,9 @@ def _from_conda_forge(name: str, wanted: str) -> None:
     conda = next(filter(shutil.which, ("micromamba", "mamba", "conda")), None)
     if conda is None:
         raise BuildError(f"to get {name} from conda-forge, put micromamba, mamba or conda on PATH")
-    package = _CONDA_PACKAGES.get(name, name) + (f"={wanted}" if wanted[:1].isdigit() else wanted)
+    package = _CONDA_PACKAGES.get(tools.described(name).program, name) + (
+        f"={wanted}" if wanted[:1].isdigit() else wanted
+    )
     prefix = _place(name, wanted, "conda-forge")
     _run([conda, "create", "-y", "-p", str(prefix), "--override-channels", "-c", "conda-forge", package])
 
