@@ -36,7 +36,7 @@ from sluiceway.adapters.kubernetes.path_globs import PathGlob
 from sluiceway.config import reading
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
-from sluiceway.recordings import Asked, RecordedCommand, RecordedStep, Recording, RecordingError
+from sluiceway.recordings import Asked, RecordedCommand, RecordedStep, Recording, RecordingError, load_recording
 from sluiceway.recordings.format import as_text
 from sluiceway.recordings.reading import parse
 
@@ -65,7 +65,7 @@ def _files(*patterns: str, recorded: Callable[[], Iterable[bytes]] = tuple) -> C
 
 @cache
 def _recordings(tool: str) -> list[Recording]:
-    return [Recording.load(path) for path in sorted(ROOT.glob(f"recordings/{tool}/*/*.yaml"))]
+    return [load_recording(path) for path in sorted(ROOT.glob(f"recordings/{tool}/*/*.yaml"))]
 
 
 def _printed(tool: str, *verbs: str) -> Callable[[], set[bytes]]:
@@ -251,7 +251,7 @@ def _recording(data: bytes) -> Iterator[str]:
     assert parse(dump(written).encode(), file) == written, "a recording is read otherwise than it was written"  # noqa: S101
     file.write_bytes(data)
     try:
-        Recording.load(file)
+        load_recording(file)
     except RecordingError as error:
         yield from _texts(error)
 

@@ -10,7 +10,7 @@ import typer
 from recorder import shelf
 from sluiceway.recordings import RecordingError
 from sluiceway.recordings.format import MANIFEST, SUFFIX
-from sluiceway.recordings.reading import files_in, load
+from sluiceway.recordings.reading import files_in, load_recording
 from sluiceway.reports.words import number, visible
 
 Places = Annotated[
@@ -50,7 +50,7 @@ def _directories(place: Path) -> Iterator[Path]:
 
 
 def _convert(directory: Path) -> None:
-    recording = replace(load(directory), path=directory.with_name(directory.name + SUFFIX))
+    recording = replace(load_recording(directory), path=directory.with_name(directory.name + SUFFIX))
     if recording.path.exists() and not shelf.holds(recording):
         raise RecordingError(f"{recording.path} is there already, and differs from {directory}: remove one of them")
     texts = {text for _, text in recording.printed()}.union(*(step.files.values() for step in recording.steps))

@@ -30,7 +30,7 @@ from recorder.tools import MissingToolError
 from recorder.versions import server_minor
 from sluiceway.processes import interrupt_all
 from sluiceway.processes.interrupts import forget_interrupt
-from sluiceway.recordings import Recording, RecordingError
+from sluiceway.recordings import RecordingError, load_recording
 from sluiceway.recordings.reading import find
 
 READABLE: Final = (ScenarioError, RecordingError, TakeError, AdminError, ClusterError, MissingToolError)
@@ -183,7 +183,7 @@ class Workshop:
         if self._cluster:
             return self._cluster
         try:
-            made_with = Recording.load(place(test)).cluster
+            made_with = load_recording(place(test)).cluster
         except RecordingError:
             return NEW_CLUSTER
         return made_with if made_with != "none" else NEW_CLUSTER

@@ -8,7 +8,7 @@ import yaml
 from recorder.located import ScenarioError
 from recorder.plugin import is_yaml
 from recorder.versions import FILE, versions
-from sluiceway.recordings import Recording, RecordingError
+from sluiceway.recordings import RecordingError, load_recording
 from sluiceway.recordings.format import MANIFEST, SUFFIX
 
 SNAPSHOTS = "snapshots"
@@ -62,7 +62,7 @@ class Played:
 def _unnamed(directory: Path) -> Iterator[Orphan]:
     """Yield the files that were added to a recording of format 1."""
     try:
-        named = {f"files/{step.name}/{file}" for step in Recording.load(directory).steps for file in step.files}
+        named = {f"files/{step.name}/{file}" for step in load_recording(directory).steps for file in step.files}
     except RecordingError:
         return  # The scenario's own test reports this.
     for step in yaml.safe_load((directory / MANIFEST).read_bytes())["steps"]:

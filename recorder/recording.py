@@ -27,6 +27,7 @@ from recorder.versions import server_minor
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import ProcessRunner, Runner
 from sluiceway.recordings import Places
+from sluiceway.recordings.reading import files_in
 
 TAKES = 10
 """How many takes one recording gets at most."""
@@ -184,7 +185,7 @@ class _Taking:
         self._begin(number)
         world.check_out(self.source, self.root, self.rules.state_files)
         tape = Tape() if ask.recorded else None
-        files = world.files(self.source)
+        files = files_in(self.source)
         environment = self._environment(self.scenario.tool, self.session.version, number)
 
         @contextmanager

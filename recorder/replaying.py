@@ -14,6 +14,7 @@ from sluiceway.model.stacks import Stack
 from sluiceway.private import private_directory
 from sluiceway.processes import Runner
 from sluiceway.recordings import Recording, RecordingError, Replay
+from sluiceway.recordings.reading import files_in
 from sluiceway.relay import Concealed
 
 
@@ -95,4 +96,4 @@ def _files(scenario: Scenario) -> Iterator[tuple[str, dict[str, bytes]]]:
             if isinstance(step, Edit | Write | Remove):
                 world.change(step, root)
             elif isinstance(step, Ask) and step.recorded:
-                yield step.name, world.files(root)
+                yield step.name, files_in(root)

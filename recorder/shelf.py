@@ -8,7 +8,7 @@ from recorder.scenario import Scenario
 from recorder.writing import dump
 from sluiceway.recordings import RecordedCommand, RecordedStep, Recording, RecordingError
 from sluiceway.recordings.format import MANIFEST, SUFFIX
-from sluiceway.recordings.reading import load, parse
+from sluiceway.recordings.reading import load_recording, parse
 
 
 def place(scenario: Scenario, version: str) -> Path:
@@ -19,7 +19,7 @@ def place(scenario: Scenario, version: str) -> Path:
 def kept(scenario: Scenario, version: str) -> Recording:
     """Return ``scenario``'s recording with ``version``; raise ``RecordingError`` that says how to record it."""
     try:
-        return load(place(scenario, version))
+        return load_recording(place(scenario, version))
     except RecordingError as error:
         raise RecordingError(f"{error}{how_to_record(scenario)}") from None
 
@@ -41,7 +41,7 @@ def how_to_record(scenario: Scenario) -> str:
 def holds(recording: Recording) -> bool:
     """Tell whether ``recording``'s file says the same already, whichever cluster and server made either."""
     try:
-        there = load(recording.path)
+        there = load_recording(recording.path)
     except RecordingError:
         return False
     alike = there.path == recording.path and _heading(there) == _heading(recording)

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from recorder import shelf, volatile, world
+from recorder import shelf, volatile
 from recorder.recording_runner import Taken, Tape
 from recorder.rules.applying import apply, outputs, reworded
 from recorder.rules.loading import UNDECLARED
@@ -18,6 +18,7 @@ from sluiceway.adapters.recording import RecordingRules
 from sluiceway.processes import Outcome
 from sluiceway.recordings import Places, RecordedCommand, RecordedStep, Recording
 from sluiceway.recordings.format import as_bytes, as_text
+from sluiceway.recordings.reading import files_in
 
 # The two sides of one object in a diff carry different resource versions only when someone wrote between kubectl's
 # two reads: a dry run keeps the version.
@@ -118,7 +119,7 @@ def _texts(steps: list[list[RecordedCommand]]) -> list[str]:
 def _stated(take: Take) -> str:
     """Return all that the scenario states itself, also where only an arranged step saw it."""
     scenario = take.scenario
-    trees = (world.files(scenario.home / "examples" / scenario.example), *(step.files for step in take.steps))
+    trees = (files_in(scenario.home / "examples" / scenario.example), *(step.files for step in take.steps))
     return "\n".join({repr(scenario.steps), *(as_text(data) for files in trees for data in files.values())})
 
 

@@ -91,8 +91,3 @@ def _drop_empty(directory: Path, root: Path) -> None:
     while directory != root and not any(directory.iterdir()):
         directory.rmdir()
         directory = directory.parent
-
-
-def files(root: Path) -> dict[str, bytes]:
-    """Return every file under ``root`` by its relative path, forward slashes; a link is read as what it leads to."""
-    return {path.relative_to(root).as_posix(): path.read_bytes() for path in sorted(root.rglob("*")) if path.is_file()}

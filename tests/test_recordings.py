@@ -16,7 +16,7 @@ from hypothesis import strategies as st
 
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome, Runner
-from sluiceway.recordings import Asked, Places, Recording, RecordingError, Replay
+from sluiceway.recordings import Asked, Places, RecordingError, Replay, load_recording
 
 STACK = Stack(id="web", path="app", tool="kubectl")
 
@@ -282,7 +282,7 @@ def test_no_recording_says_so(tmp_path: Path) -> None:
 def test_a_damaged_recording_says_so_in_one_line(tmp_path: Path, text: str) -> None:
     (tmp_path / "recording.yaml").write_text(text)
     with pytest.raises(RecordingError) as error:
-        Recording.load(tmp_path)
+        load_recording(tmp_path)
     assert re.fullmatch(
         f"{tmp_path}/recording.yaml (is (no recording|damaged|too large)|has 0 steps).*", str(error.value)
     )

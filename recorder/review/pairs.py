@@ -17,7 +17,7 @@ from recorder.shelf import refuse_copied
 from recorder.steps import Seen
 from recorder.tools import numbers
 from sluiceway.private import private_directory
-from sluiceway.recordings import Recording, RecordingError
+from sluiceway.recordings import Recording, RecordingError, load_recording
 
 _RECORDING = re.compile(
     r"recordings/(?P<tool>[^/]+)/(?P<version>[^/]+)/(?P<scenario>[^/.][^/]*)(?:\.yaml|/.+)", re.DOTALL
@@ -135,4 +135,4 @@ def _read_new(pair: Pair, home: Path) -> None:
 
 def _load(home: Path, name: Name) -> Recording | None:
     places = (home / f"recordings/{name}.yaml", home / f"recordings/{name}")
-    return next((Recording.load(place) for place in places if place.exists()), None)
+    return next((load_recording(place) for place in places if place.exists()), None)

@@ -2,6 +2,16 @@
 
 from sluiceway.recordings.format import Asked, RecordedCommand, RecordedStep, Recording, RecordingError
 from sluiceway.recordings.paths import Places
+from sluiceway.recordings.reading import load_recording
 from sluiceway.recordings.replay import Replay
 
-__all__ = ["Asked", "Places", "RecordedCommand", "RecordedStep", "Recording", "RecordingError", "Replay"]
+__all__ = [
+    "Asked",
+    "Places",
+    "RecordedCommand",
+    "RecordedStep",
+    "Recording",
+    "RecordingError",
+    "Replay",
+    "load_recording",
+]

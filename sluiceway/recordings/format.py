@@ -76,13 +76,6 @@ class Recording:
     versions: Mapping[str, str]
     steps: tuple[RecordedStep, ...]
 
-    @classmethod
-    def load(cls, path: Path) -> "Recording":
-        """Read the recording at ``path``, as :func:`~sluiceway.recordings.reading.load` does."""
-        from sluiceway.recordings.reading import load  # noqa: PLC0415 # only a replay reads YAML here
-
-        return load(path)
-
     def step(self, name: str) -> RecordedStep:
         """Return the step called ``name``; raise :class:`RecordingError` that lists the steps there are."""
         for step in self.steps:

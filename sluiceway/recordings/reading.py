@@ -44,7 +44,7 @@ def find(path: Path) -> Path | None:
     return next((Path(place) for place, file in places if os.path.isfile(file)), None)  # noqa: PTH113 # never raises
 
 
-def load(path: Path) -> Recording:
+def load_recording(path: Path) -> Recording:
     """Read the recording at ``path``; raise :class:`RecordingError` when it is missing, damaged or edited."""
     found = find(path)
     if found is None:
@@ -58,7 +58,7 @@ def load(path: Path) -> Recording:
 
 
 def parse(data: bytes, file: Path) -> Recording:
-    """Return the recording that ``file`` is when it holds ``data``. Raises as :func:`load` does."""
+    """Return the recording that ``file`` is when it holds ``data``. Raises as :func:`load_recording` does."""
     try:
         _refuse_too_much(data, file)
         return _recording(yaml.load(data, _LOADER), file)  # noqa: S506 # a safe one

@@ -23,7 +23,7 @@ from sluiceway.recordings.format import (
     as_text,
 )
 from sluiceway.recordings.paths import Places
-from sluiceway.recordings.reading import find, load
+from sluiceway.recordings.reading import find, load_recording
 
 _TIME = re.compile(r"<time-step-(\d+)>")
 """What a recording holds in the place of a time."""
@@ -70,7 +70,7 @@ class Replay:
         Raises :class:`RecordingError` when there is no such recording or step.
         """
         path, name = _split(text)
-        recording = load(path)
+        recording = load_recording(path)
         if name:
             return cls(recording, recording.step(name), timed=timed)
         step = next((step for step in recording.steps if step.does == does), recording.steps[0])

@@ -2,7 +2,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from recorder import shelf
-from sluiceway.recordings import Recording
+from sluiceway.recordings import load_recording
 from tests.commands.conftest import Program
 from tests.recorded import recorded
 
@@ -21,7 +21,7 @@ def test_outside_of_a_job_it_is_said_where_the_job_log_is(program: Program) -> N
 
 
 def test_words_of_a_values_file_hide_no_kind_or_name(program: Program, tmp_path: Path) -> None:
-    kept, recording = Recording.load(Path(recorded("helm/log-diff"))), tmp_path / "words.yaml"
+    kept, recording = load_recording(Path(recorded("helm/log-diff"))), tmp_path / "words.yaml"
     values = {"charts/web/values-shop.yaml": b"words: [Config, settings, changed]\n"}
     steps = tuple(replace(step, files={**step.files, **values}) for step in kept.steps)
     shelf.save(replace(kept, path=recording, steps=steps))

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from recorder import shelf
-from sluiceway.recordings import Recording
+from sluiceway.recordings import load_recording
 
 VERSION = "v1.34.0"
 OTHER = "v1.37.1"
@@ -74,7 +74,7 @@ class Repo:
 
     def says(self, said: str, version: str = VERSION) -> None:
         """Let the recorded kubectl of ``version`` say another one."""
-        kept = Recording.load(self.recording(version=version))
+        kept = load_recording(self.recording(version=version))
         command = replace(
             kept.steps[0].commands[0], stdout=json.dumps({"clientVersion": {"gitVersion": said}}).encode()
         )

@@ -14,7 +14,7 @@ import yaml
 import recorder.differences
 import recorder.items  # loaded once, so that a class is the same one in every pytest of this file
 from recorder.replaying import Replayed, replay
-from sluiceway.recordings import Recording
+from sluiceway.recordings import load_recording
 from sluiceway.recordings.reading import files_in
 from tests.recorder.repo import OTHER, SCENARIO, VERSION, Repo
 
@@ -45,7 +45,7 @@ def record(pytester: pytest.Pytester, mode: str, *arguments: str, **outcome: int
 
 
 def answer(repo: Repo, version: str = VERSION) -> str:
-    [(_, printed)] = Recording.load(repo.recording(version=version)).printed()
+    [(_, printed)] = load_recording(repo.recording(version=version)).printed()
     return str(json.loads(printed)["clientVersion"]["gitVersion"])
 
 
@@ -165,7 +165,7 @@ def test_mode_new_episodes_records_a_scenario_that_asks_for_something_new(
     repo.scenario("version", SCENARIO + "  - check_version: recorded\n    name: again\n")
     record(pytester, "once", failed=1)
     record(pytester, "new_episodes", passed=1)
-    assert Recording.load(repo.recording()).step("again").commands
+    assert load_recording(repo.recording()).step("again").commands
     untouched = repo.recording().stat()
     record(pytester, "new_episodes", passed=1)
     assert repo.recording().stat() == untouched

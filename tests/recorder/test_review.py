@@ -15,7 +15,7 @@ from recorder import shelf
 from recorder.cli import app
 from recorder.review.hunks import between, undone
 from recorder.review.texts import Comparison
-from sluiceway.recordings import Recording
+from sluiceway.recordings import load_recording
 
 ROOT = Path(__file__).parents[2]
 VERSION = "v1.34.0"
@@ -42,7 +42,7 @@ class Home:
         return self.path / f"recordings/kubectl/{version}/{name}.yaml"
 
     def refresh(self, name, *edits, version=VERSION):
-        recording = Recording.load(self.file(name))
+        recording = load_recording(self.file(name))
         commands = recording.steps[0].commands
         for old, new in edits:
             commands = [replace(each, stdout=each.stdout.replace(old.encode(), new.encode())) for each in commands]
@@ -204,7 +204,7 @@ def test_a_snapshot_line_is_not_blamed_on_a_change_that_only_came_with_it(home):
 
 def test_a_cause_that_no_replay_proves_is_not_claimed(home):
     home.refresh("update", (VERSION, "v1.20.0"))
-    recording = Recording.load(home.file("update"))
+    recording = load_recording(home.file("update"))
     shelf.save(with_commands(recording, recording.steps[0].commands[0]))
 
     shown = home.review("--list", code=1)
@@ -215,7 +215,7 @@ def test_a_cause_that_no_replay_proves_is_not_claimed(home):
 
 
 def test_what_a_tool_printed_stays_text_and_is_cut(home):
-    recording = Recording.load(home.file("version"))
+    recording = load_recording(home.file("version"))
     printed = b"\x1b[2J[red]\xff\r::error::a ##[group]\n" + b"x" * 50_000 + b"\nline" * 5000
     shelf.save(with_commands(recording, replace(recording.steps[0].commands[0], stderr=printed)))
 
@@ -226,7 +226,7 @@ def test_what_a_tool_printed_stays_text_and_is_cut(home):
 
 
 def test_a_recording_of_format_1_is_compared_by_its_texts_and_comes_back(home):
-    recording = Recording.load(home.file("version"))
+    recording = load_recording(home.file("version"))
     (step,) = recording.steps
     asked = step.commands[0].asked
     command = {"argv": asked.argv, "cwd": asked.cwd, "env": asked.env, "exit": 0, "stdout": "out"}
@@ -270,7 +270,7 @@ def test_numbers_that_only_count_along_are_no_change(old, new, edits):
 
 
 def test_undoing_every_hunk_gives_the_old_step():
-    recording = Recording.load(ROOT / UPDATE)
+    recording = load_recording(ROOT / UPDATE)
     chance = random.Random(1)  # noqa: S311 # seeded
     pieces = [b"a", b"\n", b"\n", b"\r", b",", b"{", b" ", b"\xff", b"\0", "é\u2028".encode(), b"x" * 150]
 

@@ -4,7 +4,7 @@ from pathlib import Path
 import pytest
 
 from recorder import shelf
-from sluiceway.recordings import Recording, Replay
+from sluiceway.recordings import Replay, load_recording
 from tests.recorder.test_writing import sample
 
 
@@ -16,18 +16,18 @@ def kept(tmp_path):
 
 
 def test_a_recording_is_read_back_with_or_without_its_suffix(kept):
-    assert Recording.load(kept.path) == Recording.load(kept.path.with_suffix("")) == kept
+    assert load_recording(kept.path) == load_recording(kept.path.with_suffix("")) == kept
 
 
 def test_another_recording_replaces_it_and_leaves_nothing_beside_it(kept):
     shelf.save(sample(b"other", kept.path))
-    assert Recording.load(kept.path) == sample(b"other")
+    assert load_recording(kept.path) == sample(b"other")
     assert list(kept.path.parent.iterdir()) == [kept.path]
 
 
 def test_the_same_steps_from_another_cluster_leave_the_file_as_it_is(kept):
     shelf.save(replace(kept, cluster="kind", versions={**kept.versions, "server": "v1.34.11"}))
-    assert Recording.load(kept.path) == kept
+    assert load_recording(kept.path) == kept
 
 
 def test_the_servers_version_is_not_compared_where_a_tool_prints_it(kept):
@@ -42,7 +42,7 @@ def test_the_servers_version_is_not_compared_where_a_tool_prints_it(kept):
 def test_an_edited_file_is_replaced(kept):
     kept.path.write_text(kept.path.read_text().replace("exit: 1", "exit: 2"))
     shelf.save(kept)
-    assert Recording.load(kept.path) == kept
+    assert load_recording(kept.path) == kept
 
 
 def test_what_can_not_be_written_whole_is_not_saved_at_all(kept, monkeypatch):
@@ -53,7 +53,7 @@ def test_what_can_not_be_written_whole_is_not_saved_at_all(kept, monkeypatch):
     monkeypatch.setattr(Path, "write_bytes", full)
     with pytest.raises(OSError, match="No space left"):
         shelf.save(sample(b"other", kept.path))
-    assert Recording.load(kept.path) == kept
+    assert load_recording(kept.path) == kept
     assert list(kept.path.parent.iterdir()) == [kept.path]
 
 
