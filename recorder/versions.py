@@ -78,11 +78,11 @@ def minors(scenarios: Path) -> list[str]:
 
 
 def all_tools(scenarios: Path) -> list[tuple[str, str]]:
-    """Return every tool and version that the file names, those pinned under ``outside`` first."""
+    """Return every tool and version that the file names, those pinned under ``outside`` first, then the newest."""
     pinned = _read(scenarios).get("outside")
     expected = "a tool with its whole version is expected (helm-3.18.0)"
     names = [item.matching(f".+-{_WHOLE}", expected).rpartition("-") for item in (pinned.items() if pinned else ())]
-    listed = [(tool, version) for tool, each in all_versions(scenarios).items() for version in each]
+    listed = [(tool, version) for tool, each in all_versions(scenarios).items() for version in reversed(each)]
     return [(tool, f"v{version}") for tool, _, version in names] + listed
 
 
@@ -90,7 +90,7 @@ def outside_tool(scenarios: Path, name: str, tool: str, version: str) -> tuple[s
     """Return the tool and version that an ``outside`` step runs as ``name`` while ``tool`` ``version`` is recorded.
 
     ``helm-3`` is a helm whose version begins so; another tool's plain name is the one for the same server. A pinned
-    version comes before the oldest listed one. None if nothing fits.
+    version comes before the newest listed one. None if nothing fits.
     """
     if name == tool:
         return tool, version

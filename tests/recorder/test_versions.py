@@ -48,11 +48,11 @@ def test_the_minors_are_those_of_kubectl_and_of_the_servers(written) -> None:
 @pytest.mark.parametrize(
     "text",
     [
-        "kubectl: [v1.37.2, v1.34.0, v1.37.1]\nhelm: [v3.19.0, v3.18.0, v4.3.0]\n",
-        "kubectl: [v1.37.0, v1.38.0]\nhelm: [v3.17.0, v4.3.0]\noutside: [kubectl-1.37.1, helm-3.18.0]\n",
+        "kubectl: [v1.37.1, v1.34.0, v1.37.0]\nhelm: [v3.17.0, v3.18.0, v4.3.0]\n",
+        "kubectl: [v1.37.2, v1.38.0]\nhelm: [v3.19.0, v4.3.0]\noutside: [kubectl-1.37.1, helm-3.18.0]\n",
     ],
 )
-def test_a_new_version_does_not_change_what_an_outside_step_runs(written, text: str) -> None:
+def test_an_outside_step_runs_the_pinned_version_or_else_the_newest(written, text: str) -> None:
     here = written(text + SERVERS)
     meant = [versions.outside_tool(here, name, "helm", "v4.3.0") for name in ("helm", "helm-3", "kubectl", "helm-3.1")]
     assert meant == [("helm", "v4.3.0"), ("helm", "v3.18.0"), ("kubectl", "v1.37.1"), None]
