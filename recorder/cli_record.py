@@ -71,8 +71,8 @@ def sync(
             tools.need(*need)
     if failed := _pytest(home, due, ["--record-mode=once", f"--cluster={cluster}", "--snapshot-update"]) or code:
         raise typer.Exit(failed)
-    for directory in syncing.remove_unlisted(home):
-        typer.echo(f"removed {directory} and its snapshots")
+    for version in syncing.remove_unlisted(scenarios):
+        typer.echo(f"removed the recordings and snapshots of {version}")
     raise typer.Exit(leaving.run([sys.executable, script], cwd=home).returncode if script else 0)
 
 

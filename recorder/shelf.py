@@ -16,6 +16,11 @@ def place(scenario: Scenario, version: str) -> Path:
     return scenario.home / "recordings" / scenario.tool / version / f"{scenario.name}{SUFFIX}"
 
 
+def snapshot(scenario: Scenario, version: str) -> Path:
+    """Return the file of that recording's snapshot."""
+    return scenario.file.parent / "snapshots" / scenario.name / f"{version}.json"
+
+
 def kept(scenario: Scenario, version: str) -> Recording:
     """Return ``scenario``'s recording with ``version``; raise ``RecordingError`` that says how to record it."""
     try:

@@ -1,13 +1,13 @@
 """Where the recordings and snapshots differ from what ``versions.yaml`` lists."""
 
-import re
 import shutil
 from collections.abc import Iterable
-from pathlib import Path
 
 from recorder import shelf
 from recorder.scenario import Scenario
-from recorder.versions import all_versions, versions
+from recorder.versions import versions
+from sluiceway.recordings import RecordingError
+from sluiceway.recordings.reading import find
 
 
 def unrecorded(scenarios: Iterable[Scenario]) -> list[tuple[Scenario, str]]:
@@ -17,19 +17,33 @@ def unrecorded(scenarios: Iterable[Scenario]) -> list[tuple[Scenario, str]]:
 
 
 def _is_recorded(scenario: Scenario, version: str) -> bool:
-    file = shelf.place(scenario, version)
-    snapshot = scenario.file.parent / "snapshots" / scenario.name / f"{version}.json"
-    return snapshot.is_file() and (file.is_file() or file.with_suffix("").is_dir())  # format 1 is a directory
+    return shelf.snapshot(scenario, version).is_file() and find(shelf.place(scenario, version)) is not None
 
 
-def remove_unlisted(home: Path) -> list[Path]:
-    """Remove the recordings and snapshots of the versions that a listed tool no longer has; return the directories."""
-    removed = []
-    for tool, listed in all_versions(home / "scenarios").items():
-        for directory in sorted((home / "recordings" / tool).glob("*/")):
-            if re.fullmatch(r"v\d+\.\d+\.\d+", directory.name) and directory.name not in listed:
-                for snapshot in (home / "scenarios" / tool).glob(f"snapshots/*/{directory.name}.json"):
-                    snapshot.unlink()
-                shutil.rmtree(directory)
-                removed.append(directory)
-    return removed
+def remove_unlisted(scenarios: Iterable[Scenario]) -> list[str]:
+    """Remove the scenarios' recordings and snapshots of versions that are no longer listed; return those versions."""
+    removed = set()
+    for scenario in scenarios:
+        listed = versions(scenario.home / "scenarios", scenario.tool)
+        for directory in (scenario.home / "recordings" / scenario.tool).glob("v*/"):
+            if directory.name not in listed and _remove(scenario, directory.name):
+                removed.add(f"{scenario.tool} {directory.name}")
+    return sorted(removed)
+
+
+def _remove(scenario: Scenario, version: str) -> bool:
+    """Remove what the recorder itself put there. Anything else stays, and the test of orphans names it."""
+    try:
+        recording = shelf.kept(scenario, version)
+    except RecordingError:
+        return False
+    if recording.versions.get(scenario.tool) != version:
+        return False
+    if recording.path.is_dir():
+        shutil.rmtree(recording.path)
+    else:
+        recording.path.unlink()
+    shelf.snapshot(scenario, version).unlink(missing_ok=True)
+    if not any(recording.path.parent.iterdir()):
+        recording.path.parent.rmdir()
+    return True

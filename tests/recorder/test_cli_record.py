@@ -2,15 +2,18 @@
 
 import json
 import os
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 from typer.testing import CliRunner, Result
 
+from recorder import shelf
 from recorder.cli import app
 from recorder.compare import changed_line
 from tests.recorded import VERSIONS
 from tests.recorder.repo import OTHER, SCENARIO, VERSION, Repo
+from tests.recorder.test_writing import sample
 
 TOO_OLD = "v1.33.2"
 
@@ -114,16 +117,18 @@ def test_a_wrong_file_is_told_and_stops_no_other(repo: Repo) -> None:
 
 def test_sync_records_a_new_version_and_only_then_removes_the_replaced_one(repo: Repo, monkeypatch) -> None:
     monkeypatch.setattr("recorder.installing._ways", lambda *_, **__: [])
-    repo.write(f"recordings/kubectl/{VERSION}/version.yaml", "")
+    shelf.save(replace(sample(path=repo.recording()), versions={"kubectl": VERSION}))
     repo.write(f"scenarios/kubectl/snapshots/version/{VERSION}.json", "")
     repo.versions("v1.99.0")
     assert "kubectl 1.99.0 was not found" in run(repo, "sync", "--cluster=local").stderr
     assert recorded(repo) == [f"kubectl/{VERSION}/version"]
 
     repo.write("scenarios/versions.yaml", f"kubectl: [{OTHER}]\nafterwards: last.py")
+    repo.write(f"recordings/kubectl/{VERSION}/notes.txt", "mine")
+    repo.write(f"recordings/kubectl/{VERSION}-copy/version.yaml", repo.recording().read_text())
     repo.write("last.py", "open('ran', 'w')")
     assert run(repo, "sync", "--cluster=local").exit_code == 0
-    assert recorded(repo) == [f"kubectl/{OTHER}/version"]
+    assert recorded(repo) == [f"kubectl/{VERSION}-copy/version", f"kubectl/{VERSION}/notes", f"kubectl/{OTHER}/version"]
     assert [path.stem for path in repo.root.rglob("snapshots/*/*.json")] == [OTHER]
     assert (repo.root / "ran").exists()
     assert run(repo, "sync", "--cluster=local").stdout == "0 to record\n"
