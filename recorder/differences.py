@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from typing import Any
@@ -9,10 +10,11 @@ from typing import Any
 from recorder.replaying import Replayed, replay
 from recorder.rules.applying import outputs
 from recorder.rules.loading import UNDECLARED
+from recorder.rules.values import is_json
 from recorder.scenario import Scenario
 from recorder.steps import Seen
 from recorder.take import Finished
-from recorder.volatile import DECLARE, STAND_IN, position
+from recorder.volatile import DECLARE, ITEMS, STAND_IN, position
 from sluiceway.recordings import RecordedStep, RecordingError
 
 _MISREAD = (
@@ -65,12 +67,26 @@ def _in_step(one: RecordedStep, other: RecordedStep) -> Iterator[str]:
 
 
 def _in_text(one: str, other: str) -> str:
-    place = position(one, len(os.path.commonprefix([one, other])))  # noqa: RUF071 # texts, not paths
-    # Without digits, since ids are numbered in the order they come in.
-    ours, theirs = (text.translate(str.maketrans("", "", "0123456789")).split("\n") for text in (one, other))
-    if sorted(one.split("\n")) == sorted(other.split("\n")) or (ours != theirs and sorted(ours) == sorted(theirs)):
-        return f"{place}: the lines come in another order.\n{DECLARE} an AnyOrder for them."
-    return f"{place}.\n{DECLARE} {STAND_IN}, and an AnyOrder if the lines come in any order."
+    start = len(os.path.commonprefix([one, other]))  # noqa: RUF071 # texts, not paths
+    # Without the numbers of stand-ins, since ids are numbered in the order they come in.
+    ours, theirs = (re.sub(r"-\d+>", ">", text) for text in (one, other))
+    lines = [sorted(text.splitlines()) for text in (ours, theirs)]
+    line = one.split("\n")[one.count("\n", 0, start)]
+    if ours != theirs and _words(ours) == _words(theirs):
+        if lines[0] == lines[1] and not is_json(one):
+            return f"{position(one, start)}: the lines come in another order.\n{DECLARE} an AnyOrder for them."
+        if is_json(one) or is_json(line):
+            return f"{position(one, start)}: the items of the JSON come in another order.\n{DECLARE} {ITEMS}."
+    advice = [f"{DECLARE} {STAND_IN}, and an AnyOrder if lines or JSON items come in any order."]
+    if re.search(r"[\w.-]<[\w-]+>|<[\w-]+>[\w.-]", line):
+        advice.append("A stand-in replaces only the first group of its pattern: write other groups as (?:...).")
+    if line.endswith("\r"):
+        advice.append(r"This line ends with CRLF: in a pattern, write \r?$ for $.")
+    return "\n".join([f"{position(one, start)}.", *advice])
+
+
+def _words(text: str) -> list[str]:
+    return sorted(re.findall(r"\w+", text))
 
 
 def _shown_otherwise(finished: Finished, seen: Mapping[str, list[Seen]]) -> str | None:

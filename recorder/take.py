@@ -2,6 +2,7 @@
 
 import json
 import re
+import time
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
@@ -10,7 +11,7 @@ from recorder import shelf, volatile
 from recorder.recording_runner import Taken, Tape
 from recorder.rules.applying import apply, outputs, reworded
 from recorder.rules.loading import UNDECLARED
-from recorder.rules.values import Values, joined
+from recorder.rules.values import Values, is_json, joined
 from recorder.scenario import Ask, Scenario
 from recorder.standins import StandIns
 from recorder.timeline import Timeline
@@ -79,9 +80,14 @@ def finish(take: Take) -> Finished:
     if take.rules.kubernetes:
         built_in = StandIns(take.timeline, [*_texts(declared), shown]).replace
     steps = tuple(_recorded(step, commands, built_in) for step, commands in zip(take.steps, declared, strict=True))
-    for step, commands in zip(take.steps, raw, strict=True):
+    for step, commands, written in zip(take.steps, raw, declared, strict=True):
         for trouble in _troubles(commands, values, built_in, stated):
             raise TakeError(f"step {step.ask.name}, {trouble}")
+        if sum(map(is_json, _texts([written]))) < sum(map(is_json, _texts([commands]))):
+            raise TakeError(
+                f"step {step.ask.name}: sorting lines breaks the JSON.\nGive the AnyOrder a command or a stream that "
+                f"prints no JSON. To sort inside JSON, use {volatile.ITEMS}."
+            )
     scenario = take.scenario
     place = shelf.place(scenario, take.versions[scenario.tool])
     recording = Recording(
@@ -140,7 +146,7 @@ def _troubles(
             place = f"command {number} ({command.asked}), {stream}"
             # What is declared is blanked, and ends as a placeholder does.
             undeclared = built_in(joined(values.in_output(text), lambda value: re.sub(r".", ">", value.text)))
-            for offset, what in sorted(volatile.find(undeclared, stated=stated)):
+            for offset, what in sorted(volatile.find(undeclared, stated=stated, now=time.time())):
                 yield (
                     f"{place}, {volatile.position(undeclared, offset)}: {what} has no stand-in.\n"
                     f"{volatile.DECLARE} {volatile.STAND_IN}, or one of the constants if it never changes."

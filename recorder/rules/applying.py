@@ -5,7 +5,8 @@ from collections.abc import Callable, Iterator, Sequence
 from itertools import chain, groupby
 from typing import Any
 
-from recorder.rules.order import runs, sort_key
+from recorder.rules.order import in_order, placed, sort_key
+from recorder.rules.runs import Message, runs
 from recorder.rules.values import DISTINCT, Known, Pieces, Value, Values, joined
 from sluiceway.adapters.recording import Numbered, RecordingRules
 from sluiceway.recordings import Asked, RecordedCommand
@@ -49,30 +50,27 @@ class _Command:
         words = (*asked.argv, asked.cwd, *asked.env.values())
         self._words = {word: values.in_argument(word, earlier) for word in words}
         self.line: Pieces = [piece for word in words for piece in (*self._words[word], " ")]
-        self._runs: list[tuple[str, list[Pieces]]] = []
+        self._runs: dict[str, Message] = {}
         for stream, text in outputs(command).items():
             order = [it for it in rules.order if it.stream in (None, stream) and re.search(it.command, str(asked))]
-            whole_lines = text.removesuffix("\n") + "\n"
-            self._runs += [(stream, list(map(values.in_output, run))) for run in runs(whole_lines, order)]
+            self._runs[stream] = runs(text.removesuffix("\n") + "\n", order, values)
 
     def to_pass_on(self) -> Iterator[Value]:
         """Yield the values that a later command may take. Not a short duration: its ``30s`` is another one."""
-        for piece in chain.from_iterable(message for _, run in self._runs for message in run):
+        for piece in chain.from_iterable(in_order(message, len) for message in self._runs.values()):
             if isinstance(piece, Value) and (isinstance(piece.rule, Numbered) or len(piece.text) >= DISTINCT):
                 yield piece
 
-    def messages(self, place: int) -> Iterator[tuple[tuple[int, int], Pieces]]:
+    def messages(self, place: int) -> Iterator[tuple[tuple[int, ...], Pieces]]:
         """Yield each message behind the command line, which tells whose it is."""
-        for index, (_, run) in enumerate(self._runs):
-            yield from (((place, index), self.line + message) for message in run)
+        return placed([*chain(*self._runs.values())], (place,), self.line)
 
     def written(self, key: Callable[[Pieces], Any]) -> RecordedCommand:
         """Return the command with its messages sorted by ``key``, and with stand-ins."""
         words = {word: joined(pieces, self._values.stand_in) for word, pieces in self._words.items()}
         texts = []
         for stream, before in outputs(self._command).items():
-            messages = (message for of, run in self._runs if of == stream for message in sorted(run, key=key))
-            text = "".join(joined(message, self._values.stand_in) for message in messages)
+            text = joined(in_order(self._runs[stream], key), self._values.stand_in)
             texts.append(as_bytes(text if before.endswith("\n") else text.removesuffix("\n")))
         return RecordedCommand(reworded(self._command.asked, words.__getitem__), self._command.exit_code, *texts)
 

@@ -1,7 +1,8 @@
 """Asks an adapter for its recording rules, and checks them before any tool runs."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
+from itertools import chain
 from pathlib import Path
 
 from recorder.located import ScenarioError
@@ -27,7 +28,7 @@ def rules_of(tool: str) -> RecordingRules:
     rules = adapter.recording_rules() if callable(adapter.recording_rules) else None
     if not isinstance(rules, RecordingRules):
         raise ScenarioError(f"recording_rules() of {tool} must be a method that returns RecordingRules")
-    for mistake in _mistakes(rules):
+    for mistake in chain(_mistakes(rules), _start_mistakes(rules)):
         raise ScenarioError(f"recording_rules() of {tool}: {mistake}")
     return rules
 
@@ -53,8 +54,18 @@ def _mistakes(rules: RecordingRules) -> Iterator[str]:
         yield from (f"the stand-in {rule.name} {mistake}" for mistake in _stand_in_mistakes(rule))
     if any(rule.stream not in (None, "stdout", "stderr") for rule in rules.order):
         yield 'the stream of AnyOrder must be "stdout" or "stderr"; leave it out for both'
-    if not all(isinstance(value, str) for value in rules.environment.values()):
-        yield "each value of environment must be a str"
+    if any(rule.items and (rule.lines or rule.group) for rule in rules.order):
+        yield "an AnyOrder sorts either lines or items: declare one for each"
+
+
+def _start_mistakes(rules: RecordingRules) -> Iterator[str]:
+    if rules.program is not None and (not isinstance(rules.program, str) or re.search(r"[/\s]", rules.program)):
+        yield "program must be a name on PATH, without a directory or arguments"
+    variables = rules.environment
+    if not isinstance(variables, Mapping) or not all(isinstance(it, str) for it in chain(*variables.items())):
+        yield "environment must be a dict of str to str"
+    if any("**" in part and part != "**" for glob in rules.state_files for part in glob.split("/")):
+        yield "in state_files, ** must stand alone between slashes: **/*.state"
     if any(not glob.parts or glob.is_absolute() or ".." in glob.parts for glob in map(Path, rules.state_files)):
         yield "state_files must be globs inside the repo"
 
@@ -62,7 +73,8 @@ def _mistakes(rules: RecordingRules) -> Iterator[str]:
 def _patterns(rules: RecordingRules) -> Iterator[tuple[str, str]]:
     yield from ((f"the pattern of the stand-in {rule.name}", rule.pattern) for rule in rules.stand_ins)
     for index, rule in enumerate(rules.order):
-        yield from ((f"order[{index}].{name}", getattr(rule, name) or "") for name in ("command", "lines", "group"))
+        for name in ("command", "lines", "group", "items"):
+            yield f"order[{index}].{name}", getattr(rule, name) or ""
     for name in ("unordered_commands", "constants"):
         yield from ((f"{name}[{index}]", pattern) for index, pattern in enumerate(getattr(rules, name)))
 
@@ -81,5 +93,5 @@ def _stand_in_mistakes(rule: Numbered | Fixed) -> Iterator[str]:
 def _shows_number(text: str) -> bool:
     try:
         return text.format(n=1) != text.format(n=2)
-    except (LookupError, ValueError):
+    except (AttributeError, LookupError, TypeError, ValueError):
         return False

@@ -1,14 +1,13 @@
-"""Finds the messages that come in any order, and gives them an order that no id or time has a say in."""
+"""Gives messages an order that no id or time has a say in."""
 
-import re
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from itertools import groupby
-from operator import itemgetter
 from typing import Any
 
-from recorder.rules.values import Pieces, Value, joined, spans
-from sluiceway.adapters.recording import AnyOrder, Numbered
+from recorder.rules.runs import Message, Run
+from recorder.rules.values import Pieces, Value, joined
+from sluiceway.adapters.recording import Numbered
 
 _Id = tuple[str, str]
 
@@ -16,36 +15,26 @@ _DEPTH = 6
 """Through how many other ids two ids are told apart. Without a limit, a long chain would take quadratic time."""
 
 
-def runs(text: str, rules: Sequence[AnyOrder]) -> Iterator[list[str]]:
-    """Cut ``text``, which ends with a line break, into runs of messages. The messages of a run may change places."""
-    if not rules:
-        yield [text]
-        return
-    rule, *others = rules
-    for matched, parts in groupby(_parts(text, rule.lines), itemgetter(0)):
-        texts = [part for _, part in parts]
-        yield from [_grouped(texts, rule.group)] if matched else runs(texts[0], others)
+def placed(message: Message, place: tuple[int, ...], whose: Pieces) -> Iterator[tuple[tuple[int, ...], Pieces]]:
+    """Yield all messages inside ``message`` with the place of their run, each behind what tells ``whose`` it is."""
+    for index, run in enumerate(piece for piece in message if isinstance(piece, Run)):
+        for inner in run.messages:
+            own = [*whose, *(piece for piece in inner if not isinstance(piece, Run))]
+            yield (*place, index), own
+            yield from placed(inner, (*place, index), own if len(run.messages) > 1 else whose)
 
 
-def _parts(text: str, lines: str) -> Iterator[tuple[bool, str]]:
-    """Yield the messages (True) and what stands between them (False)."""
-    pattern, end = re.compile(lines, re.MULTILINE), 0
-    while (found := pattern.search(text, end)) and found.start() < len(text):
-        start = text.rfind("\n", 0, found.start()) + 1
-        if start > end:
-            yield False, text[end:start]
-        end = text.index("\n", max(found.start(), found.end() - 1)) + 1
-        yield True, text[start:end]
-    if end < len(text):
-        yield False, text[end:]
-
-
-def _grouped(messages: list[str], group: str | None) -> list[str]:
-    groups: dict[str | int, list[str]] = defaultdict(list)
-    for index, message in enumerate(messages):
-        span = next(spans(group, message), None) if group else None
-        groups[message[slice(*span)] if span else index].append(message)
-    return ["".join(each) for each in groups.values()]
+def in_order(message: Message, key: Callable[[Pieces], Any]) -> Pieces:
+    """Return ``message`` with each of its runs sorted by ``key``, the innermost first."""
+    pieces: Pieces = []
+    for piece in message:
+        if isinstance(piece, Run):
+            inner = sorted((in_order(each, key) for each in piece.messages), key=key)
+            for each, gap in zip(inner, piece.gaps, strict=True):
+                pieces += each + in_order(gap, key)
+        else:
+            pieces.append(piece)
+    return pieces
 
 
 def sort_key(messages: Sequence[tuple[tuple[int, ...], Pieces]]) -> Callable[[Pieces], tuple[str, list[int]]]:
@@ -54,7 +43,7 @@ def sort_key(messages: Sequence[tuple[tuple[int, ...], Pieces]]) -> Callable[[Pi
     Messages that differ only by an id are told apart by what the rest of the take says of that id.
     """
     ranks = _ranks([(place, _masked(it)) for place, it in messages], [_ids(it) for _, it in messages])
-    return lambda pieces: (_masked(pieces), [ranks[each] for each in _ids(pieces)])
+    return lambda pieces: (_masked(pieces), [ranks.get(each, 0) for each in _ids(pieces)])
 
 
 def _masked(pieces: Pieces) -> str:

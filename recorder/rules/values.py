@@ -30,8 +30,9 @@ def spans(pattern: str, text: str) -> Iterator[tuple[int, int]]:
     """Yield the start and end of each value that ``pattern`` finds: its first group that matched, or the match."""
     for found in re.finditer(pattern, text, re.MULTILINE):
         group = next((number for number, part in enumerate(found.groups(), 1) if part is not None), 0)
-        if found[group]:
-            yield found.span(group)
+        # A line's end is no part of a value, although ``.*`` takes the CR of a CRLF.
+        if value := found[group].rstrip("\r\n"):
+            yield found.start(group), found.start(group) + len(value)
 
 
 def joined(pieces: Pieces, write: Callable[[Value], str]) -> str:
@@ -98,11 +99,11 @@ class Values:
 
     def breaks_json(self, text: str) -> str | None:
         """Return the name of a stand-in with which ``text``, or a line of it, is no longer JSON."""
-        for document in [text] if _is_json(text) else filter(_is_json, text.split("\n")):
+        for document in [text] if is_json(text) else filter(is_json, text.split("\n")):
             pieces = self.in_output(document)
             for rule in dict.fromkeys(piece.rule for piece in pieces if isinstance(piece, Value) and piece.rule):
                 alone = [it.text if isinstance(it, Value) and it.rule != rule else it for it in pieces]
-                if not _is_json(joined(alone, self.stand_in)):
+                if not is_json(joined(alone, self.stand_in)):
                     return rule.name
         return None
 
@@ -111,7 +112,8 @@ class Values:
             yield from ((start, Value(text[start:end], rule)) for start, end in spans(pattern, text))
 
 
-def _is_json(text: str) -> bool:
+def is_json(text: str) -> bool:
+    """Tell whether ``text`` is a JSON array or object."""
     try:
         return isinstance(json.loads(text), dict | list)
     except (ValueError, RecursionError):

@@ -34,17 +34,20 @@ class Fixed:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AnyOrder:
-    """Lines that a tool prints in any order, and that a recording holds sorted.
+    """Lines or JSON items that a tool prints in any order, and that a recording holds sorted.
 
     ``command`` is searched in the command line; ``stream`` is None for both. Each match of ``lines``, widened to whole
     lines, is one message, and messages that follow each other are sorted. Those in which ``group`` finds the same
     value stay together, in the order they were printed.
+
+    With ``items`` no lines are sorted, but the items of each JSON array or object that opens where a match ends.
     """
 
     command: str = ""
     stream: Literal["stdout", "stderr"] | None = None
     lines: str = ""
     group: str | None = None
+    items: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,5 +1,6 @@
 """An adapter's recording rules: what they make of what a tool printed, and what is said of wrong ones."""
 
+import json
 import re
 from random import Random
 from types import SimpleNamespace
@@ -10,7 +11,7 @@ import pytest
 from recorder.located import ScenarioError
 from recorder.rules import loading
 from recorder.rules.applying import apply, outputs
-from recorder.rules.values import Values
+from recorder.rules.values import Values, spans
 from sluiceway.adapters.recording import AnyOrder, Fixed, Numbered, RecordingRules
 from sluiceway.recordings import Asked, RecordedCommand
 from sluiceway.recordings.format import as_bytes
@@ -55,10 +56,19 @@ def test_stand_ins(text: str, expected: str) -> None:
         ([AnyOrder(lines="^x"), AnyOrder(lines="^a")], "x2\nx1\na2\na1\n", "x1\nx2\na1\na2\n"),
         ([AnyOrder(group=r"^\w+")], "b start\na start\nb end\na end\n", "a start\na end\nb start\nb end\n"),
         ([AnyOrder(lines=r"^W.*\n(?: .*\n)*")], "W2\n z\n y\nW1\n x\nEnd", "W1\n x\nW2\n z\n y\nEnd"),
+        ([AnyOrder(lines=r"^W.*(?:\n .*)*\n*")], "W2\n z\n\nW3\n\nW1\nEnd", "W1\n\nW2\n z\n\nW3\nEnd"),
+        ([AnyOrder()], "b\r\na", "a\r\nb"),
+        ([AnyOrder(items='"a"')], '{"z": [2, 1], "a": [\n 2.0,\n "],"\n]}', '{"z": [2, 1], "a": [\n "],",\n 2.0\n]}'),
+        ([AnyOrder(items=r"\A")], '{"b": [2, 1], "a": {}}', '{"a": {}, "b": [2, 1]}'),
+        ([AnyOrder(items=r"\["), AnyOrder()], "[b, a] [] [2,3]\n[4,1]\n[3,2", "[1,4]\n[3,2\n[b, a] [] [2,3]"),
     ],
 )
 def test_order(order: list[AnyOrder], text: str, expected: str) -> None:
     assert applied(command("up", text, text), order=order) == [command("up", expected, expected)]
+
+
+def test_a_value_leaves_the_end_of_its_line() -> None:
+    assert list(spans("at (.*)", "at noon\r\n")) == [(3, 7)]
 
 
 def test_only_the_command_and_the_stream_that_are_named_are_sorted() -> None:
@@ -99,6 +109,18 @@ def test_takes_that_differ_by_chance_alone_become_the_same() -> None:
         assert others == [first] * 3, shape
 
 
+def test_json_items_in_chance_order_become_the_same() -> None:
+    def written(chance: Random) -> str:
+        ids = [f"id={chance.getrandbits(48):012x}" for _ in range(6)]
+        pairs = [[("is", each), ("needs", chance.sample(ids[:n], n)), ("s", '\\",:]')] for n, each in enumerate(ids)]
+        items = [dict(chance.sample(each, 3)) for each in chance.sample(pairs, 6)]
+        text = json.dumps({"all": chance.sample(ids, 6), "items": items}, indent=1)
+        return applied(command("up", text), order=[AnyOrder(items=r"[\[{]")])[0].stdout.decode()
+
+    (text,) = {written(Random(seed)) for seed in range(20)}  # noqa: S311 # seeded
+    assert sorted(len(each["needs"]) for each in json.loads(text)["items"]) == list(range(6))
+
+
 @pytest.mark.parametrize(
     ("declared", "said"),
     [
@@ -112,6 +134,11 @@ def test_takes_that_differ_by_chance_alone_become_the_same() -> None:
         ({"stand_ins": {"id": "a"}}, "stand_ins must be a list of Numbered or Fixed"),
         ({"constants": "built"}, "constants must be a list of str"),
         ({"order": [AnyOrder(group="[")]}, "order[0].group is not a regular expression"),
+        ({"order": [AnyOrder(items="a", lines="b")]}, "an AnyOrder sorts either lines or items"),
+        ({"stand_ins": [Numbered("id", "a", "{n.x}")]}, "the stand-in id needs {n} in its text"),
+        ({"program": "bin/mint"}, "program must be a name on PATH"),
+        ({"environment": ["A=1"]}, "environment must be a dict"),
+        ({"state_files": ["**.state"]}, "in state_files, ** must stand alone"),
         ({"state_files": ["../state"]}, "state_files must be globs inside the repo"),
     ],
 )

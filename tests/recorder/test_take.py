@@ -12,7 +12,7 @@ from recorder.replaying import Replayed
 from recorder.scenario import Ask, Scenario
 from recorder.take import Finished, Take, TakeError, TakenStep, UnsteadyError, finish
 from recorder.timeline import Timeline
-from sluiceway.adapters.recording import Fixed, Numbered, RecordingRules
+from sluiceway.adapters.recording import AnyOrder, Fixed, Numbered, RecordingRules
 from sluiceway.processes import Outcome
 from sluiceway.recordings import Asked, Places, RecordedCommand, RecordedStep, RecordingError
 
@@ -153,6 +153,34 @@ def test_json_must_stay_json(text: str) -> None:
         declared(take(command("up", outcome=printed(text))), stand_ins=[Fixed("key", "ms"), Fixed("took", "3")])
 
 
+def test_the_lines_of_a_json_document_are_not_sorted() -> None:
+    with pytest.raises(TakeError, match="sorting lines breaks the JSON"):
+        declared(take(command("up", outcome=printed("[\n1\n]"))), order=[AnyOrder()])
+
+
+@pytest.mark.parametrize("form", ["{0:%Y-%m-%d}", "[{0:%H:%M:%S}]", '"ts":{1}', "\x1b[2m2001-02-03T04:05:06"])
+def test_a_time_that_two_takes_can_share_is_refused(form: str) -> None:
+    now = datetime.now(UTC)
+    with pytest.raises(TakeError, match=r"a time .*has no stand-in"):
+        declared(take(command("up", outcome=printed(form.format(now, int(now.timestamp()))))))
+
+
+@pytest.mark.parametrize(
+    ("one", "other", "said"),
+    [
+        ("[\n1,\n2,\n3\n]", "[\n2,\n1,\n3\n]", "AnyOrder(items="),
+        ("go\n[1,2]", "go\n[2,1]", "AnyOrder(items="),
+        ("pid 1\na\nb", "pid 2\nb\na", "a stand-in (Numbered"),
+        ("pid 1\r\n", "pid 2\r\n", "ends with CRLF"),
+        ("1ms", "2ms", "only the first group"),
+    ],
+)
+def test_the_advice_fits_the_difference(one: str, other: str, said: str) -> None:
+    rules = [Fixed("took", r"\d+(ms|s)")]
+    takes = (declared(take(command("up", outcome=printed(text))), stand_ins=rules) for text in (one, other))
+    assert said in str(difference(*takes))
+
+
 ONE, TWO = command("up", outcome=printed('{"a":1}\n{"b":2}\n')), command("show")
 
 
@@ -160,7 +188,7 @@ ONE, TWO = command("up", outcome=printed('{"a":1}\n{"b":2}\n')), command("show")
     ("commands", "said"),
     [
         ([command("up", outcome=printed('{"a":1}\n{"b":3}\n')), TWO], 'stdout, line 2, after "b".\nDeclare'),
-        ([command("up", outcome=printed('{"b":1}\n{"a":2}\n')), TWO], "the lines come in another order"),
+        ([command("up", outcome=printed('{"b":2}\n{"a":1}\n')), TWO], "the lines come in another order"),
         ([TWO, ONE], "unordered_commands"),
         ([ONE, command("show", "7")], "command 2, in its arguments"),
         ([ONE, command("show", outcome=printed(code=1))], "command 2 (kubectl show), in its exit code"),
