@@ -19,7 +19,8 @@ from sluiceway.recordings import RecordedStep, RecordingError
 
 _MISREAD = (
     "If the adapter parses a value that has a stand-in, give the stand-in a text of the same form. "
-    "If a pattern replaces or sorts too much, narrow it."
+    "If a pattern replaces or sorts too much, narrow it. "
+    "A replay has only the contents of files: no modes, links, empty directories, or files that the tool wrote."
 )
 
 

@@ -1,4 +1,4 @@
-"""Finds the recordings and snapshots that no test plays."""
+"""Finds the scenarios, recordings and snapshots that no test plays."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -17,8 +17,18 @@ Orphan = tuple[Path, str]
 """A file or directory, and why nothing plays it."""
 
 
+def misplaced(scenarios: Path) -> Iterator[Orphan]:
+    """Yield the scenarios that lie in the directory ``scenarios`` itself."""
+    for path in sorted(filter(is_yaml, scenarios.iterdir())):
+        if path.is_file() and b": recorded" in path.read_bytes():
+            yield path, "a scenario belongs in scenarios/<tool>/"
+
+
 def recordings(scenarios: Path) -> Iterator[Orphan]:
     """Yield the orphans among the recordings of the directory ``scenarios``."""
+    for path in sorted(scenarios.parent.glob(f"recordings/*/[!.]*{SUFFIX}")):
+        if (scenarios / path.parent.name).is_dir():
+            yield path, "a recording belongs in the directory of its version"
     for directory in sorted(scenarios.parent.glob("recordings/[!.]*/[!.]*/")):
         played = Played(scenarios / directory.parent.name)
         for path in sorted(directory.glob("[!.]*")):

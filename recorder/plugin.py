@@ -110,16 +110,17 @@ def _records(config: pytest.Config) -> bool:
 
 
 class VersionsFile(pytest.File):
-    """Adds a failing test when all scenarios are replayed and some recordings or snapshots belong to none."""
+    """Adds a failing test if there are scenarios, recordings or snapshots that no test plays."""
 
     def collect(self) -> Iterator["OrphansTest"]:
-        """Look for orphans, unless this run records, updates snapshots or selects with ``-k``."""
+        """Look for orphans. A run that records, updates snapshots or selects looks only for misplaced scenarios."""
         from recorder import orphans  # noqa: PLC0415 # as above
 
-        if _records(self.config) or self.config.option.keyword or self.config.option.update_snapshots:
-            return
         scenarios = self.path.parent
-        if found := [*orphans.recordings(scenarios), *orphans.snapshots(scenarios)]:
+        found = [*orphans.misplaced(scenarios)]
+        if not (_records(self.config) or self.config.option.keyword or self.config.option.update_snapshots):
+            found += [*orphans.recordings(scenarios), *orphans.snapshots(scenarios)]
+        if found:
             test = OrphansTest.from_parent(self, name="orphans")
             test.lines = [f"{path.relative_to(scenarios.parent)}: {why}" for path, why in found]
             yield test
@@ -208,4 +209,10 @@ class ScenarioTest(pytest.Function):
         del style
         from recorder.items import READABLE  # noqa: PLC0415 # as above
 
+        if excinfo.errisinstance(AssertionError) and excinfo.traceback[-1].name == self.obj.__name__:
+            _assertion, _, difference = str(excinfo.value).partition("\n")
+            return (
+                f"What Sluiceway shows (+) is not what the snapshot holds (-).\n{difference}\n"
+                "If it is right, run again with --snapshot-update."
+            )
         return str(excinfo.value) if excinfo.errisinstance(READABLE) else super().repr_failure(excinfo)

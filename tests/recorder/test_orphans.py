@@ -18,6 +18,7 @@ FORMAT_1 = """\
         ("recordings/README.md", None),
         ("recordings/kubectl/v1.34.0/.DS_Store", None),
         ("recordings/kubectl/v1.34.0/gone/recording.yaml", "there is no scenario kubectl/gone"),
+        ("recordings/kubectl/version.yaml", "a recording belongs in the directory of its version"),
         ("recordings/gone/v1.34.0/version.yaml", "there is no scenario gone/version"),
         ("recordings/kubectl/v1.33.0/version.yaml", "versions.yaml does not list kubectl v1.33.0"),
         (f"{KEPT}.yaml", "version.yaml has replaced it"),

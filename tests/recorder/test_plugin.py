@@ -123,6 +123,14 @@ def test_orphans_fail_a_whole_replay_and_no_other_run(pytester: pytest.Pytester,
     result.stdout.fnmatch_lines([f"  recordings/kubectl/{VERSION}/gone.yaml: there is no scenario kubectl/gone"])
 
 
+def test_a_misplaced_scenario_and_a_missing_snapshot_are_told_plainly(pytester: pytest.Pytester, repo: Repo) -> None:
+    repo.write("scenarios/mine.yaml", "steps: [preview: recorded]")
+    said = run(pytester, "--record-mode=once", outcome={"failed": 2}).stdout.str()
+    assert "scenarios/mine.yaml: a scenario belongs in scenarios/<tool>/" in said
+    assert "run again with --snapshot-update" in said
+    assert "def plays" not in said
+
+
 def test_a_recording_that_was_copied_from_another_version_fails(pytester: pytest.Pytester, repo: Repo) -> None:
     record(pytester, "once", passed=1)
     repo.versions(VERSION, OTHER)
