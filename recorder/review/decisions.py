@@ -21,7 +21,8 @@ class Review:
         for change in self.changes:
             for pair in change.places:
                 self.waiting[pair].append(change)
-        self.staged = self.put_back = 0
+        self.staged: list[Pair] = []
+        self.put_back = 0
         self.rejected_copies = index.git_directory / "sluiceway-review" / "rejected"
         # The index can't say that one of a recording's two changes is accepted: this file does, until both are.
         self._notes = self.rejected_copies.with_name("accepted")
@@ -51,7 +52,7 @@ class Review:
                 else:
                     snapshot.unlink(missing_ok=True)
             self.index.stage(path for pair in ready for path in pair.paths)
-            self.staged += len(ready)
+            self.staged += ready
             self._close(ready)
 
     def reject(self, held: Collection[Pair]) -> None:
@@ -66,6 +67,14 @@ class Review:
             self.index.restore(paths)
             self.put_back += len(held)
             self._close(held)
+
+    def unstaged_sources(self) -> list[str]:
+        """Return the changed scenarios and example files that the staged recordings were made from."""
+        sources = {"scenarios/versions.yaml"} if self.staged else set()
+        sources |= {f"scenarios/{pair.name.tool}/{pair.name.scenario}.yaml" for pair in self.staged}
+        examples = tuple({f"examples/{pair.scenario.example}/" for pair in self.staged if pair.scenario})
+        changed = self.index.changed(["scenarios", "examples"])
+        return sorted(path for path in changed if path in sources or path.startswith(examples))
 
     def _ready(self) -> list[Pair]:
         return [pair for pair, own in self.waiting.items() if all(_note(pair, each) in self._accepted for each in own)]

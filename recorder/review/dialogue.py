@@ -110,7 +110,9 @@ def _reject(review: Review, changes: Collection[Change], *, ask: bool) -> None:
 
 
 def _sum_up(review: Review) -> None:
-    _say("", f"{number(review.staged, 'recording')} staged, {review.put_back} put back.")
+    _say("", f"{number(len(review.staged), 'recording')} staged, {review.put_back} put back.")
+    if sources := review.unstaged_sources():
+        _say("These files belong in the same commit, and are not staged:", *(f"  {visible(it)}" for it in sources))
     if review.put_back:
         _say(f"A copy of what was rejected is in {visible(str(review.rejected_copies))}")
     for pair in review.waiting:

@@ -7,7 +7,7 @@ import tempfile
 from collections.abc import Iterable, Sequence
 from pathlib import Path
 
-_ROOMS = ("--", "recordings", "scenarios")
+_ROOMS = ("recordings", "scenarios")
 _HUNK = re.compile(r"(?m)^@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@")
 
 
@@ -30,9 +30,9 @@ class Index:
         # What `git add --intent-to-add` announced is listed, but has no content.
         self.files = self._paths("ls-files") - self._differing("--diff-filter=A")
 
-    def changed(self) -> set[str]:
-        """Return the files that are changed, deleted or new in the working tree."""
-        return self._paths("ls-files", "--modified", "--others", "--exclude-standard")
+    def changed(self, rooms: Iterable[str] = _ROOMS) -> set[str]:
+        """Return the files in ``rooms`` that are changed, deleted or new in the working tree."""
+        return self._paths("ls-files", "--modified", "--others", "--exclude-standard", rooms=rooms)
 
     def staged(self) -> set[str]:
         """Return the files that differ between the last commit and the index."""
@@ -60,8 +60,8 @@ class Index:
     def _differing(self, which: str) -> set[str]:
         return self._paths("diff", "--name-only", "--relative", "--no-renames", which)
 
-    def _paths(self, *words: str) -> set[str]:
-        return set(self._git(*words, "-z", *_ROOMS).split("\0")[:-1])
+    def _paths(self, *words: str, rooms: Iterable[str] = _ROOMS) -> set[str]:
+        return set(self._git(*words, "-z", "--", *rooms).split("\0")[:-1])
 
     def _git(self, *words: str, paths: Iterable[str] = ()) -> str:
         return _run(self.home, words, "".join(f"{path}\0" for path in paths))

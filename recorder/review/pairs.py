@@ -66,6 +66,15 @@ class Pair:
         """Whether git has no such recording."""
         return self.base != self.name
 
+    def old_is_outdated(self) -> bool:
+        """Tell whether git's recording no longer replays with the scenario, example and adapter as they are now."""
+        try:
+            if self.scenario and self.old and not self.is_new:
+                replay(self.scenario, self.old)
+        except Exception:  # noqa: BLE001 # its test would fail, whatever is raised
+            return True
+        return False
+
     def fingerprint_in(self, home: Path) -> str:
         """Return a digest of the recording's name, its replay, and its files as they are now."""
         files = [home / path for path in sorted(self.paths - {self.name.snapshot})]

@@ -41,6 +41,8 @@ def rejection_lines(review: Review, changes: Collection[Change], held: Collectio
     yield f"Rejecting puts back {number(len(held), 'recording')}, each whole and with its snapshot:"
     for pair in held:
         yield f"  {visible(str(pair.name))}{' (not in git: it is removed)' if pair.is_new else ''}"
+        if pair.old_is_outdated():
+            yield style("    Its test will fail: its scenario, example or adapter has changed since.", fg="yellow")
     others = dict.fromkeys(other for pair in held for other in review.waiting[pair] if other not in changes)
     if others:
         yield "These changes go with them:"

@@ -99,6 +99,17 @@ def test_equal_changes_are_one_and_snapshot_lines_stand_with_their_cause(refresh
     assert 'changes["ConfigMap/shop/settings"]: … → nothing' in field
 
 
+def test_an_edited_example_is_named_on_rejecting_and_on_accepting(home):
+    (home.path / "examples/kubernetes-basic/new.txt").write_text("new")
+    old = load_recording(home.file("update"))
+    shelf.save(replace(old, steps=(replace(old.steps[0], files={**old.steps[0].files, "new.txt": b"new"}),)))
+
+    said = home.review(answers="r\nn\na\n")
+
+    assert "update\n    Its test will fail" in said
+    assert said.endswith("are not staged:\n  examples/kubernetes-basic/new.txt\n")
+
+
 def test_accepting_stages_the_snapshot_too_and_an_updated_snapshot_shows_the_same(refreshed):
     shown = refreshed.changes()
 
