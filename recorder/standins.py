@@ -13,6 +13,9 @@ from recorder.timeline import Timeline
 DRY_RUN_ADDRESS = "10.96.0.0"
 """The clusterIP that a dry run gives a new Service: the same in every run, so it stays."""
 
+_CHOSEN_PORTS = range(30086, 32768)
+"""Where the server picks a node port at random. Stand-ins count from 40001, which no Service can have."""
+
 _UUID = r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 _UID = re.compile(rf"\buid\\?[\"']?: ?\\?[\"']?({_UUID})\b")
 _CLUSTER_ADDRESS = re.compile(r'\bclusterIP"?: ?"?(\d+(?:\.\d+){3})\b')
@@ -23,6 +26,7 @@ _TEMPORARY = re.compile(
 _CERTIFICATE = re.compile(r'(?P<before>"ca\.crt": ?")(?P<value>-----BEGIN CERTIFICATE-----[^"]*)')
 """Each cluster has its own, in the ConfigMap whose uid is the key of the seals."""
 _PORT = re.compile(r"(?P<before>(?:127\.0\.0\.1|localhost|\[::1\]):)(?P<value>\d+)\b")
+_NODE_PORT = re.compile(r'(?P<before>\b(?:n|healthCheckN)odePort\\?"?: ?)(?P<value>\d{5})\b')
 _TIME = re.compile(r"\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[-+]\d\d:\d\d)")
 _HELM_TIME = re.compile(r"\b(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun) [A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d \d{4}\b")
 _EPOCH = re.compile(r"(?P<before>\bmodifiedAt\\?[\"']?: ?\\?[\"'])(?P<value>\d+)(?=\\?[\"'])")
@@ -32,9 +36,13 @@ _PLUGIN_PREFIX = re.compile(r"(?m)^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d (?=\S)")
 
 
 class StandIns:
-    """The stand-ins of one recording. ``texts`` are all its texts: a uid is known by one place and replaced in all."""
+    """The stand-ins of one recording. ``texts`` are all its texts: a uid is known by one place and replaced in all.
 
-    def __init__(self, timeline: Timeline, texts: Iterable[str]) -> None:
+    A node port stays if it is in ``stated``, the texts of the scenario and its example.
+    """
+
+    def __init__(self, timeline: Timeline, texts: Iterable[str], stated: str = "") -> None:
+        self._stated = set(re.findall(r"\d+", stated))
         self._timeline = timeline
         self._numbers: dict[tuple[str, str], int] = {}
         self._counts: dict[str, int] = {}
@@ -57,11 +65,16 @@ class StandIns:
         )
         text = _CERTIFICATE.sub(lambda found: found["before"] + self._named("certificate", found["value"]), text)
         text = _TEMPORARY.sub(lambda found: f"{found['before']}{self._number('temporary', found['value'])}", text)
+        text = _NODE_PORT.sub(lambda found: found["before"] + self._node_port(found["value"]), text)
         return _PORT.sub(lambda found: found["before"] + self._named("port", found["value"]), text)
 
     def _time(self, text: str, time: datetime) -> str:
         step = self._timeline.step_of(time.timestamp())
         return text if step is None else f"<time-step-{step}>"
+
+    def _node_port(self, port: str) -> str:
+        chosen = int(port) in _CHOSEN_PORTS and port not in self._stated
+        return str(40000 + self._number("node-port", port)) if chosen else port
 
     def _named(self, name: str, value: str) -> str:
         return f"<{name}-{self._number(name, value)}>"

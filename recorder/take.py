@@ -78,7 +78,7 @@ def finish(take: Take) -> Finished:
     shown = json.dumps({step.ask.name: step.seen for step in take.steps})
     built_in: Callable[[str], str] = str
     if take.rules.kubernetes:
-        built_in = StandIns(take.timeline, [*_texts(declared), shown]).replace
+        built_in = StandIns(take.timeline, [*_texts(declared), shown], stated).replace
     steps = tuple(_recorded(step, commands, built_in) for step, commands in zip(take.steps, declared, strict=True))
     for step, commands, written in zip(take.steps, raw, declared, strict=True):
         for trouble in _troubles(commands, values, built_in, stated):

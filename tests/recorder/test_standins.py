@@ -20,7 +20,7 @@ def timeline() -> Timeline:
 
 
 def replaced(*texts: str) -> list[str]:
-    stand_ins = StandIns(timeline(), texts)
+    stand_ins = StandIns(timeline(), texts, "port: 31000")
     return [stand_ins.replace(text) for text in texts]
 
 
@@ -53,6 +53,9 @@ def replaced(*texts: str) -> list[str]:
         ("can't move <root>/worker/tmpcharts-4711/queue", "can't move <root>/worker/tmpcharts-1/queue"),
         ('expires: "2020-01-01T00:00:00Z"', 'expires: "2020-01-01T00:00:00Z"'),
         ("clusterIP: 10.96.0.0", "clusterIP: 10.96.0.0"),
+        ('nodePort: 31234, "healthCheckNodePort":32767, "nodePort": 31234',
+         'nodePort: 40001, "healthCheckNodePort":40002, "nodePort": 40001'),
+        ("nodePort: 31000, nodePort: 30000, port: 31234", "nodePort: 31000, nodePort: 30000, port: 31234"),
         ("clusterIP: None", "clusterIP: None"),
         ("clusterIP: 10.96.3.4\nclusterIPs:\n- 10.96.3.4", "clusterIP: <cluster-ip-1>\nclusterIPs:\n- <cluster-ip-1>"),
         ('"clusterIP": "10.96.3.4", "clusterIPs": ["10.96.3.4"]',
