@@ -3,11 +3,13 @@
 import http.client
 import time
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property, partial
 from typing import Any, Protocol
+from urllib.parse import quote
 
 from recorder.kube import AdminError
+from sluiceway.processes.interrupts import interrupted_by
 
 LIMIT_SECONDS = 90.0
 """How long a namespace may take to become empty, ready or settled, in seconds."""
@@ -20,6 +22,12 @@ _GIVEN = {("ConfigMap", "kube-root-ca.crt"), ("ServiceAccount", "default")}
 
 _TELLING = {"Event", "Lease"}
 """Kinds that only tell what happened, or that someone is there: they never come to rest."""
+
+_NOT_SWEPT = {"CSINode", "CustomResourceDefinition", "IPAddress", "Namespace", "Node"}
+"""Kinds without a namespace that the cluster looks after itself, or that a reset removes last."""
+
+_AUTOMATIC = "kube-aggregator.kubernetes.io/automanaged"
+"""The label of an APIService that comes and goes with its CRD."""
 
 _NO_PODS = {"key": "sluiceway-recorder/no-pods", "effect": "NoSchedule"}
 """A taint beside the cordon, which every DaemonSet tolerates."""
@@ -45,16 +53,16 @@ class Requests(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class Kind:
-    """A kind that a namespace can hold: where its API is (``/apis/apps/v1``) and what it is called there."""
+    """A kind of object: where its API is (``/apis/apps/v1``) and what it is called there."""
 
     api: str
     plural: str
     name: str
 
     def path(self, namespace: str, item: Object | None = None) -> str:
-        """Return the path of all objects of the kind in ``namespace``, or of ``item``."""
-        place = f"{self.api}/namespaces/{namespace}/{self.plural}"
-        return place if item is None else f"{place}/{item['metadata']['name']}"
+        """Return the path of all objects of the kind in ``namespace`` (empty for none), or of ``item``."""
+        place = f"{self.api}/namespaces/{namespace}/{self.plural}" if namespace else f"{self.api}/{self.plural}"
+        return place if item is None else f"{place}/{quote(item['metadata']['name'])}"
 
 
 @dataclass
@@ -62,20 +70,24 @@ class Admin:
     """An administrator of a cluster of the recorder's own."""
 
     kube: Requests
+    _at_first: set[str] | None = field(default=None, init=False)
 
     def reset(self, namespaces: Iterable[str]) -> None:
-        """Make ``namespaces`` the only ones besides the system's, each there and empty, and no CRD there."""
+        """Remove all that earlier takes left, and make ``namespaces`` the only ones besides the system's, empty."""
         wanted = list(namespaces)
-        there = [name for name in self._names(_NAMESPACES) if name not in SYSTEM]
+        self._sweep()
+        found = {item["metadata"]["name"]: item["metadata"] for item in self.kube.get(_NAMESPACES)["items"]}
+        there = [name for name in found if name not in SYSTEM]
+        kept = [name for name in there if name in wanted and _is_plain(found[name])]
         crds = self._names(_CRDS)
         kinds = self._kinds() if crds else self.kinds
         for name in there:
             _wait_until_empty(f"namespace {name}", partial(self._empty, name, kinds))
         for place, name in [*((_CRDS, name) for name in crds), *((_NAMESPACES, name) for name in there)]:
-            if place == _CRDS or name not in wanted:
+            if place == _CRDS or name not in kept:
                 self._remove(place, name)
         for name in wanted:
-            if name not in there:
+            if name not in kept:
                 self._create(name)
 
     def allow_pods(self, *, allowed: bool) -> None:
@@ -106,6 +118,27 @@ class Admin:
         """The kinds that a namespace can hold, while there are no custom ones."""
         return self._kinds()
 
+    @cached_property
+    def _cluster_kinds(self) -> list[Kind]:
+        return [kind for kind in self._kinds(namespaced=False) if kind.name not in _NOT_SWEPT]
+
+    def _sweep(self) -> None:
+        """Delete the objects without a namespace, or in ``default``, that the first take did not find there."""
+        found = {
+            kind.path(namespace, item): item
+            for namespace, kinds in (("", self._cluster_kinds), ("default", self.kinds))
+            for kind, item in self._objects(namespace, kinds)
+        }
+        if self._at_first is None:
+            self._at_first = set(found)
+        for path, item in found.items():
+            if (
+                path not in self._at_first
+                and not _is_given(item)
+                and _AUTOMATIC not in item["metadata"].get("labels", {})
+            ):
+                self._delete(path, item)
+
     def _allow_pods_on(self, node: Object, *, allowed: bool) -> bool:
         metadata, spec = node["metadata"], node["spec"]
         if spec.get("unschedulable", False) != allowed:
@@ -118,14 +151,16 @@ class Admin:
     def _names(self, path: str) -> list[str]:
         return [item["metadata"]["name"] for item in self.kube.get(path)["items"]]
 
-    def _kinds(self) -> list[Kind]:
+    def _kinds(self, *, namespaced: bool = True) -> list[Kind]:
         groups = self.kube.get("/apis")["groups"]
         apis = ["/api/v1", *(f"/apis/{group['preferredVersion']['groupVersion']}" for group in groups)]
         return [
             Kind(api, found["name"], found["kind"])
             for api in apis
             for found in self.kube.get(api)["resources"]
-            if found["namespaced"] and {"list", "delete"} <= set(found["verbs"]) and found["kind"] not in _TELLING
+            if found["namespaced"] == namespaced
+            and {"list", "delete"} <= set(found["verbs"])
+            and found["kind"] not in _TELLING
         ]
 
     def _objects(self, namespace: str, kinds: list[Kind]) -> Iterator[tuple[Kind, Object]]:
@@ -137,11 +172,13 @@ class Admin:
         """Delete what is in ``namespace``; return whether nothing was."""
         left = [(kind, item) for kind, item in self._objects(namespace, kinds) if not _is_given(item)]
         for kind, item in left:
-            path = kind.path(namespace, item)
-            self.kube.send("DELETE", path, {"propagationPolicy": "Background", "gracePeriodSeconds": 0})
-            if item["metadata"].get("finalizers"):
-                self.patch(path, {"metadata": {"finalizers": None}})
+            self._delete(kind.path(namespace, item), item)
         return not left
+
+    def _delete(self, path: str, item: Object) -> None:
+        self.kube.send("DELETE", path, {"propagationPolicy": "Background", "gracePeriodSeconds": 0})
+        if item["metadata"].get("finalizers"):
+            self.patch(path, {"metadata": {"finalizers": None}})
 
     def _remove(self, place: str, name: str) -> None:
         self.kube.send("DELETE", f"{place}/{name}")
@@ -167,6 +204,8 @@ def wait_until(what: str, done: Callable[[], bool]) -> None:
     """Ask ``done`` until it says so; raise ``AdminError`` that names ``what`` when that takes too long."""
     deadline = time.monotonic() + LIMIT_SECONDS
     while not done():
+        if interrupted_by():
+            raise AdminError(f"{what}: interrupted")
         if time.monotonic() > deadline:
             raise AdminError(f"{what}: not within {LIMIT_SECONDS:g} seconds")
         time.sleep(POLL_SECONDS)
@@ -181,6 +220,11 @@ def _wait_until_empty(what: str, empty: Callable[[], bool]) -> None:
         return readings[-2:] == [True, True]
 
     wait_until(f"{what} is empty", emptied)
+
+
+def _is_plain(namespace: Object) -> bool:
+    """Tell whether a namespace's metadata is that of a new one, whose only label is its name."""
+    return len(namespace.get("labels", {})) <= 1 and not {"annotations", "deletionTimestamp"} & namespace.keys()
 
 
 def _is_given(item: Object) -> bool:

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from recorder.clusters.base import ClusterError
+from sluiceway.processes.interrupts import interrupted_by
 
 REQUEST_SECONDS = 30.0
 """How long one request may take, in seconds."""
@@ -87,6 +88,8 @@ def wait_until(
     deadline = time.monotonic() + seconds
     while not done():
         check()
+        if interrupted_by():
+            raise ClusterError(f"{what}: interrupted")
         if time.monotonic() > deadline:
             raise ClusterError(f"{what}: not within {seconds:g} seconds")
         time.sleep(POLL_SECONDS)

@@ -1,5 +1,6 @@
 """The recorder's hands on its cluster, against a cluster that is a dictionary."""
 
+import signal
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -7,7 +8,10 @@ import pytest
 
 from recorder import admin as admin_module
 from recorder.admin import Admin, Kind
+from recorder.clusters import api
+from recorder.clusters.base import ClusterError
 from recorder.kube import AdminError
+from sluiceway.processes.interrupts import forget_interrupt, interrupt_all
 
 GIVEN: dict[str, dict[str, Any]] = {"configmaps/kube-root-ca.crt": {}, "serviceaccounts/default": {}}
 RESOURCES = {
@@ -17,6 +21,7 @@ RESOURCES = {
         ("events", "Event"),
         ("pods/log", "Pod"),
         ("nodes", "Node"),
+        ("persistentvolumes", "PersistentVolume"),
     ],
     "/apis/apps/v1": [("deployments", "Deployment")],
     "/apis/example.com/v1": [("widgets", "Widget")],
@@ -32,6 +37,8 @@ class Tiny:
     namespaces: dict[str, dict[str, dict[str, Any]]] = field(default_factory=dict)
     crds: list[str] = field(default_factory=list)
     ghosts: set[str] = field(default_factory=set)
+    elsewhere: dict[str, dict[str, Any]] = field(default_factory=lambda: {"": {}, "default": {}})
+    labels: dict[str, str] = field(default_factory=dict)
     stuck: bool = False
     asked: list[str] = field(default_factory=list)
 
@@ -50,7 +57,7 @@ class Tiny:
             return 201
         if path.startswith(CRDS):
             self.crds.remove(path.rpartition("/")[2])
-        elif path.count("/") == 4:
+        elif path.rpartition("/")[0] == NAMESPACES:
             del self.namespaces[path.rpartition("/")[2]]
         elif method == "PATCH":
             assert (body, form) == ({"metadata": {"finalizers": None}}, "application/merge-patch+json")
@@ -61,11 +68,14 @@ class Tiny:
 
     def _resource(self, name: str, kind: str) -> dict[str, Any]:
         verbs = ["get"] if "/" in name else ["delete", "get", "list"]
-        return {"name": name, "kind": kind, "namespaced": kind != "Node", "verbs": verbs}
+        return {"name": name, "kind": kind, "namespaced": kind not in ("Node", "PersistentVolume"), "verbs": verbs}
 
     def _items(self, path: str) -> list[dict[str, Any]]:
         if path == NAMESPACES:
-            return [{"metadata": {"name": name}} for name in ("kube-system", "default", *self.namespaces)]
+            return [
+                {"metadata": {"name": name, "labels": self.labels}}
+                for name in ("kube-system", "default", *self.namespaces)
+            ]
         if path == CRDS:
             return [{"metadata": {"name": name}} for name in self.crds]
         objects, plural = self._found(path + "/")
@@ -73,8 +83,8 @@ class Tiny:
         return [{"metadata": {"name": name, **metadata}} for name, metadata in found.items()]
 
     def _found(self, path: str) -> tuple[dict[str, dict[str, Any]], str]:
-        namespace, plural, name = path.partition("/namespaces/")[2].split("/")
-        return self.namespaces[namespace], f"{plural}/{name}"
+        namespace, plural, name = path.split("/")[-3:]
+        return (self.namespaces | self.elsewhere)[namespace if "/namespaces/" in path else ""], f"{plural}/{name}"
 
     def _drop(self, path: str) -> None:
         objects, name = self._found(path)
@@ -126,6 +136,33 @@ def test_custom_kinds_go_after_their_objects() -> None:
         "DELETE /apis/example.com/v1/namespaces/shop/widgets/gear",
         f"DELETE {CRDS}/widgets.example.com",
     ]
+
+
+def test_what_a_take_left_outside_its_namespaces_goes() -> None:
+    tiny = Tiny(elsewhere={"": {"persistentvolumes/own": {}}, "default": {}})
+    admin = Admin(tiny)
+    admin.reset([])
+    tiny.elsewhere[""]["persistentvolumes/left"] = {"finalizers": ["example.com/hold"]}
+    tiny.elsewhere["default"] = {**GIVEN, "deployments/left": {}}
+    admin.reset([])
+    assert tiny.elsewhere == {"": {"persistentvolumes/own": {}}, "default": GIVEN}
+
+
+def test_a_namespace_that_a_take_labelled_is_made_anew() -> None:
+    tiny = Tiny({"shop": dict(GIVEN)}, labels={"kubernetes.io/metadata.name": "shop", "team": "a"})
+    Admin(tiny).reset(["shop"])
+    assert tiny.asked == [f"DELETE {NAMESPACES}/shop", f"POST {NAMESPACES}"]
+
+
+def test_an_interrupt_ends_every_wait() -> None:
+    interrupt_all(signal.SIGINT)
+    try:
+        with pytest.raises(AdminError, match="interrupted"):
+            admin_module.wait_until("pods", lambda: False)
+        with pytest.raises(ClusterError, match="interrupted"):
+            api.wait_until("the cluster", lambda: False, seconds=5)
+    finally:
+        forget_interrupt()
 
 
 def test_the_systems_own_namespaces_are_never_touched() -> None:
