@@ -135,7 +135,7 @@ def _chosen(
 def _pytest(home: Path, tests: Sequence[tuple[Scenario, str | None]], options: Sequence[str]) -> int:
     ids = [f"{each.file}::{version}" if version else str(each.file) for each, version in tests]
     argv = [sys.executable, "-m", "pytest", "-p", "recorder", *options, *ids]
-    return leaving.run(argv, cwd=home).returncode if tests else 0
+    return leaving.run(argv, grace=60, cwd=home).returncode if tests else 0
 
 
 def _tell(error: Exception) -> int:

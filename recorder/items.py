@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
 from queue import SimpleQueue
-from typing import Final
+from typing import Any, Final
 
 import pytest
 from syrupy.assertion import SnapshotAssertion
@@ -47,9 +47,14 @@ def plays(request: pytest.FixtureRequest, snapshot: SnapshotAssertion, record_mo
     if test.file.mistake:
         raise test.file.mistake
     workshop = request.config.stash[WORKSHOP]
-    replayed = workshop.recorded(test) if test in workshop.due(record_mode) else _replayed(test)
-    shown = document(replayed.seen)
-    assert shown == snapshot.use_extension(ScenarioSnapshots)  # noqa: S101 # this is a test
+    snapshot = snapshot.use_extension(ScenarioSnapshots)
+    if test not in workshop.due(record_mode):
+        shown = document(_replayed(test).seen)
+        assert shown == snapshot  # noqa: S101 # this is a test
+    elif snapshot != document(workshop.recorded(test).seen):
+        raise RecordingError(
+            "Recorded, but its snapshot is missing or differs. Review it, or: pytest --snapshot-update"
+        )
 
 
 def _replayed(test: ScenarioTest) -> Replayed:
@@ -75,6 +80,16 @@ def place(test: ScenarioTest) -> Path:
     return shelf.place(test.scenario, test.version)
 
 
+def _on_interrupt(handler: Any) -> None:
+    signal.signal(signal.SIGINT, handler)
+
+
+def _interrupt_once(*_: object) -> None:
+    # One Ctrl-C comes twice, from the terminal and from sluiceway-recorder. The second must not stop the cleaning up.
+    _on_interrupt(lambda *_: None)
+    raise KeyboardInterrupt
+
+
 @dataclass
 class _Order:
     """One recording in the making. ``takes`` gets the number of each take as it begins, and None after the last."""
@@ -89,6 +104,7 @@ class Workshop:
 
     def __init__(self, tests: Sequence[ScenarioTest], config: pytest.Config) -> None:
         self._tests = tests
+        self._config = config
         self._cluster: str | None = config.getoption("cluster")
         self._due: list[ScenarioTest] | None = None
         self._orders: dict[ScenarioTest, _Order] = {}
@@ -108,8 +124,12 @@ class Workshop:
         """Record the test's scenario and return its replay. It is saved only if that shows what was seen live."""
         if not self._orders:
             self._begin()
-        finished = self._wait_for(test)
-        replayed = checked_replay(test.scenario, finished)
+        try:
+            finished = self._wait_for(test)
+            replayed = checked_replay(test.scenario, finished)
+        except Exception:
+            test.add_report_section("call", "stderr of the tools", "\n".join(self._orders[test].stderr))
+            raise
         outcome = "unchanged" if shelf.holds(finished.recording) else "changed" if find(place(test)) else "new"
         shelf.save(finished.recording)
         self._saved[outcome] += 1
@@ -141,6 +161,9 @@ class Workshop:
 
     def _begin(self) -> None:
         """Start all recordings in the background. What is missing for any of them is told before the first starts."""
+        if threading.current_thread() is threading.main_thread():
+            self._config.add_cleanup(partial(_on_interrupt, signal.getsignal(signal.SIGINT)))
+            _on_interrupt(_interrupt_once)
         stage = self._held.enter_context(Stage(partial(open_cluster, home=self._tests[0].scenario.home)))
         ready: list[tuple[_Order, Session, ThreadPoolExecutor]] = []
         missing: list[str] = []
@@ -177,7 +200,6 @@ class Workshop:
             return order.result.result()
         finally:
             self._progress.show("")
-            test.add_report_section("call", "stderr of the tools", "\n".join(order.stderr))
 
     def _kind(self, test: ScenarioTest) -> str:
         if self._cluster:

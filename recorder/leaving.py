@@ -7,6 +7,7 @@ program was started and before anybody is there to end it, so that :func:`run` h
 import signal
 import subprocess
 from collections.abc import Sequence
+from contextlib import suppress
 from typing import Any
 
 
@@ -22,8 +23,13 @@ def leave_on_sigterm() -> None:
     signal.signal(signal.SIGTERM, _leave)
 
 
-def run(argv: Sequence[str], *, timeout: float | None = None, **options: Any) -> "subprocess.CompletedProcess[str]":
-    """Do what ``subprocess.run`` does with text; for the main thread. ``timeout`` is seconds, None for ever."""
+def run(
+    argv: Sequence[str], *, timeout: float | None = None, grace: float = 0, **options: Any
+) -> "subprocess.CompletedProcess[str]":
+    """Do what ``subprocess.run`` does with text; for the main thread. ``timeout`` is seconds, None for ever.
+
+    With ``grace``, a program that must end gets SIGINT and so many seconds to clean up before it is killed.
+    """
     _Mark.starting = True
     try:
         process = subprocess.Popen(argv, text=True, **options)
@@ -35,7 +41,13 @@ def run(argv: Sequence[str], *, timeout: float | None = None, **options: Any) ->
             _started()
             stdout, stderr = process.communicate(timeout=timeout)
         except BaseException:
-            process.kill()
+            try:
+                if grace:
+                    process.send_signal(signal.SIGINT)
+                    with suppress(subprocess.TimeoutExpired):
+                        process.wait(grace)
+            finally:
+                process.kill()
             raise
     return subprocess.CompletedProcess(argv, process.returncode, stdout, stderr)
 

@@ -12,17 +12,18 @@ from typing import Final
 from recorder import shelf, world
 from recorder.checking import tools_of
 from recorder.differences import difference
+from recorder.kube import AdminError
 from recorder.pace import Pace
 from recorder.recording_runner import RecordingRunner, Tape
 from recorder.rules.loading import UNDECLARED, declared_variables, rules_of
 from recorder.scenario import Ask, Outside, Publish, Scenario, ScenarioError
-from recorder.services.charts import publish
+from recorder.services.charts import publish, remove_times
 from recorder.services.starting import open_services
 from recorder.stage import Stage, Standing
 from recorder.steps import Player, failure_of
 from recorder.take import Finished, Take, TakeError, TakenStep, UnsteadyError, finish
 from recorder.timeline import Timeline
-from recorder.tools import PLUGIN, described
+from recorder.tools import PLUGIN, MissingToolError, described
 from recorder.versions import server_minor
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import ProcessRunner, Runner
@@ -44,6 +45,10 @@ GRACE_SECONDS = 5.0
 NODES: Final = {"helm": 1}
 """How many nodes stand in for a tool that waits until pods are ready; kubectl's recordings are made without."""
 
+_PODS = (
+    "\nHelm waits for pods and volume claims. On kind the node must be able to run them; "
+    "a local cluster binds a claim only to a PersistentVolume that the scenario makes."
+)
 _MAY_FAIL = "\nNothing was saved. If the step is meant to fail, add `may_fail: true` to it."
 
 
@@ -65,11 +70,20 @@ class Session:
 
 
 def find_tools(session: Session) -> None:
-    """Raise ``MissingToolError`` unless every tool that the scenario runs is there. Starts no cluster."""
+    """Raise ``MissingToolError`` unless the scenario's tools, services and cluster can run. Starts none of them."""
     for tool, version in tools_of(session.scenario, session.version).values():
         session.stage.tools(tool, version)
         if tool == "helm":
             session.stage.plugin()
+    scenario = session.scenario
+    if missing := session.stage.missing(session.kind, _minor(session), NODES.get(scenario.tool, 0), scenario.services):
+        raise MissingToolError(missing)
+
+
+def _minor(session: Session) -> str | None:
+    """Return the Kubernetes minor to record on; None where no cluster is needed."""
+    scenario = session.scenario
+    return server_minor(scenario.home / "scenarios", scenario.tool, session.version) if scenario.needs_cluster else None
 
 
 def record(session: Session) -> Finished:
@@ -96,7 +110,7 @@ def record(session: Session) -> Finished:
             # Without a cluster nothing races: taking again until two agree by luck would hide a missing rule.
             if finished.rules != UNDECLARED and finished.recording.cluster == "none":
                 raise TakeError(f"{session.scenario.name} {session.version}: {trouble}")
-            session.say(f"taken again: {trouble}")
+            session.say(f"taken again: {trouble.splitlines()[0]}")
         before = finished
     raise TakeError(
         f"{session.scenario.name} {session.version}: no two of {TAKES} takes in a row were alike; {trouble}"
@@ -140,7 +154,7 @@ class _Taking:
             self.standing.admin.reset(self.scenario.namespaces)
             self.standing.admin.allow_pods(allowed=self.nodes > 0)
         for number, step in enumerate(self.scenario.steps, 1):
-            with self.scenario.at("steps", number - 1):
+            with self.scenario.at("steps", number - 1), self._waiting():
                 if isinstance(step, Ask):
                     self._ask(step, number)
                 elif isinstance(step, Outside):
@@ -162,10 +176,7 @@ class _Taking:
         )
 
     def _standing(self) -> Standing | None:
-        if not self.scenario.needs_cluster:
-            return None
-        minor = server_minor(self.scenario.home / "scenarios", self.scenario.tool, self.session.version)
-        if minor is None:
+        if (minor := _minor(self.session)) is None:
             return None
         if self.session.kind == "none":
             raise TakeError(f"{self.scenario.name} needs a cluster: --cluster=kind or --cluster=local says which")
@@ -175,6 +186,14 @@ class _Taking:
         plugin = {PLUGIN: self.session.stage.plugin().version} if self.scenario.tool == "helm" else {}
         server = {"server": self.standing.cluster.server_version} if self.standing else {}
         return {self.scenario.tool: self.session.version, **plugin, **server}
+
+    @contextmanager
+    def _waiting(self) -> Iterator[None]:
+        """Tell a wait that ran out as the step's failure, with the usual cause."""
+        try:
+            yield
+        except AdminError as error:
+            raise ScenarioError(f"{error}{_PODS if self.nodes else ''}") from None
 
     def _begin(self, number: int) -> None:
         if self.session.stopped():
@@ -205,6 +224,9 @@ class _Taking:
 
         seen = Player(self.root, self.scenario.repository, open_runner, self.directory).play(ask)
         if tape is not None:
+            for each in tape.commands:
+                if each.outcome and each.outcome.ended == "timed-out":
+                    raise AdminError(f"{each.asked} timed out: a step has at most {STEP_MINUTES:g} minutes")
             self.steps.append(TakenStep(ask, tape, files, seen))
         elif not ask.may_fail and (failed := [f"{it['stack']}: {why}" for it in seen if (why := failure_of(it))]):
             raise ScenarioError("\n  ".join([f"the arranged {ask.does} failed", *failed]) + _MAY_FAIL)
@@ -219,6 +241,8 @@ class _Taking:
             self.session.say(line)
         if done.returncode and not step.may_fail:
             raise ScenarioError(f"{step.argv[0]} ended with exit code {done.returncode}{advice}")
+        if tool == "helm":
+            remove_times(done.stdout, self.root)
 
     def _publish(self, step: Publish, number: int) -> None:
         def helm(*arguments: str) -> None:

@@ -3,6 +3,7 @@
 from collections import deque
 
 from recorder.admin import Admin, Object, is_furnished, wait_until
+from recorder.kube import AdminError
 
 READINGS = 3
 """How many readings in a row must be the same."""
@@ -17,24 +18,36 @@ def settle(admin: Admin, *, ready: bool = False) -> dict[str, Object]:
 
     def at_rest() -> bool:
         readings.append(objects := admin.objects())
-        return readings.count(objects) == READINGS and is_settled(list(objects.values()), ready=ready)
+        return readings.count(objects) == READINGS and not unsettled(list(objects.values()), ready=ready)
 
-    wait_until("the cluster is at rest, with its pods ready" if ready else "the cluster is at rest", at_rest)
+    try:
+        wait_until(
+            "waiting for the controllers and for ready pods" if ready else "waiting for the controllers", at_rest
+        )
+    except AdminError as error:
+        if not readings:
+            raise
+        changing = [item for path, item in readings[-1].items() if readings[0].get(path) != item]
+        busy = unsettled(list(readings[-1].values()), ready=ready) or changing
+        raise AdminError(
+            "\n  ".join([str(error), *(f"{it['kind']} {it['metadata']['name']}" for it in busy)])
+        ) from None
     return readings[-1]
 
 
-def is_settled(objects: list[Object], *, ready: bool = False) -> bool:
-    """Tell whether the controllers have seen ``objects`` as they are, made their replicas, and delete none of them.
+def unsettled(objects: list[Object], *, ready: bool = False) -> list[Object]:
+    """Return the ``objects`` that the controllers have yet to see as they are, make replicas of, or delete.
 
     One that waits for a finalizer is at rest: nobody but its owner can go on. A rollout whose pods can't become ready
     (there are no nodes) is at rest when each of its ReplicaSets has what it was given. With ``ready`` it is so only
     when it is over: every replica is of the newest template, and ready.
     """
     given = _given(objects)
-    return all(
-        _is_seen(item, objects) and _has_replicas(item, given) and (not ready or _has_ready_replicas(item))
+    return [
+        item
         for item in objects
-    )
+        if not (_is_seen(item, objects) and _has_replicas(item, given) and (not ready or _has_ready_replicas(item)))
+    ]
 
 
 def _is_seen(item: Object, objects: list[Object]) -> bool:

@@ -7,6 +7,7 @@ import time
 from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager, ExitStack
 from dataclasses import dataclass, field
+from functools import cache
 from pathlib import Path
 from types import TracebackType
 from typing import NamedTuple, Protocol, Self
@@ -14,7 +15,10 @@ from typing import NamedTuple, Protocol, Self
 from recorder import tools
 from recorder.admin import Admin
 from recorder.clusters.base import Cluster, ClusterError, open_cluster
+from recorder.clusters.kind import kind_programs
+from recorder.clusters.local import local_programs
 from recorder.kube import AdminError, Kube
+from recorder.services.starting import need_programs
 from recorder.take import TakeError
 from recorder.tools import Found
 from sluiceway.private import private_directory, sweep
@@ -65,6 +69,7 @@ class Stage:
         self._standing: dict[_Wanted, Standing | Exception] = {}
         self._locks: dict[_Wanted, threading.Lock] = {}
         self._lock = threading.Lock()
+        self.missing = cache(_missing)  # a Docker engine that does not answer is slow to say so
         return self
 
     def __exit__(
@@ -154,3 +159,16 @@ class Stage:
         if found is None:
             raise TakeError(f"{name} is not on PATH, and a recorded tool starts it")
         return Path(found).resolve()
+
+
+def _missing(kind: str, minor: str | None, nodes: int, services: tuple[str, ...]) -> str:
+    """Return which program the cluster or the services lack, and how to get it; nothing if all are there."""
+    try:
+        need_programs(services)
+        if minor and kind == "kind":
+            kind_programs(minor)
+        elif minor and kind == "local":
+            local_programs(minor, nodes)
+    except (ClusterError, tools.MissingToolError) as error:
+        return str(error)
+    return ""

@@ -82,8 +82,7 @@ class KindCluster:
                 f"no node image is pinned for Kubernetes {self.minor}: choose one of {', '.join(self._images)}, "
                 "or add it to images in scenarios/versions.yaml"
             )
-        need_docker()
-        kind, kubectl = _need("kind", tools.FLOORS["kind"]), _need("kubectl", self.minor)
+        kind, kubectl = kind_programs(self.minor)
         try:
             self._create(kind, image)
             versions = json.loads(self._ask(kubectl, "version", "--output=json"))
@@ -153,6 +152,12 @@ class KindCluster:
     def _ask(self, kubectl: Path, *arguments: str) -> str:
         private = {"KUBERC": "off", "KUBECACHEDIR": str(self.directory / "cache")}
         return _output([str(kubectl), *arguments], _environment() | self.environment() | private)
+
+
+def kind_programs(minor: str) -> tuple[Path, Path]:
+    """Return kind and a kubectl for ``minor``; raise ``ClusterError`` without them, or without Docker."""
+    need_docker()
+    return _need("kind", tools.FLOORS["kind"]), _need("kubectl", minor)
 
 
 def need_docker() -> None:

@@ -90,8 +90,7 @@ class LocalCluster:
         return {"KUBECONFIG": str(self.kubeconfig)}
 
     def __enter__(self) -> Self:
-        names = [ETCD, APISERVER, CONTROLLER_MANAGER, SCHEDULER, *([KWOK] if self.nodes else [])]
-        self._binaries = self._find(names)
+        self._binaries = local_programs(self.minor, self.nodes)
         try:
             self._start()
         except BaseException:
@@ -143,12 +142,6 @@ class LocalCluster:
         path = layout.kubeconfig(f"user-{name}")
         kubeconfig.write(path, context=self.context, server=self.api.address, ca_file=layout.ca_file, token=token)
         return path
-
-    def _find(self, names: Iterable[str]) -> dict[str, Path]:
-        try:
-            return {name: tools.need(name, self.minor if name.startswith("kube-") else "").path for name in names}
-        except MissingToolError as error:
-            raise ClusterError(f"a local cluster of {self.minor} can't be made: {error}") from None
 
     def _start(self) -> None:
         self._held = Held(self._place)
@@ -213,6 +206,15 @@ class LocalCluster:
             # Once the cluster is handed out, a log may quote what was sent to it.
             tail = "" if self._ready else "; its log ends:\n" + _tail(held.log(name))
             raise ClusterError(f"{name} of {self.context} ended by itself (exit code {code}){tail}")
+
+
+def local_programs(minor: str, nodes: int) -> dict[str, Path]:
+    """Return the programs of a control plane by name; raise ``ClusterError`` when one is missing."""
+    names = [ETCD, APISERVER, CONTROLLER_MANAGER, SCHEDULER, *([KWOK] if nodes else [])]
+    try:
+        return {name: tools.need(name, minor if name.startswith("kube-") else "").path for name in names}
+    except MissingToolError as error:
+        raise ClusterError(f"a local cluster of {minor} can't be made: {error}") from None
 
 
 def _made(part: T | None) -> T:

@@ -3,6 +3,7 @@
 import gzip
 import io
 import os
+import re
 import shutil
 import tarfile
 import tempfile
@@ -13,12 +14,11 @@ from recorder.services.catalog import SERVICES
 
 
 def publish(chart: str, to: str, directory: Path, helm: Callable[..., object]) -> None:
-    """Package ``chart`` and publish it ``to`` a service in ``directory``. ``helm`` runs helm with its arguments."""
+    """Package ``chart`` and publish it ``to`` a service in ``directory``. ``helm`` runs it as an ``outside`` step."""
     address = SERVICES[to].address
     with tempfile.TemporaryDirectory(dir=directory) as scratch:
         helm("package", chart, "--dependency-update", f"--destination={scratch}")
         (package,) = Path(scratch).iterdir()
-        _remove_times(package)
         if to == "registry":
             helm("push", str(package), f"oci://{address}/charts")
         else:
@@ -27,7 +27,13 @@ def publish(chart: str, to: str, directory: Path, helm: Callable[..., object]) -
             helm("repo", "add", "published", f"https://{address}", "--force-update")
 
 
-def _remove_times(package: Path) -> None:
+def remove_times(printed: bytes, directory: Path) -> None:
+    """Give each package that helm has just made in ``directory``, by what it ``printed``, a digest that lasts."""
+    for path in re.findall(rb"(?m)^Successfully packaged chart and saved it to: (.+)", printed):
+        _repack(directory / os.fsdecode(path))
+
+
+def _repack(package: Path) -> None:
     """Pack it again without the times of its files, and without the lock files, which say when they were made."""
     packed = io.BytesIO()
     with tarfile.open(package) as old, tarfile.open(fileobj=packed, mode="w") as new:

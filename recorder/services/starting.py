@@ -42,10 +42,8 @@ def open_services(
     with closing(Held(directory)) as held:
         for name in names:
             (directory / name).mkdir()
-        # The loopback of an engine on another machine is out of reach.
-        docker = tools.find("docker") if get_docker_ip() in ("127.0.0.1", "localhost") else None
-        if isinstance(docker, tools.Found):
-            ports = _start_containers(names, held, docker.path, stopped)
+        if docker := _docker():
+            ports = _start_containers(names, held, docker, stopped)
         else:
             ports = {name: start_process(name, held) for name in names}
         own = {key: it.format(directory=directory) for name in names for key, it in SERVICES[name].environment.items()}
@@ -56,11 +54,27 @@ def open_services(
 def start_process(name: str, held: Held) -> int:
     """Start the service ``name`` as a process of ``held``; return its port once it answers."""
     port = free_port()
-    program, *arguments = (word.format(port=port) for word in SERVICES[name].process)
-    path = sys.executable if program == "python" else str(tools.need(program).path)
-    held.start(name, [path, *arguments], {})
+    held.start(name, [_program(name), *(word.format(port=port) for word in SERVICES[name].process[1:])], {})
     _wait_for(name, port, held)
     return port
+
+
+def need_programs(names: Sequence[str]) -> None:
+    """Raise ``MissingToolError`` unless the services ``names`` can start, one way or the other."""
+    if names and not _docker():
+        for name in names:
+            _program(name)
+
+
+def _program(name: str) -> str:
+    program = SERVICES[name].process[0]
+    return sys.executable if program == "python" else str(tools.need(program).path)
+
+
+def _docker() -> Path | None:
+    # The loopback of an engine on another machine is out of reach.
+    docker = tools.find("docker") if get_docker_ip() in ("127.0.0.1", "localhost") else None
+    return docker.path if isinstance(docker, tools.Found) else None
 
 
 def _start_containers(names: Sequence[str], held: Held, docker: Path, stopped: Callable[[], bool]) -> dict[str, int]:

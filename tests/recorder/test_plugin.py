@@ -229,6 +229,17 @@ def test_without_docker_a_new_recording_is_refused_in_a_sentence(
     result.stdout.no_fnmatch_line("*Traceback*")
 
 
+def test_what_a_cluster_or_a_service_lacks_is_told_before_any_take(
+    pytester: pytest.Pytester, repo: Repo, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    repo.scenario("x", PREVIEW)
+    repo.scenario("y", SCENARIO + "services: [registry]\n")
+    (repo.root / "diff").symlink_to(sys.executable)
+    monkeypatch.setenv("PATH", str(repo.root))
+    result = record(pytester, "once", "--cluster=local", failed=2, passed=1)
+    result.stdout.fnmatch_lines(["*etcd was not found*", "crane was not found*", "recording 1 of 3*take 1"])
+
+
 def test_another_kind_of_cluster_is_a_usage_error(pytester: pytest.Pytester, repo: Repo) -> None:  # noqa: ARG001
     result = run(pytester, "--cluster=mine")
     assert result.ret == pytest.ExitCode.USAGE_ERROR
@@ -273,7 +284,8 @@ def test_a_snapshot_that_no_longer_holds_fails_the_test_and_only_an_update_chang
     record(pytester, "rewrite", passed=1)
     snapshot(repo).write_text("[]\n")
     run(pytester, outcome={"failed": 1})
-    run(pytester, "--record-mode=rewrite", "--cluster=none", outcome={"failed": 1})
+    result = run(pytester, "--record-mode=rewrite", "--cluster=none", outcome={"failed": 1})
+    result.stdout.fnmatch_lines(["_* version *_", "Recorded, but its snapshot *", "[-=]* summary *"], consecutive=True)
     assert snapshot(repo).read_text() == "[]\n"
     run(pytester, "--snapshot-update", outcome={"passed": 1})
     run(pytester, outcome={"passed": 1})
@@ -341,19 +353,24 @@ def test_two_versions_are_recorded_side_by_side(pytester: pytest.Pytester, repo:
     record(pytester, "rewrite", passed=2)
 
 
-def test_an_interruption_ends_the_tools_at_once_and_saves_nothing(repo: Repo) -> None:
+@pytest.mark.parametrize(
+    ("command", "code"), [("pytest -p recorder --record-mode=rewrite", 2), ("recorder record", 130)]
+)
+def test_an_interruption_ends_the_tools_at_once_and_saves_nothing(repo: Repo, command: str, code: int) -> None:
     started = repo.root / "started"
     path = repo.kubectl()
     hang = f'[ -z "$LC_ALL" ] || {{ echo $$ > {started}; exec /bin/sleep 60; }}\n'
     path.write_text("#!/bin/sh\n" + hang + path.read_text().replace("#!/bin/sh\n", ""))
-    argv = [sys.executable, "-m", "pytest", "-p", "recorder", "--record-mode=rewrite", "--cluster=none"]
-    with subprocess.Popen(argv, cwd=repo.root, env=environment(repo), stdout=subprocess.DEVNULL) as recording:
+    argv = [sys.executable, "-m", *command.split()]
+    with subprocess.Popen(
+        argv, cwd=repo.root, env=environment(repo), stdout=subprocess.DEVNULL, process_group=0
+    ) as recording:
         deadline = time.monotonic() + 30
         while not started.exists() or not started.read_text():
             assert time.monotonic() < deadline
             time.sleep(0.05)
-        recording.send_signal(signal.SIGINT)
-        assert recording.wait(30) == pytest.ExitCode.INTERRUPTED
+        os.killpg(recording.pid, signal.SIGINT)
+        assert recording.wait(30) == code
     with pytest.raises(ProcessLookupError):
         os.kill(int(started.read_text()), 0)
     assert not (repo.root / "recordings").exists()

@@ -333,7 +333,7 @@ def test_a_deploy_that_waits_for_ever_is_ended_and_is_no_recording(
     monkeypatch.setattr(recording, "STEP_MINUTES", 0.5 / 60)
     monkeypatch.setattr(recording, "GRACE_SECONDS", 0.1)
     repo.kubectl(script="PATH=/usr/bin:/bin; [ $1 = diff ] && exec sleep 30")
-    with pytest.raises(TakeError, match=r"kubectl diff .* ended as timed-out"):
+    with pytest.raises(ScenarioError, match=r"a.yaml:5: kubectl diff .* timed out"):
         record(session("  - preview: recorded\n"))
 
 

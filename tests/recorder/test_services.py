@@ -14,7 +14,7 @@ import pytest
 
 from recorder.clusters import identity
 from recorder.clusters.base import ClusterError
-from recorder.services.charts import publish
+from recorder.services.charts import publish, remove_times
 from recorder.services.proxy import Forwarding, listening, open_proxy
 from recorder.services.starting import open_services
 from recorder.tools import MissingToolError
@@ -125,6 +125,7 @@ def test_a_chart_is_pushed_alike_whenever_it_was_packaged(tmp_path):
                 member = tarfile.TarInfo(name)
                 member.size, member.mtime = len(text), len(pushed)
                 package.addfile(member, io.BytesIO(text))
+        remove_times(f"Successfully packaged chart and saved it to: {package.name!s}\n".encode(), tmp_path)
 
     for _ in range(2):
         publish("a", "registry", tmp_path, helm)

@@ -6,7 +6,7 @@ import pytest
 from recorder import admin as admin_module
 from recorder.admin import Admin, Requests
 from recorder.kube import AdminError
-from recorder.settle import is_settled, settle
+from recorder.settle import settle, unsettled
 from tests.recorder.stand import Nobody
 
 
@@ -72,7 +72,7 @@ SEEN = {"observedGeneration": 2, "replicas": 2}
 def test_a_cluster_is_settled_when_its_controllers_have_done_their_work(
     objects: list[dict[str, Any]], settled: bool
 ) -> None:
-    assert is_settled(objects) is settled
+    assert (not unsettled(objects)) is settled
 
 
 READY = {**SEEN, "updatedReplicas": 2, "readyReplicas": 2}
@@ -98,8 +98,8 @@ def ready_set(made: int, ready: int) -> dict[str, Any]:
     ],
 )
 def test_where_there_are_nodes_a_rollout_must_be_over(objects: list[dict[str, Any]], ready: bool) -> None:
-    assert is_settled(objects, ready=ready) is True
-    assert is_settled(objects, ready=True) is ready
+    assert (not unsettled(objects, ready=ready)) is True
+    assert (not unsettled(objects, ready=True)) is ready
 
 
 @dataclass
@@ -134,7 +134,7 @@ def test_an_object_that_comes_or_goes_starts_the_count_again() -> None:
 
 def test_a_cluster_that_never_comes_to_rest_is_an_error_in_time(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(admin_module, "LIMIT_SECONDS", 0)
-    with pytest.raises(AdminError, match="the cluster is at rest: not within 0 seconds"):
+    with pytest.raises(AdminError, match="waiting for the controllers: not within 0 seconds\n  Deployment d"):
         settle(Readings(readings=[[deployment(2, {})]]))
 
 
