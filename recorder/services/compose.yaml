@@ -2,12 +2,13 @@
 # The recorder copies this file to a new directory for each take, beside an empty folder for each service.
 #
 # Compose ignores the keys that start with x-:
-#   x-process      the same program as a plain process on {port}, so that both ways give the same recording
+#   x-process      the service as a plain process on {port}; both ways must give the same recording
 #   x-environment  variables for the recorded tools; {directory} lasts as long as the take
 services:
   registry:
-    image: gcr.io/go-containerregistry/crane:v0.22.1
-    command: [registry, serve, "--address=0.0.0.0:5000"]
+    image: registry:2.8.3
+    environment: # behind the proxy's TLS, Helm 4 fails to push to the http:// address that it would be given
+      REGISTRY_HTTP_RELATIVEURLS: "true"
     ports: ["127.0.0.1::5000"]
     x-process: [crane, registry, serve, "--address=127.0.0.1:{port}"]
   charts:

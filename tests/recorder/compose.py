@@ -25,11 +25,12 @@ def up(name: str, file: Path, project: Path) -> None:
     mapped = {"0.0.0.0": host, inner: port}  # noqa: S104 # inside of the container
     for source, target, _ in (volume.split(":") for volume in service.get("volumes", ())):
         mapped[target] = str((file.parent / source).resolve(strict=True))
-    words = service["command"]
+    # The image `registry` has a command of its own; crane plays it.
+    words = service.get("command", ["registry", "serve", "--address=0.0.0.0:5000"])
     for old, new in mapped.items():
         assert any(old in word for word in words)
         words = [word.replace(old, new) for word in words]
-    argv = [tools.need("crane").path, *words] if "/crane:" in service["image"] else [sys.executable, *words[1:]]
+    argv = [tools.need("crane").path, *words] if words[0] == "registry" else [sys.executable, *words[1:]]
     process = subprocess.Popen(argv, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True)
     project.mkdir(exist_ok=True)
     identity.write(project / "running", {**identity.read(project / "running"), name: identity.identify(process.pid)})
