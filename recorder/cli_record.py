@@ -95,6 +95,8 @@ def compare_versions(
             compared.append(compare(scenario, one, other))
         except (RecordingError, ScenarioError) as error:
             code = _tell(error)
+    if not compared:
+        raise typer.Exit(code)
     differences = [difference for each in compared for difference in each]
     for difference in differences:
         typer.echo(difference)

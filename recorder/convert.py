@@ -55,6 +55,6 @@ def _convert(directory: Path) -> None:
         raise RecordingError(f"{recording.path} is there already, and differs from {directory}: remove one of them")
     texts = {text for _, text in recording.printed()}.union(*(step.files.values() for step in recording.steps))
     for name, data in files_in(directory).items():
-        if name != MANIFEST and data and data not in texts:
+        if name != MANIFEST and data not in texts:
             raise RecordingError(f"{directory / name} is no part of the recording, and would be lost: move it away")
     shelf.save(recording)

@@ -18,6 +18,7 @@ VERSION_SECONDS = 20.0
 """How long a tool may take to say its version, in seconds."""
 
 _VERSION = re.compile(r"\bv?(\d+\.\d+\.\d+)(?!\.?\d)")
+_SHORT_VERSION = re.compile(r"(?<![\w.])v?(\d+\.\d+)(?!\.?\d)")
 _NO_UPDATE_CHECK = {"CHECKPOINT_DISABLE": "1", "PULUMI_SKIP_UPDATE_CHECK": "1"}
 
 
@@ -204,7 +205,8 @@ def _ask_version(executable: Path, arguments: Sequence[str], environment: Mappin
         )
     except (OSError, subprocess.TimeoutExpired):
         return None
-    match = _VERSION.search((result.stdout or result.stderr).decode("utf-8", "replace"))
+    said = (result.stdout or result.stderr).decode("utf-8", "replace")
+    match = _VERSION.search(said) or _SHORT_VERSION.search(said)
     return match[1] if match and result.returncode == 0 else None
 
 

@@ -7,7 +7,7 @@ import re
 from pathlib import Path
 
 from recorder.located import Located
-from recorder.tools import numbers, satisfies
+from recorder.tools import TOOLS, numbers, satisfies
 
 FILE = "versions.yaml"
 
@@ -31,12 +31,13 @@ def applying(home: Path) -> Path:
 
 def all_versions(scenarios: Path) -> dict[str, tuple[str, ...]]:
     """Return the versions of each tool that is listed, oldest first."""
-    return {tool: _versions(listed) for tool, listed in _read(scenarios).items() if tool not in _SETTINGS}
+    return {tool: _versions(tool, listed) for tool, listed in _read(scenarios).items() if tool not in _SETTINGS}
 
 
 def versions(scenarios: Path, tool: str) -> tuple[str, ...]:
     """Return the versions of ``tool``, oldest first."""
-    return all_versions(scenarios).get(tool) or _document(scenarios).fail(f"the versions of {tool} are missing")
+    listed = _read(scenarios).get(tool)
+    return (listed and _versions(tool, listed)) or _document(scenarios).fail(f"the versions of {tool} are missing")
 
 
 def newest(scenarios: Path, tool: str, start: str = "") -> str:
@@ -127,6 +128,7 @@ def _entries(mapping: Located | None) -> dict[str, Located]:
     return mapping.mapping(mapping.keys()) if mapping else {}
 
 
-def _versions(listed: Located) -> tuple[str, ...]:
-    found = {item.matching(f"v{_WHOLE}", "a whole version is expected (v1.34.0)") for item in listed.items()}
+def _versions(tool: str, listed: Located) -> tuple[str, ...]:
+    form = _WHOLE if tool in TOOLS else r"\d+\.\d+(\.\d+)?"  # jq and make count with two numbers
+    found = {item.matching(f"v{form}", "a whole version is expected (v1.34.0)") for item in listed.items()}
     return tuple(sorted(found, key=numbers))

@@ -3,7 +3,7 @@ from pathlib import Path
 
 import pytest
 
-from recorder import versions
+from recorder import tools, versions
 from recorder.located import ScenarioError
 
 SERVERS = "servers: {helm: {v3: '1.34', v4: '1.37'}}\n"
@@ -79,3 +79,13 @@ def test_a_file_adds_its_images_to_ours_and_each_of_our_minors_has_one(written) 
 def test_a_mistake_is_told_with_its_line(written, read, text: str, problem: str) -> None:
     with pytest.raises(ScenarioError, match=f"versions.yaml:{problem}"):
         read(written(text))
+
+
+def test_another_packages_tool_may_count_with_two_numbers(written, tmp_path) -> None:
+    here = written("jq: [v1.10, v1.7]\nkubectl: [v1.34]")
+    assert versions.versions(here, "jq") == ("v1.7", "v1.10")
+    with pytest.raises(ScenarioError, match="a whole version is expected"):
+        versions.versions(here, "kubectl")
+    (tmp_path / "jq").write_text("#!/bin/sh\necho jq-1.7")
+    (tmp_path / "jq").chmod(0o755)
+    assert tools.need("jq", "1.7", {"PATH": str(tmp_path)}).version == "v1.7"
