@@ -1,15 +1,15 @@
 """The recorder's own hands on its cluster: empties namespaces, reads what is there. Nothing of it is recorded."""
 
 import http.client
-import time
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from functools import cached_property, partial
 from typing import Any, Protocol
 from urllib.parse import quote
 
+from recorder.clusters.api import wait_until as wait_for_cluster
+from recorder.clusters.base import ClusterError
 from recorder.kube import AdminError
-from sluiceway.processes.interrupts import interrupted_by
 
 LIMIT_SECONDS = 90.0
 """How long a namespace may take to become empty, ready or settled, in seconds."""
@@ -202,13 +202,10 @@ def is_furnished(objects: Iterable[Object]) -> bool:
 
 def wait_until(what: str, done: Callable[[], bool]) -> None:
     """Ask ``done`` until it says so; raise ``AdminError`` that names ``what`` when that takes too long."""
-    deadline = time.monotonic() + LIMIT_SECONDS
-    while not done():
-        if interrupted_by():
-            raise AdminError(f"{what}: interrupted")
-        if time.monotonic() > deadline:
-            raise AdminError(f"{what}: not within {LIMIT_SECONDS:g} seconds")
-        time.sleep(POLL_SECONDS)
+    try:
+        wait_for_cluster(what, done, seconds=LIMIT_SECONDS, pause=POLL_SECONDS)
+    except ClusterError as error:
+        raise AdminError(str(error)) from None
 
 
 def _wait_until_empty(what: str, empty: Callable[[], bool]) -> None:

@@ -13,10 +13,18 @@ from recorder.versions import all_versions, outside_tool
 from sluiceway.adapters.registry import BUILT_IN
 from sluiceway.discovery import key_path
 from sluiceway.private import private_directory
+from sluiceway.recordings.reading import files_in
+
+Files = dict[str, dict[str, bytes]]
+"""The files that each recorded step sees, by the step's name."""
 
 
-def check(scenario: Scenario, versions: Iterable[str]) -> None:
-    """Raise :class:`ScenarioError`, with file and line, when ``scenario`` can't be played with ``versions``."""
+def check(scenario: Scenario, versions: Iterable[str] = ()) -> Files:
+    """Go through ``scenario``, and return the files that its recordings must hold.
+
+    Raises :class:`ScenarioError`, with file and line, when it can't be played with ``versions``.
+    """
+    files: Files = {}
     _check_services(scenario)
     with private_directory() as scratch:
         root = scratch / "root"
@@ -24,6 +32,8 @@ def check(scenario: Scenario, versions: Iterable[str]) -> None:
         for index, step in enumerate(scenario.steps):
             if isinstance(step, Ask):
                 _check_stacks(scenario, index, step, root)
+                if step.recorded:
+                    files[step.name] = files_in(root)
             elif isinstance(step, Publish):
                 if not (root / step.chart / "Chart.yaml").is_file():
                     raise ScenarioError(f"{scenario.where('steps', index)}: {step.chart} holds no Chart.yaml")
@@ -32,6 +42,7 @@ def check(scenario: Scenario, versions: Iterable[str]) -> None:
                     world.change(step, root)
     for version in versions:
         tools_of(scenario, version)
+    return files
 
 
 def _check_services(scenario: Scenario) -> None:

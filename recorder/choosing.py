@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from pathlib import Path
 
+from recorder.checking import check
 from recorder.located import ScenarioError
 from recorder.scenario import Scenario
 from recorder.versions import all_versions, versions
@@ -13,14 +14,15 @@ def choose(
 ) -> tuple[list[Scenario], list[ScenarioError]]:
     """Return the scenarios of these ``names`` (all without) whose tool has every ``wanted`` version.
 
-    Beside them come the mistakes of the files that can't be read. Raises ``ScenarioError`` if nothing fits.
+    Beside them come the mistakes of the files that can't be played. Raises ``ScenarioError`` if nothing fits.
     With ``unlisted``, a version counts too that has recordings but is not in ``versions.yaml``.
     """
     scenarios, mistakes = [], []
     for file in _with_versions(home, _named(home.resolve(), names), wanted, unlisted=unlisted):
         try:
-            versions(home / "scenarios", file.parent.name)
-            scenarios.append(Scenario.load(file))
+            scenario = Scenario.load(file)
+            check(scenario, versions(home / "scenarios", scenario.tool))
+            scenarios.append(scenario)
         except ScenarioError as error:
             mistakes.append(error)
     return scenarios, mistakes

@@ -10,7 +10,7 @@ import typer
 from recorder import shelf
 from sluiceway.recordings import RecordingError
 from sluiceway.recordings.format import MANIFEST, SUFFIX
-from sluiceway.recordings.reading import files_in, load_recording
+from sluiceway.recordings.reading import load_recording
 from sluiceway.reports.words import number, visible
 
 Places = Annotated[
@@ -53,8 +53,6 @@ def _convert(directory: Path) -> None:
     recording = replace(load_recording(directory), path=directory.with_name(directory.name + SUFFIX))
     if recording.path.exists() and not shelf.holds(recording):
         raise RecordingError(f"{recording.path} is there already, and differs from {directory}: remove one of them")
-    texts = {text for _, text in recording.printed()}.union(*(step.files.values() for step in recording.steps))
-    for name, data in files_in(directory).items():
-        if name != MANIFEST and data not in texts:
-            raise RecordingError(f"{directory / name} is no part of the recording, and would be lost: move it away")
+    if added := shelf.added_files(directory):
+        raise RecordingError(f"{added[0]} is no part of the recording, and would be lost: move it away")
     shelf.save(recording)

@@ -60,7 +60,7 @@ def plays(request: pytest.FixtureRequest, snapshot: SnapshotAssertion, record_mo
 def _replayed(test: ScenarioTest) -> Replayed:
     recording = shelf.kept(test.scenario, test.version)
     shelf.refuse_copied(test.scenario, test.version, recording)
-    return replay(test.scenario, recording)
+    return replay(test.scenario, recording, test.file.files)
 
 
 def _is_due(test: ScenarioTest, record_mode: str) -> bool:

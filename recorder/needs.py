@@ -5,8 +5,9 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 
 from recorder import tools, versions
+from recorder.checking import tools_of
 from recorder.located import ScenarioError
-from recorder.scenario import Outside, Scenario
+from recorder.scenario import Scenario
 from recorder.services.catalog import SERVICES
 
 Need = tuple[str, str]
@@ -41,7 +42,7 @@ def named(home: Path, names: Iterable[str]) -> list[Need]:
 
 def to_record(scenario: Scenario, version: str, cluster: str) -> list[Need]:
     """Return the tools that recording ``scenario`` with ``version`` on that kind of ``cluster`` takes."""
-    needed = [(tool, its[1:]) for tool, its in _programs(scenario, version).values()]
+    needed = [(tool, its[1:]) for tool, its in tools_of(scenario, version).values()]
     needed += _helpers(tools.PLUGIN) if "helm" in dict(needed) else []
     needed += _helpers(*sorted({SERVICES[name].process[0] for name in scenario.services} - {"python"}))
     if scenario.needs_cluster and (minor := versions.server_minor(scenario.home / "scenarios", scenario.tool, version)):
@@ -57,15 +58,9 @@ def job(scenarios: Sequence[Scenario], version: str) -> dict[str, str]:
 
     It has the version of each program under the name that the scenarios use, and under ``needs`` all the tools.
     """
-    programs = {name: its for each in scenarios for name, (_, its) in _programs(each, version).items()}
+    programs = {name: its for each in scenarios for name, (_, its) in tools_of(each, version).items()}
     needed = dict.fromkeys(tools.spelled(*need) for each in scenarios for need in to_record(each, version, "kind"))
     return {**programs, "tool": scenarios[0].tool, "version": version, "needs": " ".join(needed)}
-
-
-def _programs(scenario: Scenario, version: str) -> dict[str, tuple[str, str]]:
-    names = [scenario.tool, *(step.argv[0] for step in scenario.steps if isinstance(step, Outside))]
-    directory = scenario.home / "scenarios"
-    return {name: it for name in names if (it := versions.outside_tool(directory, name, scenario.tool, version))}
 
 
 def _of_cluster(cluster: str, minors: Sequence[str]) -> list[Need]:

@@ -1,17 +1,15 @@
 """Finds the scenarios, recordings and snapshots that no test plays."""
 
 from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
-
-import yaml
 
 from recorder.located import ScenarioError
 from recorder.plugin import is_yaml
+from recorder.shelf import SNAPSHOTS, added_files
 from recorder.versions import FILE, versions
-from sluiceway.recordings import RecordingError, load_recording
+from sluiceway.recordings import RecordingError
 from sluiceway.recordings.format import MANIFEST, SUFFIX
-
-SNAPSHOTS = "snapshots"
 
 Orphan = tuple[Path, str]
 """A file or directory, and why nothing plays it."""
@@ -37,7 +35,9 @@ def recordings(scenarios: Path) -> Iterator[Orphan]:
             elif path.with_name(path.name + SUFFIX).is_file():
                 yield path, f"{path.name}{SUFFIX} has replaced it"
             elif path.is_dir():
-                yield from _unnamed(path)
+                with suppress(RecordingError):  # the scenario's own test reports that
+                    added = (file for file in added_files(path) if not file.name.startswith("."))
+                    yield from ((file, f"{MANIFEST} does not name it") for file in added)
 
 
 def snapshots(scenarios: Path) -> Iterator[Orphan]:
@@ -67,17 +67,3 @@ class Played:
         if self._versions and version not in self._versions:
             return f"{FILE} does not list {self._tool} {version}"
         return None
-
-
-def _unnamed(directory: Path) -> Iterator[Orphan]:
-    """Yield the files that were added to a recording of format 1."""
-    try:
-        named = {f"files/{step.name}/{file}" for step in load_recording(directory).steps for file in step.files}
-    except RecordingError:
-        return  # The scenario's own test reports this.
-    for step in yaml.safe_load((directory / MANIFEST).read_bytes())["steps"]:
-        named |= {command.get(stream) for command in step["commands"] for stream in ("stdout", "stderr")}
-    named.add(MANIFEST)
-    for path in sorted(directory.rglob("[!.]*")):
-        if path.is_file() and path.relative_to(directory).as_posix() not in named:
-            yield path, f"{MANIFEST} does not name it"

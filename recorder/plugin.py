@@ -18,6 +18,7 @@ from recorder.versions import versions
 from sluiceway.adapters.registry import known_tools
 
 if TYPE_CHECKING:
+    from recorder.checking import Files
     from recorder.items import Workshop
     from recorder.scenario import Scenario
 
@@ -143,6 +144,8 @@ class OrphansTest(pytest.Item):
 class ScenarioFile(pytest.Module):
     """A scenario file: one test for each version of its tool. A module to pytest, so that fixtures work as usual."""
 
+    files: "Files | None" = None
+
     def _getobj(self) -> Any:
         from recorder import items  # noqa: PLC0415 # as above
 
@@ -174,7 +177,7 @@ class ScenarioFile(pytest.Module):
         from recorder.checking import check  # noqa: PLC0415 # as above
 
         try:
-            check(self.scenario, self._versions)
+            self.files = check(self.scenario, self._versions)
         except Exception as error:  # noqa: BLE001 # an adapter's bug too fails this file's test, and no other
             return error
         return None

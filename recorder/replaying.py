@@ -5,8 +5,8 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from recorder import world
-from recorder.scenario import Ask, Edit, Remove, Scenario, Write
+from recorder.checking import Files, check
+from recorder.scenario import Ask, Scenario
 from recorder.shelf import how_to_record
 from recorder.steps import OpenRunner, Player, Seen
 from sluiceway.model.rows import Row
@@ -14,7 +14,6 @@ from sluiceway.model.stacks import Stack
 from sluiceway.private import private_directory
 from sluiceway.processes import Runner
 from sluiceway.recordings import Recording, RecordingError, Replay
-from sluiceway.recordings.reading import files_in
 from sluiceway.relay import Concealed
 
 
@@ -27,13 +26,13 @@ class Replayed:
     relayed: list[str] = field(default_factory=list)
 
 
-def replay(scenario: Scenario, recording: Recording) -> Replayed:
-    """Play ``scenario`` from ``recording``.
+def replay(scenario: Scenario, recording: Recording, files: Files | None = None) -> Replayed:
+    """Play ``scenario`` from ``recording``. ``files`` are what ``check`` gave, where it has run already.
 
     Raises ``RecordingError`` when the recording is of another scenario, when a command has no answer, and when one is
     left over.
     """
-    _refuse_outdated(scenario, recording)
+    _refuse_outdated(scenario, recording, files or check(scenario))
     result = Replayed()
     with private_directory() as scratch:
         for ask in scenario.recorded:
@@ -74,26 +73,14 @@ def _opener(replay: Replay, relay: Callable[[str], None]) -> OpenRunner:
     return open_runner
 
 
-def _refuse_outdated(scenario: Scenario, recording: Recording) -> None:
+def _refuse_outdated(scenario: Scenario, recording: Recording, expected: Files) -> None:
     asked = [(ask.name, ask.does) for ask in scenario.recorded]
     recorded = [(step.name, step.does) for step in recording.steps]
     if asked != recorded or scenario.repository != recording.repository:
         raise RecordingError(f"{recording.path} is of another {scenario.file.name}{how_to_record(scenario)}")
-    for name, files in _files(scenario):
+    for name, files in expected.items():
         if recording.step(name).files != files:
             raise RecordingError(
                 f"{recording.path}: the files of step {name} are not what {scenario.file.name} now makes of "
                 f"examples/{scenario.example}{how_to_record(scenario)}"
             )
-
-
-def _files(scenario: Scenario) -> Iterator[tuple[str, dict[str, bytes]]]:
-    """Yield each recorded step's name and the files that it must have seen."""
-    with private_directory() as scratch:
-        root = scratch / "root"
-        world.start(scenario, root)
-        for step in scenario.steps:
-            if isinstance(step, Edit | Write | Remove):
-                world.change(step, root)
-            elif isinstance(step, Ask) and step.recorded:
-                yield step.name, files_in(root)

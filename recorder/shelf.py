@@ -4,11 +4,15 @@ import shutil
 from dataclasses import replace
 from pathlib import Path
 
+import yaml
+
 from recorder.scenario import Scenario
 from recorder.writing import dump
 from sluiceway.recordings import RecordedCommand, RecordedStep, Recording, RecordingError
 from sluiceway.recordings.format import MANIFEST, SUFFIX
-from sluiceway.recordings.reading import load_recording, parse
+from sluiceway.recordings.reading import files_in, load_recording, parse
+
+SNAPSHOTS = "snapshots"
 
 
 def place(scenario: Scenario, version: str) -> Path:
@@ -18,7 +22,7 @@ def place(scenario: Scenario, version: str) -> Path:
 
 def snapshot(scenario: Scenario, version: str) -> Path:
     """Return the file of that recording's snapshot."""
-    return scenario.file.parent / "snapshots" / scenario.name / f"{version}.json"
+    return scenario.file.parent / SNAPSHOTS / scenario.name / f"{version}.json"
 
 
 def kept(scenario: Scenario, version: str) -> Recording:
@@ -41,6 +45,14 @@ def refuse_copied(scenario: Scenario, version: str, recording: Recording) -> Non
 def how_to_record(scenario: Scenario) -> str:
     """Return the last line of an error that a new recording mends."""
     return f"\n  record:   pytest --record-mode=rewrite scenarios -k {scenario.name}"
+
+
+def added_files(directory: Path) -> list[Path]:
+    """Return the files in a recording of format 1 that are no part of it."""
+    named = {f"files/{step.name}/{file}" for step in load_recording(directory).steps for file in step.files}
+    for step in yaml.safe_load((directory / MANIFEST).read_bytes())["steps"]:
+        named |= {command.get(stream) for command in step["commands"] for stream in ("stdout", "stderr")}
+    return [directory / name for name in sorted(files_in(directory).keys() - named - {MANIFEST})]
 
 
 def holds(recording: Recording) -> bool:

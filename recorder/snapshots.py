@@ -8,7 +8,8 @@ from syrupy.data import SnapshotCollections
 from syrupy.extensions.json import JSONSnapshotExtension
 from syrupy.location import PyTestLocation
 
-from recorder.orphans import SNAPSHOTS, Played
+from recorder.orphans import Played
+from recorder.shelf import SNAPSHOTS
 
 
 class ScenarioSnapshots(JSONSnapshotExtension):

@@ -82,6 +82,7 @@ def wait_until(
     done: Callable[[], bool],
     *,
     seconds: float,
+    pause: float = POLL_SECONDS,
     check: Callable[[], None] = lambda: None,
 ) -> None:
     """Wait until ``done``; after ``seconds`` a ``ClusterError`` that names ``what``. ``check`` may raise earlier."""
@@ -92,4 +93,4 @@ def wait_until(
             raise ClusterError(f"{what}: interrupted")
         if time.monotonic() > deadline:
             raise ClusterError(f"{what}: not within {seconds:g} seconds")
-        time.sleep(POLL_SECONDS)
+        time.sleep(pause)

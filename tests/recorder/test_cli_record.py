@@ -146,7 +146,9 @@ def test_our_matrix_has_a_job_for_each_version_and_the_workflow_installs_its_too
 
 def test_a_job_has_the_tools_of_its_services_and_its_cluster(repo: Repo) -> None:
     steps = "services: [registry, charts]\nsteps: [preview: recorded]"
-    repo.scenario("a", SCENARIO.partition("steps:")[0] + steps, tool="helm")
+    options = "{release: a, namespace: shop, chart: published/a, version: 1.0.0}"
+    stacks = f"stacks: [{{path: app, tool: helm, options: {options}}}]\n"
+    repo.scenario("a", SCENARIO.partition("steps:")[0] + stacks + steps, tool="helm")
     job = json.loads(run(repo, "matrix").stdout)["include"][-1]
     assert job["needs"] == "helm=4.3.0 helm-diff crane docker kind kubectl=1.37.1"
 

@@ -127,6 +127,8 @@ def test_a_misplaced_scenario_and_a_missing_snapshot_are_told_plainly(pytester: 
     repo.write("scenarios/mine.yaml", "steps: [preview: recorded]")
     said = run(pytester, "--record-mode=once", outcome={"failed": 2}).stdout.str()
     assert "scenarios/mine.yaml: a scenario belongs in scenarios/<tool>/" in said
+    assert "Recorded, but its snapshot is missing or differs" in said
+    said = run(pytester, outcome={"failed": 2}).stdout.str()
     assert "run again with --snapshot-update" in said
     assert "def plays" not in said
 
