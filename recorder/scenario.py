@@ -15,13 +15,13 @@ from typing import Any, Final, Literal, get_args
 from recorder.admin import SYSTEM
 from recorder.located import Located, ScenarioError
 from recorder.services.catalog import SERVICES
-from sluiceway.adapters.options import DNS_LABEL
 from sluiceway.model.paths import Segment
 
 Does = Literal["check_version", "prepare", "preview", "drift", "diff", "deploy"]
 ASKS: Final[tuple[Does, ...]] = get_args(Does)
 NAMESPACE = "shop"
 """Where a scenario's stacks are deployed when it names no other: a fixed name, so that outputs are the same."""
+_DNS_LABEL = r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?"
 
 
 @dataclass(frozen=True, slots=True)
@@ -248,7 +248,7 @@ _STEPS: Final[dict[str, Callable[[Located], Step]]] = {
 def _namespaces(node: Located) -> tuple[str, ...]:
     names: list[str] = []
     for item in node.items():
-        name = item.matching(DNS_LABEL, "a namespace is expected: at most 63 lower-case letters, digits and -")
+        name = item.matching(_DNS_LABEL, "a namespace is expected: at most 63 lower-case letters, digits and -")
         if name in names:
             item.fail(f"the namespace {name} is listed twice")
         if name in SYSTEM:

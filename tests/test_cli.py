@@ -133,7 +133,7 @@ def test_usage_is_written_as_in_the_docs(capsys: pytest.CaptureFixture[str]) -> 
         (["preview", "--formt", "json"], "--format"),
         (["preview", "--format", "xml"], "xml"),
         (["preview", "--concurrency", "0"], "--concurrency"),
-        (["preview", "--replay", "nowhere"], "nowhere holds no recording"),
+        (["preview", "--replay", "nowhere"], "there is no recording at nowhere"),
         (["preview", "--replay", "x", "--root", "y"], "leave out --root and --repository"),
     ],
 )

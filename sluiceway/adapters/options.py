@@ -164,12 +164,10 @@ Line = Annotated[
 ]
 """Text of one line."""
 
-DNS_LABEL = r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?"
-
 Namespace = Annotated[
     str,
     text_of(
-        DNS_LABEL,
+        r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?",
         "a DNS label: at most 63 lower-case letters, digits and `-`, a letter or digit first and last",
     ),
 ]

@@ -3,7 +3,6 @@ from pathlib import Path
 
 import pytest
 
-from recorder.world import files
 from sluiceway.adapters.helm.chart import charts
 from sluiceway.adapters.helm.chart.preparation import build
 from sluiceway.adapters.helm.session import Session
@@ -12,6 +11,7 @@ from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome, Running
 from sluiceway.processes.streams import Relayable
 from sluiceway.recordings import Asked, Places
+from sluiceway.recordings.reading import files_in
 from tests.adapters.helm.answering import world
 from tests.adapters.helm.test_dependencies import hold
 
@@ -215,16 +215,16 @@ def test_a_chart_is_built_in_a_copy_from_the_copies_of_those_below(helm: Helm) -
     chart(helm.root, "middle", "leaf")
     chart(helm.root, "leaf")
     hold(helm.root / "top", "x-0.1.0.tgz", "db-1.0.0.tgz")
-    before = files(helm.root / "top")
+    before = files_in(helm.root / "top")
 
     made = build([stack("top"), stack("middle"), stack("leaf")], helm.root, helm, helm.root)
 
     top = made.pop("top")
     assert list(made) == ["middle"]
     assert helm.sources == [f"file://{helm.root}/leaf", f"file://{made['middle']}"]
-    assert files(helm.root / "top") == before
+    assert files_in(helm.root / "top") == before
     assert isinstance(top, Path)
-    assert files(top) == {name: before[name] for name in ("Chart.yaml", "charts/db-1.0.0.tgz")}
+    assert files_in(top) == {name: before[name] for name in ("Chart.yaml", "charts/db-1.0.0.tgz")}
 
 
 def test_a_copy_that_cannot_be_made_fails_only_who_needs_it(helm: Helm) -> None:
