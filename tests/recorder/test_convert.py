@@ -12,7 +12,7 @@ from recorder.cli import app
 from sluiceway.cli import run
 from sluiceway.recordings.reading import files_in
 
-RELEASED = Path(__file__).parent / "format-1/update"
+RELEASED = Path(__file__).parents[1] / "released/update"
 
 
 @pytest.fixture

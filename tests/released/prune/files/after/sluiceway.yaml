@@ -1,0 +1,6 @@
+stacks:
+- path: app
+  tool: kubectl
+  options:
+    namespace: shop
+    prune: true
