@@ -18,8 +18,8 @@ from tempfile import TemporaryDirectory
 ROOT = Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(ROOT))
 
-from tests.commands.dashboard.chance import Game  # noqa: E402 - the root has to be known first
-from tests.github.standin import conforming  # noqa: E402 - the same
+from tests.dashboard.chance import Game  # noqa: E402 - the root has to be known first
+from tests.dashboard.github.standin import conforming  # noqa: E402 - the same
 
 
 def played(seed: int, steps: int) -> tuple[list[str], Game]:

@@ -16,7 +16,6 @@ from pathlib import Path
 from typing import Any
 
 from recorder.writing import dump
-from sluiceway import environment
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.chart import charts, ranges
 from sluiceway.adapters.helm.chart.sources import Unread
@@ -35,7 +34,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.path_globs import PathGlob
 from sluiceway.config import reading
 from sluiceway.model.reasons import Reason
-from sluiceway.processes import Outcome
+from sluiceway.processes import Outcome, env_files
 from sluiceway.recordings import Asked, RecordedCommand, RecordedStep, Recording, RecordingError, load_recording
 from sluiceway.recordings.format import as_text
 from sluiceway.recordings.reading import parse
@@ -299,7 +298,7 @@ def _path_glob(data: bytes) -> Iterator[str]:
 
 
 def _env_file(data: bytes) -> Iterator[str]:
-    yield repr(environment.parse_env(data))
+    yield repr(env_files.parse_env(data))
 
 
 def _objects_seeds() -> Iterator[bytes]:

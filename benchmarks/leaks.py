@@ -337,10 +337,10 @@ runpy.run_module('sluiceway', run_name='__main__', alter_sys=True)
 """
 
 _SHARED = (
-    "sluiceway.relay:Concealed.add",
+    "sluiceway.job_log.log:Concealed.add",
     "sluiceway.processes.streams:Kept.feed",
     "sluiceway.runs.preview:diff_hash",
-    "sluiceway.private:_remove",
+    "sluiceway.processes.temp_dirs:_remove",
     "sluiceway.commands.reporting:report",
 )
 _K, _H = "sluiceway.adapters.kubectl", "sluiceway.adapters.helm"

@@ -17,11 +17,10 @@ from typing import Any
 
 import measures
 
-from sluiceway.commands.dashboard.writing import STALE, signed
 from sluiceway.commands.output import Output
 from sluiceway.commands.session import Session, session, unanswered
 from sluiceway.commands.settings import Settings as CommandSettings
-from sluiceway.dashboard import (
+from sluiceway.dashboard.body import (
     Board,
     Built,
     DashboardRow,
@@ -39,10 +38,11 @@ from sluiceway.dashboard import (
     replaced,
     with_recent,
 )
+from sluiceway.dashboard.writing import STALE, signed
 from sluiceway.model.rows import Row
 from sluiceway.runs.deploy import Approved, deploy_stack
 from sluiceway.runs.preview import preview_stack
-from tests.dashboard.rendering import STYLE, XHTML, rendered
+from tests.dashboard.body.rendering import STYLE, XHTML, rendered
 from tests.recorded import recorded
 
 URL = "https://github.com/octo-org/shop"

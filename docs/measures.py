@@ -9,7 +9,7 @@ import xml.etree.ElementTree as ET
 from collections.abc import Iterator
 from math import ceil
 
-from tests.dashboard.rendering import XHTML
+from tests.dashboard.body.rendering import XHTML
 
 _SIZE, _LINE, _HEADING = 14, 21, 33
 _BLOCKS = {"div", "p", "ul", "li", "details", "summary", "h2"}

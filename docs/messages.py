@@ -45,16 +45,16 @@ PROBLEMS = (
     "config/entries.py",
     "config/file.py",
     "config/rules.py",
-    "discovery.py",
-    "syntax.py",
+    "config/discovery.py",
+    "yaml_errors.py",
     "workflows/__init__.py",
     "workflows/rules.py",
 )
 """The modules that say what is wrong with ``sluiceway.yaml``, the files that it names, and the workflows."""
 
 REASONS = ("adapters", "commands", "model", "runs")
-ELSEWHERE = ("commands/dashboard",)
-"""What has no case here: it speaks in the dashboard."""
+ELSEWHERE = ("commands/github_run.py", "commands/init")
+"""What has no case here: it speaks of the dashboard."""
 
 REPO = {
     "sluiceway.yaml": "stacks:\n- {path: web, tool: kubectl}\n- {path: old, tool: kubectl}\nignore: [old]\n",

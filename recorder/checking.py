@@ -11,8 +11,8 @@ from recorder.steps import WrongStacks, chosen, stacks_in
 from recorder.tools import described
 from recorder.versions import all_versions, outside_tool
 from sluiceway.adapters.registry import BUILT_IN
-from sluiceway.discovery import key_path
-from sluiceway.private import private_directory
+from sluiceway.config.discovery import key_path
+from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.recordings.reading import files_in
 
 Files = dict[str, dict[str, bytes]]

@@ -13,7 +13,7 @@ from sluiceway.config.file import decode
 from sluiceway.config.findings import problems_of
 from sluiceway.model.paths import Segment
 from sluiceway.model.stacks import Problem
-from sluiceway.syntax import cause_of
+from sluiceway.yaml_errors import cause_of
 
 
 class ScenarioError(Exception):

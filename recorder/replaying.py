@@ -9,12 +9,12 @@ from recorder.checking import Files, check
 from recorder.scenario import Ask, Scenario
 from recorder.shelf import how_to_record
 from recorder.steps import OpenRunner, Player, Seen
+from sluiceway.job_log.log import Concealed
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
-from sluiceway.private import private_directory
 from sluiceway.processes import Runner
+from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.recordings import Recording, RecordingError, Replay
-from sluiceway.relay import Concealed
 
 
 @dataclass

@@ -21,7 +21,7 @@ from recorder.kube import AdminError, Kube
 from recorder.services.starting import need_programs
 from recorder.take import TakeError
 from recorder.tools import Found
-from sluiceway.private import private_directory, sweep
+from sluiceway.processes.temp_dirs import private_directory, sweep
 
 _HELPERS = ("diff",)
 """What kubectl and helm start themselves, taken from the system."""

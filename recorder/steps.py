@@ -11,7 +11,7 @@ from recorder.located import told
 from recorder.scenario import Ask, ScenarioError
 from sluiceway.adapters.base import Adapter, Preview
 from sluiceway.adapters.registry import find_adapter
-from sluiceway.discovery import Discovered, discover
+from sluiceway.config.discovery import Discovered, discover
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure, ToolDiff
 from sluiceway.model.rows import Row

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from recorder.rules.loading import declared_variables, rules_of
-from sluiceway.private import private_directory
+from sluiceway.processes.temp_dirs import private_directory
 
 VERSION_SECONDS = 20.0
 """How long a tool may take to say its version, in seconds."""

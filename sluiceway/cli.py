@@ -121,7 +121,7 @@ def _describe(called: Callable[..., None], function: Callable[..., int], shared:
 
 def _stack_ids(context: typer.Context, incomplete: str) -> list[str]:
     """Return the ids that a shell may complete ``incomplete`` to; none where sluiceway.yaml has a problem."""
-    from sluiceway.discovery import Discovered, discover  # noqa: PLC0415 - only in a completion
+    from sluiceway.config.discovery import Discovered, discover  # noqa: PLC0415 - only in a completion
 
     found = discover(Path(context.params.get("root") or "."))
     stacks = found.stacks if isinstance(found, Discovered) else ()
@@ -325,7 +325,7 @@ def scan(  # noqa: PLR0913 - each an option of the command line
     In a job of a push, only the stacks that the pushed files belong to.
     """
     from sluiceway.commands import conclusion  # noqa: PLC0415
-    from sluiceway.commands.dashboard import running  # noqa: PLC0415
+    from sluiceway.dashboard import running  # noqa: PLC0415
 
     given = running.Asked(result, drift, shard, rows, tuple(merge or ()))
     return conclusion.concluded(settings, lambda output: running.run_scan(settings, output, given))
@@ -338,7 +338,7 @@ def resolve(settings: Settings, *, result: ResultFile = None) -> int:
     Only for those who may. All other boxes are cleared, and a comment says why. The output `matrix` is for apply jobs.
     """
     from sluiceway.commands import conclusion  # noqa: PLC0415
-    from sluiceway.commands.dashboard import running  # noqa: PLC0415
+    from sluiceway.dashboard import running  # noqa: PLC0415
 
     return conclusion.concluded(settings, lambda output: running.run_resolve(settings, output, running.Asked(result)))
 
@@ -355,7 +355,7 @@ def apply(
     The stack is previewed afresh. If that is not what was ticked, it has moved: nothing is deployed.
     """
     from sluiceway.commands import conclusion  # noqa: PLC0415
-    from sluiceway.commands.dashboard import running  # noqa: PLC0415
+    from sluiceway.dashboard import running  # noqa: PLC0415
 
     given = running.Asked(result)
     return conclusion.concluded(settings, lambda output: running.run_apply(settings, output, deployment_id, given))
@@ -368,7 +368,7 @@ def settle(settings: Settings, *, result: ResultFile = None) -> int:
     The output `matrix` is for the apply jobs.
     """
     from sluiceway.commands import conclusion  # noqa: PLC0415
-    from sluiceway.commands.dashboard import running  # noqa: PLC0415
+    from sluiceway.dashboard import running  # noqa: PLC0415
 
     return conclusion.concluded(settings, lambda output: running.run_settle(settings, output, running.Asked(result)))
 
@@ -380,7 +380,7 @@ def auto(settings: Settings, *, result: ResultFile = None) -> int:
     It scans, deploys what was ticked, or checks. It is what the action runs.
     """
     from sluiceway.commands import conclusion  # noqa: PLC0415
-    from sluiceway.commands.dashboard import running  # noqa: PLC0415
+    from sluiceway.dashboard import running  # noqa: PLC0415
 
     return conclusion.concluded(settings, lambda output: running.run_auto(settings, output, running.Asked(result)))
 
@@ -404,7 +404,7 @@ def init(
     The stacks are those that the files of the repo look like. Nothing is committed.
     """
     from sluiceway.commands import conclusion  # noqa: PLC0415
-    from sluiceway.commands.dashboard import init  # noqa: PLC0415
+    from sluiceway.commands.init import command as init  # noqa: PLC0415
 
     return conclusion.concluded(settings, lambda output: init.run(settings, output, force=force, action=action))
 
@@ -421,7 +421,7 @@ def run(arguments: Sequence[str]) -> int:
     except Exception as error:  # noqa: BLE001 - in typer or in a completion: a command has caught its own
         return _broken(error, verbose="--verbose" in arguments or "-v" in arguments)
     except BaseException as ended:
-        from sluiceway.signals import Interrupted  # noqa: PLC0415 - loaded, if it was raised
+        from sluiceway.processes.signals import Interrupted  # noqa: PLC0415 - loaded, if it was raised
 
         if not isinstance(ended, Interrupted):
             raise

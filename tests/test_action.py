@@ -20,8 +20,8 @@ from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
 from tests.action import ACTION, Job, bare, step
+from tests.dashboard.github.standin import GitHubServer
 from tests.expressions import Expressions
-from tests.github.standin import GitHubServer
 
 ROOT = Path(__file__).parents[1]
 LOCK = (ROOT / "requirements-action.lock").read_text(encoding="utf-8")

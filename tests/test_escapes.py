@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sluiceway.escapes import without_escapes
+from sluiceway.job_log.escapes import without_escapes
 
 HOSTILE = st.text(st.sampled_from("\x1b\x9b\x9d\x90\x9c\x07[]P^_\\m;0 aé\t\r\n\x00\x7f\u202e"))
 

@@ -11,8 +11,8 @@ from sluiceway.adapters.options import Line, Options
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.config import Config, json_schema, load_config, schema
 from sluiceway.config.document import parse
+from tests.config.test_config import ENTRY_PROBLEMS, FILE_PROBLEMS
 from tests.fakes import FakeAdapter
-from tests.test_config import ENTRY_PROBLEMS, FILE_PROBLEMS
 
 COMMITTED = Path(__file__).parents[1] / "schema/sluiceway.schema.json"
 SCHEMA = json_schema()

@@ -8,7 +8,7 @@ from recorder.review import pairs
 from recorder.review.changes import Change, grouped
 from recorder.review.git import Index, ReviewError
 from recorder.review.pairs import Pair
-from sluiceway.signals import ending_on_signals
+from sluiceway.processes.signals import ending_on_signals
 
 
 class Review:

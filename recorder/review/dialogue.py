@@ -14,7 +14,7 @@ from recorder.review.git import Index, ReviewError
 from recorder.review.pairs import by_name
 from recorder.review.showing import change_lines, rejection_lines
 from sluiceway.commands.output import wants_colours
-from sluiceway.escapes import writable
+from sluiceway.job_log.escapes import writable
 from sluiceway.model.words import number, visible
 
 _ALL = "all"

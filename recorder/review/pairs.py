@@ -16,7 +16,7 @@ from recorder.scenario import Scenario, ScenarioError
 from recorder.shelf import refuse_copied
 from recorder.steps import Seen
 from recorder.tools import numbers
-from sluiceway.private import private_directory
+from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.recordings import Recording, RecordingError, load_recording
 
 _RECORDING = re.compile(

@@ -41,7 +41,7 @@ class Workplace:
     somebody chose; empty: the adapter finds one that whoever deploys can read too, and a reader of a row can't.
     ``shared`` keeps what was read for the other stacks of the job whose tools run in the same environment.
     ``built`` is what an adapter that :class:`Builds` made for this stack. ``spare`` takes the kinds and names of
-    objects, in which no :class:`~sluiceway.gaps.Setting` is concealed. ``warn`` writes a line to the job log,
+    objects, in which no ``Setting`` is concealed. ``warn`` writes a line to the job log,
     the same one once a job. ``next_second`` waits until the clock shows another second. ``environment`` is that of
     the stack's tools.
     """

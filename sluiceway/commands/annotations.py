@@ -5,9 +5,9 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 
 from sluiceway.commands.settings import Settings
+from sluiceway.job_log.log import JobLog, Level
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem
-from sluiceway.relay import JobLog, Level
 from sluiceway.reports.words import losses, number, visible
 
 _NAMED = 10

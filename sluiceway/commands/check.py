@@ -6,15 +6,15 @@ from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
 
-from sluiceway.checkout import default_branch, top_of
 from sluiceway.commands.annotations import annotate
-from sluiceway.commands.copies import copies, write_copies
 from sluiceway.commands.forms import problems_as
 from sluiceway.commands.output import Output
 from sluiceway.commands.project import Problems, Project, open_project
+from sluiceway.commands.report_files import copies, write_copies
 from sluiceway.commands.settings import Exit, Format, Settings, UsageProblem
+from sluiceway.git_checkout import default_branch, top_of
+from sluiceway.job_log.log import JobLog
 from sluiceway.model.stacks import Problem
-from sluiceway.relay import JobLog
 from sluiceway.reports.lines import Line, as_text, line
 from sluiceway.reports.text import problem_lines
 from sluiceway.reports.words import number
@@ -57,7 +57,7 @@ def _named(problems: tuple[Problem, ...], above: Path) -> tuple[Problem, ...]:
 
 def _branch(settings: Settings, top: Path) -> str | None:
     """Return the default branch, by the event of the job where there is one."""
-    from sluiceway.commands.dashboard.facts import facts, home  # noqa: PLC0415 - only for a filter of pushes
+    from sluiceway.commands.github_run import facts, home  # noqa: PLC0415 - only for a filter of pushes
 
     try:
         told = home(facts(settings))

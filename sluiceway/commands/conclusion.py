@@ -7,12 +7,12 @@ from collections.abc import Callable
 
 from sluiceway.commands.annotations import annotate
 from sluiceway.commands.bugs import told
-from sluiceway.commands.copies import copies
 from sluiceway.commands.output import Output
 from sluiceway.commands.project import Problems
+from sluiceway.commands.report_files import copies
 from sluiceway.commands.settings import Exit, Settings, UsageProblem
+from sluiceway.job_log.log import JobLog
 from sluiceway.model.reasons import internal_error
-from sluiceway.relay import JobLog
 
 Work = Callable[[Output], int]
 
@@ -53,7 +53,7 @@ def _worked(settings: Settings, work: Work, output: Output, log: JobLog) -> int:
 
 
 def _failed(settings: Settings, error: Exception, log: JobLog) -> int:
-    from sluiceway.private import PrivateDirectoryError  # noqa: PLC0415 - most commands have no private files
+    from sluiceway.processes.temp_dirs import PrivateDirectoryError  # noqa: PLC0415 - most commands have no private files
 
     if isinstance(error, PrivateDirectoryError):
         log.say(f"sluiceway: {error}")

@@ -6,7 +6,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, TextIO
 
 from sluiceway.commands.settings import Settings
-from sluiceway.escapes import writable
+from sluiceway.job_log.escapes import writable
 from sluiceway.reports.lines import Line, as_text
 
 if TYPE_CHECKING:

@@ -9,9 +9,9 @@ from functools import partial
 from threading import Event, RLock, Thread
 from typing import TYPE_CHECKING, Protocol, TextIO
 
+from sluiceway.job_log.log import JobLog
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
-from sluiceway.relay import JobLog
 from sluiceway.reports.words import duration, visible
 from sluiceway.runs.preview import Progress, Unwatched
 

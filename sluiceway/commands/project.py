@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING
 
 from sluiceway.commands.settings import Settings, UsageProblem
 from sluiceway.config import Config
+from sluiceway.config.discovery import Discovered, discover
 from sluiceway.config.file import NAMES
-from sluiceway.discovery import Discovered, discover
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.reports.words import number, visible
 
@@ -91,7 +91,7 @@ def _as_path(typed: str) -> str:
 
 def _above(root: Path) -> Path | None:
     """Return the next directory above ``root`` that has a ``sluiceway.yaml``, in the same checkout."""
-    from sluiceway.checkout import top_of  # noqa: PLC0415 - only where there is none
+    from sluiceway.git_checkout import top_of  # noqa: PLC0415 - only where there is none
 
     top = top_of(root)
     places = [place for place in root.resolve().parents if top and place.is_relative_to(top)]

@@ -4,8 +4,8 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from sluiceway.commands.annotations import annotate_rows
-from sluiceway.commands.copies import copies, write_copies
 from sluiceway.commands.forms import About, rows_as
+from sluiceway.commands.report_files import copies, write_copies
 from sluiceway.commands.session import Session
 from sluiceway.commands.settings import Format
 from sluiceway.commands.summary import add_summary

@@ -19,19 +19,19 @@ from sluiceway.commands.output import Output
 from sluiceway.commands.progress import Live, Plain, Quiet, Shown
 from sluiceway.commands.project import Project, open_project
 from sluiceway.commands.settings import Settings, UsageProblem
-from sluiceway.environment import EnvFileProblem, read_env_file
+from sluiceway.job_log.log import Concealed, JobLog, without_logins
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.shown import ShowValues
 from sluiceway.model.stacks import Stack
-from sluiceway.private import keep_no_core, private_directory, sweep
 from sluiceway.processes import ProcessRunner, Runner, interrupted_by, tool_environment
+from sluiceway.processes.env_files import EnvFileProblem, read_env_file
 from sluiceway.processes.places import missing_kubeconfig
 from sluiceway.processes.runner import SEAL_KEY
-from sluiceway.relay import Concealed, JobLog, without_logins
+from sluiceway.processes.signals import Ending, ending_on_signals
+from sluiceway.processes.temp_dirs import keep_no_core, private_directory, sweep
 from sluiceway.reports.words import visible
 from sluiceway.runs.job import Job
-from sluiceway.signals import Ending, ending_on_signals
 
 if TYPE_CHECKING:
     from typing import TextIO
@@ -209,8 +209,7 @@ def session(settings: Settings, output: Output, does: str) -> Iterator[Session]:
     """Open the project, and give what a command works with; on every way out nothing is left running or on disk.
 
     ``does`` is the command's step in a recording. Main thread only: it takes the signals. Raises what
-    :func:`open_project` raises, and :class:`~sluiceway.private.PrivateDirectoryError` where there is no safe place for
-    private files.
+    :func:`open_project` raises, and ``PrivateDirectoryError`` where there is no safe place for private files.
     """
     with ending_on_signals() as ending:
         project = open_project(settings, does)

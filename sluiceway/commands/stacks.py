@@ -1,9 +1,9 @@
 """``sluiceway stacks``: what ``sluiceway.yaml`` declares. Starts no tool."""
 
-from sluiceway.commands.copies import copies, write_copies
 from sluiceway.commands.forms import stacks_as
 from sluiceway.commands.output import Output
 from sluiceway.commands.project import open_project
+from sluiceway.commands.report_files import copies, write_copies
 from sluiceway.commands.settings import Exit, Format, Settings, UsageProblem
 from sluiceway.reports.lines import as_text, line
 from sluiceway.reports.text import stack_lines

@@ -12,7 +12,7 @@ import yaml
 
 from sluiceway.config.findings import Finding, Position, printable
 from sluiceway.model.paths import Path, Segment
-from sluiceway.syntax import Cause, cause_of, false_space
+from sluiceway.yaml_errors import Cause, cause_of, false_space
 
 DEEPEST = 32
 """Nested mappings and lists, at most."""

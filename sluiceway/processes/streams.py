@@ -5,8 +5,8 @@ import re
 import threading
 from collections.abc import Callable
 
-from sluiceway.escapes import without_escapes
-from sluiceway.gaps import ALL, REST, Gap, Gapped
+from sluiceway.job_log.escapes import without_escapes
+from sluiceway.job_log.omissions import ALL, REST, Gap, Gapped
 from sluiceway.processes import commands
 from sluiceway.processes.commands import Command, with_originals
 

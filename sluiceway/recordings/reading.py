@@ -22,7 +22,7 @@ from sluiceway.recordings.format import (
     as_text,
 )
 from sluiceway.recordings.paths import ROOT
-from sluiceway.syntax import cause_of
+from sluiceway.yaml_errors import cause_of
 
 FORMAT = 2
 MOST_MIB = 256

@@ -10,9 +10,9 @@ from pathlib import Path
 from typing import Self
 
 from sluiceway.model.stacks import Stack
-from sluiceway.private import private_directory
 from sluiceway.processes import STDOUT_LIMIT_MIB, Command, Outcome, Runner
 from sluiceway.processes.streams import MIB, Lines, Relayable
+from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.recordings.format import (
     Asked,
     RecordedCommand,

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from selenium.webdriver.common.keys import Keys
 
-from sluiceway.dashboard import (
+from sluiceway.dashboard.body import (
     AIM,
     Deployment,
     Edit,
@@ -22,15 +22,15 @@ from sluiceway.dashboard import (
     ticks,
     with_recent,
 )
-from sluiceway.dashboard.names import named
-from sluiceway.dashboard.rows import DashboardRow, units
+from sluiceway.dashboard.body.names import named
+from sluiceway.dashboard.body.rows import DashboardRow, units
 from sluiceway.model.changes import Change, Holder, ShownValue
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from tests.browser.conftest import Page
-from tests.dashboard.boards import AT, OTHER_HASH, PREVIEW, SETTINGS, UPDATE, board, body, in_sync
-from tests.dashboard.rendering import OURS, STYLE, rendered
-from tests.dashboard.test_inert import MORE
+from tests.dashboard.body.boards import AT, OTHER_HASH, PREVIEW, SETTINGS, UPDATE, board, body, in_sync
+from tests.dashboard.body.rendering import OURS, STYLE, rendered
+from tests.dashboard.body.test_inert import MORE
 from tests.fakes import CONFLICT, CREATE, DELETE, DRIFT
 from tests.strategies import HOSTILE
 

@@ -5,8 +5,8 @@ import time
 import pytest
 
 from sluiceway.commands.progress import Live, Plain, Quiet
+from sluiceway.job_log.log import JobLog
 from sluiceway.model.rows import Row
-from sluiceway.relay import JobLog
 from tests.fakes import stack
 
 WEB, DB = stack("web"), stack("db\x1b[2J")

@@ -20,7 +20,7 @@ from sluiceway.config.document import Node
 from sluiceway.config.findings import Position
 from sluiceway.config.reading import Reading, config_by_shape
 from sluiceway.config.shaping import Unshapable, shape_of, shapes_text
-from tests.test_config import ENTRY_PROBLEMS, FILE_PROBLEMS
+from tests.config.test_config import ENTRY_PROBLEMS, FILE_PROBLEMS
 
 ROOT = Path(__file__).parents[2]
 

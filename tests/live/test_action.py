@@ -10,9 +10,9 @@ from typing import Any
 
 import pytest
 
-from sluiceway.dashboard import parse
+from sluiceway.dashboard.body import parse
 from tests.action import ROOT, Answer, Job, bare
-from tests.github.standin import GitHubServer
+from tests.dashboard.github.standin import GitHubServer
 from tests.live.repo import Repo, config_map, documents
 from tests.recorded import VERSIONS
 

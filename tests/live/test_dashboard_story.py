@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 
-from sluiceway.dashboard import Board, DashboardRow, parse
-from tests.github.standin import GitHubServer, Person
+from sluiceway.dashboard.body import Board, DashboardRow, parse
+from tests.dashboard.github.standin import GitHubServer, Person
 from tests.live.helm_repo import HelmRepo
 from tests.live.repo import SECRET, Answer, Repo, config_map, deployment, documents, secret
 from tests.recorded import VERSIONS

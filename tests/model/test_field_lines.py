@@ -5,18 +5,18 @@ from dataclasses import replace
 import pytest
 
 from sluiceway.adapters.kubernetes.conflicts import told
-from sluiceway.dashboard import draw
-from sluiceway.gaps import Setting
+from sluiceway.dashboard.body import draw
+from sluiceway.job_log.log import Concealed
+from sluiceway.job_log.omissions import Setting
 from sluiceway.model.changes import Change, Diff, Edit, Holder, ShownValue
 from sluiceway.model.field_lines import as_markdown, change_lines
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.item_names import without_secrets
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
-from sluiceway.relay import Concealed
 from sluiceway.reports.html import rows_html
 from sluiceway.reports.junit import rows_junit
-from tests.dashboard.boards import HASH, SETTINGS, pending
+from tests.dashboard.body.boards import HASH, SETTINGS, pending
 from tests.model.test_relabelled import TEXTS
 
 ADDED = Edit("add", "env[LOG_LEVEL]", ("env[0].name",))

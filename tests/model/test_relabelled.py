@@ -3,7 +3,7 @@ from dataclasses import replace
 
 import pytest
 
-from sluiceway.dashboard import draw
+from sluiceway.dashboard.body import draw
 from sluiceway.model.changes import Change, ShownValue
 from sluiceway.model.relabelled import apart
 from sluiceway.model.rows import Row
@@ -11,7 +11,7 @@ from sluiceway.reports.html import rows_html
 from sluiceway.reports.lines import as_text
 from sluiceway.reports.markdown import row_markdown
 from sluiceway.reports.text import row_lines
-from tests.dashboard.boards import HASH, SETTINGS, board, body, pending
+from tests.dashboard.body.boards import HASH, SETTINGS, board, body, pending
 
 CHART, VERSION = 'metadata.labels["helm.sh/chart"]', 'metadata.labels["app.kubernetes.io/version"]'
 LINE = "2 objects, only in their labels of chart and version"

@@ -6,8 +6,8 @@ from pathlib import Path
 from types import SimpleNamespace
 
 from sluiceway.cli import run
-from sluiceway.commands.dashboard.records import ticket_of
-from sluiceway.dashboard import Settings, build, parse
+from sluiceway.dashboard.body import Settings, build, parse
+from sluiceway.dashboard.records import ticket_of
 
 HERE = Path(__file__).parent
 

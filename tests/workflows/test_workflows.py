@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sluiceway.commands.dashboard.init import ACTION, WORKFLOW, workflow_text
+from sluiceway.commands.init.command import ACTION, WORKFLOW, workflow_text
 from sluiceway.workflows import check_workflows
 from sluiceway.workflows.rules import NEEDS
 from tests.workflow import read_workflow

@@ -9,7 +9,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any
 
-from sluiceway import syntax
+from sluiceway import yaml_errors
 from sluiceway.adapters.kubernetes import gojson, goyaml
 from sluiceway.adapters.kubernetes.objects import group_of, mapping, text
 
@@ -244,7 +244,7 @@ def _read_yaml(document: Document) -> Reading:
     content = document.text
     if any(letter in content for letter in "\x85\u2028\u2029\ufeff"):
         _refuse_invisible(document)
-    if cause := syntax.false_space(content):
+    if cause := yaml_errors.false_space(content):
         raise not_yaml(document, cause)
     begin = comments_end(content)
     if _END.match(content, begin):
@@ -254,7 +254,7 @@ def _read_yaml(document: Document) -> Reading:
         tree: Any = goyaml.load(content, repeated=repeated, alone=True) if content else None
     except goyaml.UnreadableYAML as error:
         raise unreadable(document, error) from None
-    if isinstance(tree, str) and (cause := syntax.foreign(content)):
+    if isinstance(tree, str) and (cause := yaml_errors.foreign(content)):
         raise RefusedManifest(document.file, document.line + cause.line - 1, f"{_NO_OBJECT}: {cause.words}")
     manifests = _objects(document.file, document.line_at(begin), tree)
     lines = [document.line + key.line - 1 for key in repeated]
@@ -287,13 +287,13 @@ def unreadable(document: Document, error: goyaml.UnreadableYAML) -> RefusedManif
     if document.text.startswith("%", begin):
         problem = "has a YAML directive (%…), which kubectl does not read"
         return RefusedManifest(document.file, document.line_at(begin), problem)
-    if cause := error.cause or syntax.foreign(document.text, error.line):
+    if cause := error.cause or yaml_errors.foreign(document.text, error.line):
         return not_yaml(document, cause)
     problem = _MORE if error.expected == goyaml.NOTHING_MORE else f"can't be read as YAML: expected {error.expected}"
     return RefusedManifest(document.file, document.line + error.line - 1, problem)
 
 
-def not_yaml(document: Document, cause: syntax.Cause) -> RefusedManifest:
+def not_yaml(document: Document, cause: yaml_errors.Cause) -> RefusedManifest:
     """Return the refusal of a document for a cause whose line counts from its beginning."""
     return RefusedManifest(document.file, document.line + cause.line - 1, f"can't be read as YAML: {cause.words}")
 

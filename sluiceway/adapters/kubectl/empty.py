@@ -6,7 +6,7 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubectl.files import kustomization_in, manifest_files
 from sluiceway.adapters.kubectl.rendered import Rendered
 from sluiceway.adapters.kubectl.target import Target
-from sluiceway.checkout import is_sparse, lacks_submodule
+from sluiceway.git_checkout import is_sparse, lacks_submodule
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 

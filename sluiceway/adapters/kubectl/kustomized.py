@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-from sluiceway import syntax
+from sluiceway import yaml_errors
 from sluiceway.adapters.kubectl import documents
 from sluiceway.adapters.kubectl.documents import Document, RefusedManifest
 from sluiceway.adapters.kubectl.rendered import SIZE_LIMIT
@@ -53,7 +53,7 @@ class Source:
     def refuse_syntax(self) -> None:
         """Raise :class:`RefusedManifest`, with line and cause, where the file is not YAML."""
         for piece in self.pieces:
-            cause = syntax.false_space(piece.text)
+            cause = yaml_errors.false_space(piece.text)
             try:
                 goyaml.load(piece.text)
             except goyaml.UnreadableYAML as error:

@@ -14,7 +14,7 @@ import yaml
 
 from sluiceway.adapters.kubernetes import goscalars, gosyntax
 from sluiceway.adapters.kubernetes.goscalars import LETTERS, WORDS, Resolved
-from sluiceway.syntax import Cause, cause_of
+from sluiceway.yaml_errors import Cause, cause_of
 
 try:
     from yaml import CSafeLoader as _Loader

@@ -7,7 +7,7 @@ from itertools import takewhile
 from sluiceway.adapters.kubernetes.patterns import Match, listed
 from sluiceway.adapters.kubernetes.quoting import Quoted
 from sluiceway.adapters.kubernetes.refusals import INVALID
-from sluiceway.gaps import without
+from sluiceway.job_log.omissions import without
 
 _FIELD = (
     r"([A-Za-z](?:[A-Za-z0-9_./-]|\[[^\[\]]{0,400}+\]){0,300}+): "

@@ -6,7 +6,7 @@ import pytest
 
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.cli import run
-from sluiceway.discovery import Discovered, discover
+from sluiceway.config.discovery import Discovered, discover
 from sluiceway.model.stacks import Stack
 
 RELEASE = (

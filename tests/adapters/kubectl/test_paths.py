@@ -10,7 +10,7 @@ import pytest
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubectl.rendered import Rendered
 from sluiceway.adapters.kubectl.session import Session
-from sluiceway.discovery import Discovered, discover
+from sluiceway.config.discovery import Discovered, discover
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Problem
 from tests.adapters.kubectl.test_files import make

@@ -13,10 +13,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from sluiceway.adapters.kubernetes.quoting import Quoted
-from sluiceway.gaps import ALL, REST
+from sluiceway.job_log.log import Concealed
+from sluiceway.job_log.omissions import ALL, REST
 from sluiceway.processes import Command
 from sluiceway.processes.streams import Relayable
-from sluiceway.relay import Concealed
 
 TEXTS = {path.stem: path.read_text(encoding="utf-8") for path in sorted((Path(__file__).parent / "quoted").iterdir())}
 

@@ -9,7 +9,7 @@ from sluiceway.adapters.helm.chart import charts
 from sluiceway.adapters.helm.chart.sources import Unread, mapping_in, no_yaml, text_of, within
 from sluiceway.adapters.helm.target import is_local
 from sluiceway.model.stacks import Stack
-from sluiceway.syntax import false_space
+from sluiceway.yaml_errors import false_space
 
 # ruff: noqa: PTH110, PTH112, PTH113 - Path's own raise where a directory may not be read
 

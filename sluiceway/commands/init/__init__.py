@@ -1,0 +1,1 @@
+"""``sluiceway init``: proposes stacks, and writes a first ``sluiceway.yaml`` and a workflow."""

@@ -1,0 +1,57 @@
+"""The dashboard's body: one GitHub issue's text, with a row for each stack. Pure: no network, clock, environment, file.
+
+Source: ``spec/dashboard.md``; decisions 0100 to 0103.
+"""
+
+from sluiceway.dashboard.body.board import Board, Recent, Root, Scanned, missing, replaced, scanned, with_recent
+from sluiceway.dashboard.body.building import AIM, LIMIT, Built, TooLarge, build
+from sluiceway.dashboard.body.details import OpenReason
+from sluiceway.dashboard.body.drawing import deploying, draw, failed_why, queued
+from sluiceway.dashboard.body.reading import is_dashboard, parse, same
+from sluiceway.dashboard.body.rebasing import Rebased, rebased
+from sluiceway.dashboard.body.rows import KNOWN_STATES, WORKING, DashboardRow, Deployment, FailedDeploy, cleared
+from sluiceway.dashboard.body.settings import Settings
+from sluiceway.dashboard.body.shards import Part, Repeated, dump, load, merged
+from sluiceway.dashboard.body.ticks import Edit, Tick, Ticks, ticks
+
+__all__ = [
+    "AIM",
+    "KNOWN_STATES",
+    "LIMIT",
+    "WORKING",
+    "Board",
+    "Built",
+    "DashboardRow",
+    "Deployment",
+    "Edit",
+    "FailedDeploy",
+    "OpenReason",
+    "Part",
+    "Rebased",
+    "Recent",
+    "Repeated",
+    "Root",
+    "Scanned",
+    "Settings",
+    "Tick",
+    "Ticks",
+    "TooLarge",
+    "build",
+    "cleared",
+    "deploying",
+    "draw",
+    "dump",
+    "failed_why",
+    "is_dashboard",
+    "load",
+    "merged",
+    "missing",
+    "parse",
+    "queued",
+    "rebased",
+    "replaced",
+    "same",
+    "scanned",
+    "ticks",
+    "with_recent",
+]

@@ -1,0 +1,328 @@
+import errno
+import io
+import os
+import shutil
+from pathlib import Path
+
+import pytest
+import yaml
+
+from sluiceway.commands.init import command
+from sluiceway.commands.init.command import ACTION, WORKFLOW, run, workflow_text
+from sluiceway.commands.output import Output
+from sluiceway.commands.project import open_project
+from sluiceway.commands.settings import Settings, UsageProblem
+from sluiceway.config.discovery import Discovered, discover
+from sluiceway.config.file import NAMES
+from sluiceway.model.shown import USUAL
+from sluiceway.workflows import check_workflows
+from tests.adapters.helm.test_proposals import chart
+from tests.adapters.kubectl.test_inputs import write
+from tests.adapters.kubectl.test_proposals import app
+from tests.expressions import Expressions
+from tests.workflow import read_workflow
+
+ROOT = Path(__file__).parents[2]
+
+
+def begun(root: Path, *, force: bool = False, action: str | None = None) -> dict[str, str]:
+    """Write both files and return the tool of each stack of the new ``sluiceway.yaml``, which has no problem."""
+    assert run(Settings(root=root), Output(io.StringIO()), force=force, action=action) == 0
+    found = discover(root)
+    assert isinstance(found, Discovered), found
+    assert not found.warnings
+    return {stack.path: stack.tool for stack in found.stacks}
+
+
+def copied(name: str, place: Path) -> Path:
+    shutil.copytree(ROOT / "examples" / name, place / "repo")
+    (place / "repo" / "sluiceway.yaml").unlink()
+    return place / "repo"
+
+
+def test_manifests_and_a_kustomization_are_found(tmp_path: Path) -> None:
+    assert begun(copied("kubernetes-basic", tmp_path)) == {"app": "kubectl", "tools": "kubectl"}
+
+
+def test_charts_that_no_other_depends_on_are_found(tmp_path: Path) -> None:
+    assert begun(copied("helm-basic", tmp_path)) == {"charts/web": "helm", "charts/worker": "helm"}
+
+
+def test_a_base_is_no_stack_and_its_overlays_are(tmp_path: Path) -> None:
+    for name, reads in {"base": "all.yaml", "overlays/a": "../../base", "overlays/b": "../../base"}.items():
+        (tmp_path / name).mkdir(parents=True)
+        (tmp_path / name / "kustomization.yaml").write_text(f"resources: [{reads}]\n")
+    (tmp_path / "base" / "all.yaml").write_text("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n")
+    assert begun(tmp_path) == {"overlays/a": "kubectl", "overlays/b": "kubectl"}
+
+
+def test_one_thing_is_left_to_fill_in_and_each_option_is_explained_once(tmp_path: Path) -> None:
+    chart(tmp_path, "charts/web")
+    for name in ("web", "db"):
+        write(tmp_path, f"k8s/{name}/all.yaml", app(name))
+    assert begun(tmp_path) == {"charts/web": "helm", "k8s/db": "kubectl", "k8s/web": "kubectl"}
+    problems, advice = check_workflows(tmp_path, lambda: None)
+    assert (len(problems), advice) == (1, ())
+    text = (tmp_path / "sluiceway.yaml").read_text("utf-8")
+    assert [text.count(f"# {option}:") for option in ("prune", "forceConflicts", "createNamespace")] == [1, 1, 1]
+    assert "# May be the same application as charts/web: if so, keep one.\n  - path: k8s/web\n" in text
+    written = yaml.safe_load(text)
+    assert (written["drift"], written["dashboard"]) == ({"enabled": True}, {"showValues": list(USUAL)})
+
+
+def test_examples_give_way_to_a_stack_of_any_tool(tmp_path: Path) -> None:
+    write(tmp_path, "examples/one/all.yaml")
+    assert begun(tmp_path) == {"examples/one": "kubectl"}
+    chart(tmp_path, "web")
+    assert begun(tmp_path, force=True) == {"web": "helm"}
+    assert "# - examples: tests, docs" in (tmp_path / "sluiceway.yaml").read_text("utf-8")
+
+
+@pytest.mark.parametrize(
+    "name", ["no", "1.10", "1e3", "0o7", "09", "ab: c #d", "[a]", "*", "größe", " a ", "it's", "~", "a\xa0b"]
+)
+def test_an_odd_path_is_read_as_it_was_found(tmp_path: Path, name: str) -> None:
+    write(tmp_path, f"{name}/all.yaml")
+    assert begun(tmp_path) == {name: "kubectl"}
+
+
+@pytest.mark.parametrize("name", ["a\nstacks: 1", "a\\b", os.fsdecode(b"\xff")])
+def test_a_name_that_is_no_path_stays_in_its_comment(tmp_path: Path, name: str) -> None:
+    write(tmp_path, f"{name}/all.yaml")
+    assert begun(tmp_path) == {}
+
+
+def test_a_repo_with_nothing_gets_a_file_without_stacks(tmp_path: Path) -> None:
+    (tmp_path / "values.yaml").write_text("a: 1\n")
+    assert begun(tmp_path) == {}
+    text = (tmp_path / "sluiceway.yaml").read_text()
+    example = text[text.index("# stacks:") : text.index("stacks: []")].replace("# ", "", 1).replace("\n# ", "\n")
+    (tmp_path / "sluiceway.yaml").write_text(example)
+    (tmp_path / "app").mkdir()
+    (tmp_path / "app" / "a.yaml").touch()
+    assert isinstance(discover(tmp_path), Discovered)
+
+
+def test_what_check_would_refuse_is_a_comment_that_says_why(tmp_path: Path) -> None:
+    (tmp_path / "app").mkdir()
+    (tmp_path / "app" / "a.yaml").write_text("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n")
+    (tmp_path / "app" / "b.yaml").symlink_to("/etc/hostname")
+    assert begun(tmp_path) == {}
+    assert "# - app: app/b.yaml is a link" in (tmp_path / "sluiceway.yaml").read_text()
+
+
+@pytest.mark.parametrize("name", ["sluiceway.yaml", "sluiceway.yml", WORKFLOW])
+def test_nothing_is_written_over_without_force(tmp_path: Path, name: str) -> None:
+    (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+    (tmp_path / name).write_text("mine: 1\n")
+    before = sorted(tmp_path.rglob("*"))
+    with pytest.raises(UsageProblem, match="is there already"):
+        run(Settings(root=tmp_path), Output(io.StringIO()), force=False, action=None)
+    assert sorted(tmp_path.rglob("*")) == before
+    begun(tmp_path, force=True)
+    assert "mine" not in (tmp_path / name).read_text()
+
+
+def refused(root: Path, *, force: bool) -> str:
+    """Return why nothing is written; no file is."""
+
+    def held() -> dict[Path, bytes]:
+        return {path: path.read_bytes() for path in root.rglob("*") if path.is_file()}
+
+    before = held()
+    with pytest.raises(UsageProblem) as why:
+        run(Settings(root=root), Output(io.StringIO()), force=force, action=None)
+    assert held() == before
+    return str(why.value)
+
+
+def test_both_files_are_written_or_none(tmp_path: Path) -> None:
+    (tmp_path / ".github").write_text("a file")
+    assert "can't be written" in refused(tmp_path, force=False)
+    (tmp_path / ".github").unlink()
+    begun(tmp_path)
+
+
+def test_what_was_there_stands_again_where_the_other_file_cannot_be_written(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def full(path: Path, content: bytes) -> None:
+        if path.name == Path(WORKFLOW).name:
+            raise OSError(errno.ENOSPC, "No space left on device")
+        path.write_bytes(content)
+
+    monkeypatch.setattr(command, "write_whole", full)
+    assert "No space left on device; nothing was written" in refused(tmp_path, force=False)
+    assert not (tmp_path / "sluiceway.yaml").exists()
+    (tmp_path / "sluiceway.yaml").write_text("mine: 1\n")
+    refused(tmp_path, force=True)
+    assert (tmp_path / "sluiceway.yaml").read_text() == "mine: 1\n"
+
+
+@pytest.mark.parametrize("to", ["nowhere.yaml", "sluiceway.yaml", "../outside.yaml"])
+@pytest.mark.parametrize("name", ["sluiceway.yaml", WORKFLOW])
+def test_a_link_is_not_written_through_unless_it_leads_to_a_file_of_the_repo(
+    tmp_path: Path, name: str, to: str
+) -> None:
+    (tmp_path / "outside.yaml").write_text("theirs: 1\n")
+    root = tmp_path / "repo"
+    link = root / name
+    link.parent.mkdir(parents=True)
+    link.symlink_to(os.path.relpath(root / to, link.parent))
+    assert "is there already" in refused(root, force=False)
+    assert "is a link that leads nowhere, or out of the repo: remove it" in refused(root, force=True)
+    assert (tmp_path / "outside.yaml").read_text() == "theirs: 1\n"
+
+
+def test_a_link_to_a_file_of_the_repo_keeps_leading_there(tmp_path: Path) -> None:
+    (tmp_path / "real.yaml").write_text("mine: 1\n")
+    (tmp_path / "sluiceway.yaml").symlink_to("real.yaml")
+    begun(tmp_path, force=True)
+    assert (tmp_path / "sluiceway.yaml").is_symlink()
+    assert "mine" not in (tmp_path / "real.yaml").read_text()
+
+
+def test_a_directory_in_the_place_of_a_file_is_refused(tmp_path: Path) -> None:
+    (tmp_path / "sluiceway.yaml").mkdir()
+    assert "is no file: move it away" in refused(tmp_path, force=True)
+
+
+def test_of_two_config_files_one_has_to_go_first(tmp_path: Path) -> None:
+    for name in NAMES:
+        (tmp_path / name).write_text("mine: 1\n")
+    assert refused(tmp_path, force=True) == "sluiceway.yaml and sluiceway.yml are both there: keep one of the two"
+
+
+def branches(root: Path) -> tuple[list[str], bool]:
+    """Return the branches whose pushes the workflow scans, and whether it is said that this is a guess."""
+    said = io.StringIO()
+    assert run(Settings(root=root), Output(said), force=True, action=None) == 0
+    workflow = read_workflow(root / WORKFLOW)
+    return workflow["on"]["push"]["branches"], "can't be told" in said.getvalue()
+
+
+def test_pushes_to_the_default_branch_are_scanned(tmp_path: Path) -> None:
+    assert branches(tmp_path) == (["main"], True)
+    (tmp_path / ".git").mkdir()
+    (tmp_path / ".git" / "HEAD").write_text("ref: refs/heads/trunk\n")
+    assert branches(tmp_path) == (["trunk"], False)
+    (tmp_path / ".git" / "HEAD").write_text("ref: refs/heads/main\n")
+    assert branches(tmp_path) == (["main"], False)
+    assert (tmp_path / WORKFLOW).read_text("utf-8") == workflow_text()
+
+
+@pytest.mark.parametrize(
+    ("name", "pattern"),
+    [("no", "no"), ("1.0", "1.0"), ("a+b", "a\\+b"), ("!a", "\\!a"), ("größe", "größe"), ("a#b,c]", "a#b,c\\]")],
+)
+def test_a_branch_is_written_so_that_the_filter_means_it_alone(tmp_path: Path, name: str, pattern: str) -> None:
+    (tmp_path / ".git").mkdir()
+    (tmp_path / ".git" / "HEAD").write_text(f"ref: refs/heads/{name}\n")
+    assert branches(tmp_path) == ([pattern], False)
+    assert yaml.safe_load((tmp_path / WORKFLOW).read_text("utf-8"))[True]["push"]["branches"] == [pattern]
+
+
+def test_a_project_below_the_top_of_the_repo_has_its_workflow_where_github_reads_it(tmp_path: Path) -> None:
+    (tmp_path / ".git").mkdir()
+    project = tmp_path / "deploy" / 'a "b"'
+    project.mkdir(parents=True)
+    begun(project, action="acme/sluiceway@v1")
+    assert not (project / ".github").exists()
+    jobs = read_workflow(tmp_path / WORKFLOW)["jobs"].values()
+    uses = [step for job in jobs for step in job["steps"] if step.get("uses") == "acme/sluiceway@v1"]
+    assert [step["with"] for step in uses] == [{"root": 'deploy/a "b"'}] * 2
+
+
+def test_what_check_would_refuse_is_to_be_mended_before_it_is_run(tmp_path: Path) -> None:
+    said = io.StringIO()
+    run(Settings(root=tmp_path), Output(said), force=False, action=None)
+    assert said.getvalue().index(f"in place of {ACTION}") < said.getvalue().index("`sluiceway check")
+
+
+def test_a_workflow_above_is_named_as_it_is_seen_from_here(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    (tmp_path / ".git").mkdir()
+    (tmp_path / "deploy").mkdir()
+    monkeypatch.chdir(tmp_path / "deploy")
+    said = io.StringIO()
+    run(Settings(), Output(said), force=False, action=None)
+    assert said.getvalue().count(f"../{WORKFLOW}") == said.getvalue().count(WORKFLOW) > 1
+    assert refused(Path(), force=False).startswith(f"../{WORKFLOW} and sluiceway.yaml are there already: move them")
+
+
+def test_a_root_that_is_not_there_is_not_made(tmp_path: Path) -> None:
+    with pytest.raises(UsageProblem, match="there is no such directory"):
+        run(Settings(root=tmp_path / "nowhere"), Output(io.StringIO()), force=False, action=None)
+    assert not (tmp_path / "nowhere").exists()
+
+
+def test_a_directory_that_is_called_as_an_expression_is_none() -> None:
+    name = "a/${{ github.token }}"
+    written = yaml.safe_load(workflow_text(root=name))["jobs"]["dashboard"]["steps"][-1]["with"]["root"]
+    assert Expressions({"github": {"token": "CANARY"}}).filled(written) == name
+
+
+def test_the_action_is_named_where_it_was_given(tmp_path: Path) -> None:
+    begun(tmp_path, action="acme/sluiceway@v1")
+    text = (tmp_path / WORKFLOW).read_text()
+    assert (text.count("acme/sluiceway@v1"), ACTION in text) == (2, False)
+    with pytest.raises(UsageProblem, match="OWNER/NAME@REF"):
+        run(Settings(root=tmp_path), Output(io.StringIO()), force=True, action="a b")
+
+
+def test_the_example_is_what_init_writes() -> None:
+    assert (ROOT / "examples" / "dashboard" / WORKFLOW).read_text("utf-8") == workflow_text()
+
+
+def test_the_workflow_gives_each_job_the_least_that_works() -> None:
+    workflow = yaml.safe_load(workflow_text())
+    assert workflow["permissions"] == {}
+    jobs = workflow["jobs"]
+    assert jobs["check"]["permissions"] == {"contents": "read"}
+    assert jobs["dashboard"]["permissions"] == {
+        "contents": "read",
+        "issues": "write",
+        "deployments": "write",
+        "actions": "read",
+    }
+    assert jobs["dashboard"]["concurrency"]["cancel-in-progress"] is False
+    assert "pull_request_target" not in workflow[True]  # YAML reads `on` as true
+    assert "env" not in workflow
+    assert all("env" not in part for job in jobs.values() for part in (job, *job["steps"]))
+    assert all(step["with"] == {"persist-credentials": False} for job in jobs.values() for step in job["steps"][:1])
+
+
+def test_the_docs_name_each_permission() -> None:
+    docs = (ROOT / "docs" / "dashboard.md").read_text("utf-8")
+    for name, level in yaml.safe_load(workflow_text())["jobs"]["dashboard"]["permissions"].items():
+        assert f"`{name}: {level}`" in docs
+
+
+@pytest.mark.parametrize(
+    ("url", "name"),
+    [
+        ("https://git.example/Octo/shop.git", "Octo/shop"),
+        ("https://me:CANARY@git.example/octo/shop/", "octo/shop"),
+        ("git@git.example:octo/shop.js.git", "octo/shop.js"),
+        ("ssh://git@git.example:22/octo/team/shop", "octo/team/shop"),
+        ("https://me:a/CANARY/b@git.example/octo/shop", ""),
+        ("https://git.example/octo/shop?token=CANARY", ""),
+        ("git@git.example:shop", ""),
+        ("file:///octo/shop", ""),
+        ("../shop", ""),
+    ],
+)
+def test_the_repo_is_named_after_its_origin(tmp_path: Path, url: str, name: str) -> None:
+    write(tmp_path, ".git/config", f'[remote "fork"]\n\turl = host:a/b\n[remote "origin"]\n\turl = {url}\n')
+    write(tmp_path, "k8s/all.yaml")
+    said = io.StringIO()
+    run(Settings(root=tmp_path), Output(said), force=False, action=None)
+    assert open_project(Settings(root=tmp_path, environ={})).place.repository == name
+    assert ("`repository: OWNER/NAME`" in said.getvalue()) == (not name)
+    assert "CANARY" not in said.getvalue() + (tmp_path / "sluiceway.yaml").read_text("utf-8")
+
+
+@pytest.mark.parametrize(("flag", "variable", "name"), [("a/b", "c/d", "a/b"), (None, "c/d", "c/d"), (None, "", "e/f")])
+def test_the_name_in_the_file_counts_last(tmp_path: Path, flag: str | None, variable: str, name: str) -> None:
+    write(tmp_path, "sluiceway.yaml", "repository: e/f\n")
+    settings = Settings(root=tmp_path, repository=flag, environ={"GITHUB_REPOSITORY": variable})
+    assert open_project(settings).place.repository == name

@@ -1,0 +1,161 @@
+"""The account of a random run (``chance.py``): whose tick each deploy was, and what became of each tick and record."""
+
+from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from itertools import pairwise
+
+from sluiceway.dashboard.body import DashboardRow, parse
+from sluiceway.dashboard.body.rows import WORKING
+from sluiceway.dashboard.settle import DIED, NEVER
+from sluiceway.dashboard.writing import GONE
+from tests.dashboard.github.standin.state import Deployment, Issue, State, Status, Version
+from tests.dashboard.world import Put
+
+ENDED = {"success", "failure", "error", "inactive"}
+
+
+@dataclass(frozen=True)
+class Ticked:
+    """A box that somebody set."""
+
+    stack: str
+    hash: str
+    login: str
+    at: datetime
+    number: int
+    allowed: bool
+    """Whether it may deploy: by who set it, and on a row that no person wrote."""
+
+    @property
+    def key(self) -> tuple[str, str, str, str]:
+        """What a record says of the tick that it was opened for."""
+        return self.stack, self.hash, self.login, self.at.replace(microsecond=0).isoformat()
+
+
+@dataclass(frozen=True)
+class Account:
+    """All that happened.
+
+    ``cut`` are the workflow runs that could not do all that was due, ``unsaid`` the logs that have a comment
+    which a locked issue didn't take.
+    """
+
+    state: State
+    puts: Sequence[Put]
+    ticks: Sequence[Ticked]
+    cut: Collection[int]
+    unsaid: Sequence[tuple[datetime, str]]
+    deaths: Collection[datetime]
+
+    def wrong(self) -> Iterator[str]:
+        """Yield what must not be."""
+        yield from self._undue()
+        for one in self.state.deployments:
+            yield from self._untold(one)
+        for tick in self.ticks:
+            if not self._is_dealt_with(tick):
+                yield f"lost: {tick}\n{self._past(tick)}"
+
+    def _undue(self) -> Iterator[str]:
+        """Yield what was deployed without a tick of its own, on exactly that hash, by somebody who may."""
+        records = {one.id: one for one in self.state.deployments}
+        allowed = {tick.key for tick in self.ticks if tick.allowed}
+        used = Counter[tuple[str, ...]]()
+        for put in self.puts:
+            if len(put.records) != 1:
+                yield f"{put} has not one record that deploys it"
+                continue
+            key = _tick_of(records[put.records[0]])
+            used[key] += 1
+            if key not in allowed or key[:2] != (put.stack, put.hash):
+                yield f"{put} was deployed for {key}, which nobody who may has ticked"
+        yield from (f"deployed {count} times for one tick: {key}" for key, count in used.items() if count > 1)
+
+    def _untold(self, one: Deployment) -> Iterator[str]:
+        """Yield what the result of a record doesn't say, or says wrongly."""
+        states = [status.state for status in one.own]
+        if not states or states[-1] not in ENDED:
+            yield f"record {one.id} of {one.task} has no result: {states}"
+            return
+        words, was_put = one.own[-1].description, any(one.id in put.records for put in self.puts)
+        if was_put and "othing was deployed" in words:
+            yield f"record {one.id} of {one.task} was deployed, and says: {words}"
+        if not was_put and words == "Deployed.":
+            yield f"record {one.id} of {one.task} says that it was deployed"
+        runs = {int(one.payload["run"]), *(int(at.log_url.split("/runs/")[1].split("/")[0]) for at in _paged(one))}
+        if words in {DIED, NEVER} and runs.isdisjoint(self.cut):
+            yield f"record {one.id} of {one.task} got no result from its run, which did not die: {words}"
+
+    def _is_dealt_with(self, tick: Ticked) -> bool:
+        """Tell whether a tick has a record or an answer, was taken away by a person, or still stands."""
+        if any(_tick_of(one) == tick.key for one in self.state.deployments):
+            return True
+        issue = self._issue(tick)
+        later = [version for version in issue.versions if version.at >= tick.at]
+        nexts = [*(version.at for version in later[2:]), self.state.clock.at]
+        for (before, after), until in zip(pairwise(later), nexts, strict=False):
+            if _stands(after, tick):
+                continue
+            by_us = after.editor is self.state.bot
+            if _is_answered(before, after, tick) if by_us else _is_changed(before, after, tick):
+                return True
+            row = _row(after, tick)
+            if not (row and row.deployable) and any(after.at <= died <= until for died in self.deaths):
+                return True  # a run that dies between such a write and its comment tells nobody (record 0108)
+        return _stands(later[-1], tick) or self._is_commented(issue, tick)
+
+    def _is_commented(self, issue: Issue, tick: Ticked) -> bool:
+        """Tell whether our bot said since that the tick was cleared, as it does where the row has no box for a note."""
+        said = f"- `{tick.stack}`: {GONE}"
+        later = (one for one in issue.comments if one.at > tick.at and one.author is self.state.bot)
+        logs = (log for at, log in self.unsaid if at > tick.at)
+        return any(said in one.body.split("\n") for one in later) or any(f"{tick.stack}: {GONE}" in log for log in logs)
+
+    def _past(self, tick: Ticked) -> str:
+        """Say how the row stood in each version of the body from right before the tick on."""
+        lines = []
+        for version in self._issue(tick).versions:
+            row = _row(version, tick)
+            shown = f"{row.state} {row.hash} ticked {row.ticked} {'note' in row.marker.keys}" if row else "no row"
+            lines.append(f"    {version.at:%H:%M:%S.%f} {version.editor.login}: {shown}")
+        return "\n".join(lines)
+
+    def _issue(self, tick: Ticked) -> Issue:
+        found = self.state.issue(tick.number)
+        assert found is not None
+        return found
+
+
+def _tick_of(one: Deployment) -> tuple[str, str, str, str]:
+    payload = one.payload
+    return one.task.removeprefix("sluiceway:"), payload["hash"], payload["ticker"], payload["ticked"]
+
+
+def _paged(one: Deployment) -> list[Status]:
+    return [status for status in one.statuses if "/runs/" in status.log_url]
+
+
+def _row(version: Version, tick: Ticked) -> DashboardRow | None:
+    return parse(version.body or "").rows.get(tick.stack)
+
+
+def _stands(version: Version, tick: Ticked) -> bool:
+    row = _row(version, tick)
+    return row is not None and bool(row.ticked) and row.hash == tick.hash
+
+
+def _is_answered(before: Version, after: Version, tick: Ticked) -> bool:
+    """Tell whether an edit of our bot has a new note for the tick, or says that the stack is being deployed."""
+    then, now = _row(before, tick), _row(after, tick)
+    if now is None:
+        return False
+    is_noted = "note" in now.marker.keys and not now.ticked and (then is None or then.texts != now.texts)
+    return is_noted or now.state in WORKING
+
+
+def _is_changed(before: Version, after: Version, tick: Ticked) -> bool:
+    """Tell whether a person's edit changed the row or its box."""
+    then, now = _row(before, tick), _row(after, tick)
+    return (then and (then.texts, then.ticked)) != (now and (now.texts, now.ticked))

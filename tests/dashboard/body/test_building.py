@@ -1,0 +1,470 @@
+import random
+import re
+from collections import Counter
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from sluiceway.dashboard.body import (
+    AIM,
+    LIMIT,
+    Board,
+    Built,
+    DashboardRow,
+    Deployment,
+    FailedDeploy,
+    Rebased,
+    Recent,
+    Root,
+    Settings,
+    TooLarge,
+    build,
+    cleared,
+    deploying,
+    draw,
+    parse,
+    queued,
+    rebased,
+    replaced,
+    with_recent,
+)
+from sluiceway.dashboard.body.building import ROOM
+from sluiceway.dashboard.body.markers import Marker
+from sluiceway.dashboard.body.rows import units
+from sluiceway.model.changes import Change
+from sluiceway.model.reasons import Reason
+from sluiceway.model.rows import Row
+from tests.dashboard.body import boards
+from tests.dashboard.body.boards import AT, HASH, PREVIEW, SETTINGS, UPDATE, board, body, in_sync, pending
+from tests.dashboard.body.rendering import rendered
+from tests.fakes import CREATE, DELETE, DRIFT
+from tests.strategies import names
+
+LATER = Marker("row", {"stack": "f", "state": "new", "lines": "1"})
+"""The row of a later version."""
+RECENT = (
+    "- `c`, 2026-11-30 13:30 CET, by `octocat`, [run 11](https://github.example/o/r/actions/runs/11) "
+    '<!-- sluiceway:deployed stack="c" at="2026-11-30T12:30Z" by="octocat" run="11" -->'
+)
+SHORT = "[run of the scan](https://github.example/o/r/actions/runs/4711) shows all."
+
+
+def test_a_whole_body() -> None:
+    given_board = with_recent(
+        board(
+            draw(Row("b", "kubectl", "drift", HASH, drift=(DRIFT,)), SETTINGS),
+            draw(in_sync("c"), SETTINGS),
+            draw(pending("a", HASH, DELETE, CREATE), SETTINGS),
+            queued("d", Deployment(8, AT, "octocat", "", ("a",)), SETTINGS),
+            deploying("e", Deployment(7, AT, "octocat", "12"), SETTINGS),
+            DashboardRow(LATER, (f"- f {LATER}",)),
+        ),
+        Recent("c", AT, "octocat", "11"),
+    )
+    text = body(given_board)
+    rows = ("  ", "- **`", "- [ ] **`", "<", "- f")
+    assert [line for line in text.split("\n") if line and not line.startswith(rows)] == [
+        "**6 stacks**: 1 deploying, 1 queued, 1 pending, 1 drifted, 1 in sync, 1 in another state.",
+        "**1 object would be deleted or replaced**, in 1 stack.",
+        "Scanned 2026-11-30 13:30 CET at commit [`0123abc`](https://github.example/o/r/commit/0123abc" + "0" * 33 + ") "
+        "([run 4711](https://github.example/o/r/actions/runs/4711)). "
+        "All stacks were last scanned 2026-11-30 13:30 CET.",
+        "Tick a box to deploy exactly what its row shows.",
+        "- [ ] Scan all stacks now <!-- sluiceway:rescan -->",
+        "## Deploying",
+        "## Pending",
+        "## Drifted",
+        "## In another state",
+        "## In sync",
+        "## Recently deployed",
+        RECENT,
+    ]
+    assert text.startswith(
+        '<!-- sluiceway:dashboard v="1" scan-sha="0123abc' + "0" * 33 + '" scan-run="4711" scan-at="2026-11-30T12:30Z" '
+        'full-scan-at="2026-11-30T12:30Z" -->\n'
+    )
+    page = rendered(text)
+    assert page.headings == ["Deploying", "Pending", "Drifted", "In another state", "In sync", "Recently deployed"]
+    assert page.boxes == [False, False, False]
+    assert [len(found.css("li")) for found in page.lists("Deploying")] == [2]
+
+
+def test_an_empty_board() -> None:
+    text = body(Board())
+    assert text.split("\n\n")[:3] == ['<!-- sluiceway:dashboard v="1" -->', "**No stacks.**", "Not scanned yet."]
+    assert parse(text).root == Root()
+
+
+def test_without_deploys_and_read_only_the_body_says_why_there_are_no_boxes() -> None:
+    off, closed = replace(SETTINGS, deploys=False), replace(SETTINGS, read_only=True)
+    assert "Deploys are turned off (`deploys: false`)" in body(board(draw(pending("a"), off)), off)
+    text = body(board(draw(pending("a"), closed)), closed)
+    assert "This dashboard is read-only" in text
+    assert rendered(text).boxes == []
+
+
+def test_stacks_in_sync_are_kept_unseen_where_they_are_not_listed() -> None:
+    settings = replace(SETTINGS, in_sync_section=False)
+    text = body(board(*(draw(in_sync(stack), settings) for stack in "cab")), settings)
+    assert rendered(text).headings == []
+    assert "**3 stacks**: 3 in sync." in text
+    assert set(parse(text).rows) == {"a", "b", "c"}
+
+
+def test_of_stacks_in_sync_those_are_listed_whose_last_deploy_failed() -> None:
+    settings = replace(SETTINGS, in_sync_section=False)
+    rows = [draw(in_sync(stack), settings, failed=FAILED if stack == "b" else None) for stack in "cab"]
+    text = body(board(*rows), settings)
+    page = rendered(text)
+    assert page.headings == ["In sync"]
+    assert len(page.lists("In sync")) == 1
+    assert page.tree.text().count("The last deploy failed") == 1
+    assert body(parse(text), settings) == text
+
+
+def test_a_section_is_one_list() -> None:
+    rows = [draw(pending(f"s{index}", HASH, DELETE, CREATE), SETTINGS) for index in range(5)]
+    page = rendered(body(board(*rows)))
+    (found,) = page.lists("Pending")
+    assert len([node for node in found.iter() if node.tag == "li"]) == 5
+    assert len(page.tree.css("details")) == 5
+
+
+@st.composite
+def anything(draw_: st.DrawFn) -> tuple[Board, Settings]:
+    settings = draw_(boards.settings)
+    return draw_(boards.boards(settings)), settings
+
+
+@given(anything())
+def test_what_is_built_is_read_back_and_built_the_same(given_: tuple[Board, Settings]) -> None:
+    given_board, settings = given_
+    text = body(given_board, settings)
+    back = parse(text)
+    assert body(back, settings) == text
+    assert body(parse(text.replace("\n", "\r\n")), settings) == text
+    assert back.damaged == ()
+    assert (back.root, back.rescan) == (given_board.root, given_board.rescan)
+    assert back.recent == given_board.recent[: settings.recently_deployed]
+    assert {stack: (row.marker, row.ticked) for stack, row in back.rows.items()} == {
+        stack: (row.marker, row.ticked) for stack, row in given_board.rows.items()
+    }
+
+
+@given(anything(), st.randoms())
+def test_the_order_of_rows_makes_no_difference(given_: tuple[Board, Settings], chance: random.Random) -> None:
+    given_board, settings = given_
+    shuffled = list(given_board.rows.items())
+    chance.shuffle(shuffled)
+    assert body(replace(given_board, rows=dict(shuffled)), settings) == body(given_board, settings)
+
+
+def long_row(stack: str, length: int, *loud: Change) -> Row:
+    name = "n" * 100
+    changes = [Change(f"{name}{index}", "T", name, "create") for index in range(length // 115)]
+    return pending(stack, HASH, *loud, *changes)
+
+
+def test_the_biggest_row_is_shortened_and_no_other() -> None:
+    rows = [draw(pending(f"s{index}", HASH, DELETE, CREATE), SETTINGS) for index in range(20)]
+    built = build(board(*rows, draw(long_row("big", 70_000, DELETE), SETTINGS, preview_url=PREVIEW)), SETTINGS)
+    assert isinstance(built, Built)
+    assert built.shortened == 1
+    assert f"1 row is shortened to fit here; the {SHORT}" in built.body
+    assert units(built.body) <= AIM
+    assert all(row.text() in built.body for row in rows)
+    big = parse(built.body).rows["big"]
+    assert "- **Will be deleted:** `ConfigMap/shop/old`" in big.text()
+    assert "608 other changes, not listed here." in big.text()
+    assert body(parse(built.body)) == built.body
+
+
+def test_rows_of_70_000_characters_of_deletes() -> None:
+    gone = [Change(f"{'n' * 100}{index}", "T", "n", "delete") for index in range(600)]
+    rows = [draw(pending(stack, HASH, *gone), SETTINGS) for stack in "abc"]
+    assert all(units(row.text()) > 70_000 for row in rows)
+    built = build(board(*rows), SETTINGS)
+    assert isinstance(built, Built)
+    assert (built.shortened, units(built.body) < 2_000) == (3, True)
+    assert built.body.count("- **600 objects will be deleted or replaced**, not listed here.") == 3
+    assert built.body.count("**600 deletes**") == 3
+    assert "Will be deleted:" not in built.body
+
+
+def test_one_name_of_70_000_characters() -> None:
+    row = draw(pending("a", HASH, replace(DELETE, address="😀" * 35_000)), SETTINGS)
+    built = build(board(row), SETTINGS)
+    assert isinstance(built, Built)
+    assert "😀" not in built.body
+    assert parse(built.body).rows["a"].deployable
+
+
+@pytest.mark.parametrize("length", [15, 30, 40])
+def test_300_pending_stacks_fit(length: int) -> None:
+    stacks = [f"{'envs/production/service-':.<{length - 3}}{index:03}" for index in range(300)]
+    rows = [
+        draw(pending(stack, f"{index:016x}", CREATE, DELETE), SETTINGS, preview_url=PREVIEW)
+        for index, stack in enumerate(stacks)
+    ]
+    built = build(board(*rows), SETTINGS)
+    assert isinstance(built, Built)
+    assert units(built.body) <= LIMIT
+    back = parse(built.body)
+    assert [row.deployable for row in back.rows.values()] == [True] * 300
+    assert [row.hash for row in back.rows.values()] == [row.hash for row in rows]
+    assert built.body.count("**1 delete**, 1 create") == 300
+    assert len(rendered(built.body).boxes) == 301
+
+
+def test_300_pending_stacks_fit_that_all_drifted_too() -> None:
+    rows = [
+        draw(replace(pending(stack[8:], HASH, CREATE, DELETE, UPDATE), drift=(DRIFT, DELETE)), SETTINGS)
+        for stack in STACKS
+    ]
+    text = built(board(*rows))
+    words = Counter(re.findall("1 delete.*?, 1 create, 1 update, (.*?) <!--", text))
+    assert (sum(words.values()), set(words)) == (300, {"2 drifted", "2 objects changed outside the code"})
+
+
+def test_what_does_not_fit_at_its_shortest_has_no_body() -> None:
+    rows = [draw(pending(f"{index:0200}"), SETTINGS) for index in range(300)]
+    found = build(board(*rows), SETTINGS)
+    assert isinstance(found, TooLarge)
+    assert found.units > LIMIT
+
+
+def test_a_row_that_was_read_is_never_shortened() -> None:
+    text = body(board(draw(long_row("old", 40_000), SETTINGS)))
+    fresh = draw(long_row("new", 40_000), SETTINGS)
+    built = build(replaced(parse(text), fresh), SETTINGS)
+    assert isinstance(built, Built)
+    assert parse(text).rows["old"].text() in built.body
+    assert (built.shortened, parse(built.body).rows["new"].short) == (1, True)
+
+
+def test_a_row_that_was_shortened_before_is_counted_still() -> None:
+    text = body(board(draw(long_row("a", 70_000), SETTINGS), draw(pending("b"), SETTINGS)))
+    again = build(replaced(parse(text), draw(in_sync("b"), SETTINGS)), SETTINGS)
+    assert isinstance(again, Built)
+    assert again.shortened == 1
+    assert "1 row is shortened" in again.body
+
+
+@given(st.lists(st.tuples(names, st.integers(0, 40_000)), min_size=1, max_size=6, unique_by=lambda pair: pair[0]))
+def test_any_rows_fit_or_are_too_large(given_rows: list[tuple[str, int]]) -> None:
+    rows = [draw(long_row(stack, length, DELETE), SETTINGS) for stack, length in given_rows]
+    built = build(board(*rows), SETTINGS)
+    assert isinstance(built, Built)
+    assert units(built.body) <= AIM + 100
+    back = parse(built.body)
+    assert back.damaged == ()
+    assert sorted(back.rows) == sorted(row.stack for row in rows)
+    assert len(rendered(built.body).boxes) == len(rows) + 1
+    assert built.body.count("Will be deleted:") == len(rows)
+
+
+STACKS = [f"{'envs/production/service-':.<28}{index:03}" for index in range(300)]
+NOTE = "Only people with write access can deploy, and this account has read access to the repository. (run 4711)"
+RECENTS = [Recent(stack, AT + timedelta(minutes=index), "octocat", "4711") for index, stack in enumerate(STACKS[:100])]
+HUNDRED = replace(SETTINGS, recently_deployed=100)
+
+
+def waiting(stack: str) -> DashboardRow:
+    layer = [other for other in STACKS if other < stack]
+    return queued(stack, Deployment(3_123_456_789, AT, "octocat", "4711", tuple(layer)), SETTINGS)
+
+
+def many(number: int = 300, *changes: Change) -> list[DashboardRow]:
+    return [
+        draw(pending(stack, f"{index:016x}", *(changes or (UPDATE,))), SETTINGS, preview_url=PREVIEW)
+        for index, stack in enumerate(STACKS[:number])
+    ]
+
+
+def full(number: int = 300, *changes: Change) -> Board:
+    """Return the board that is read of a body which has no room left."""
+    return parse(body(board(*many(number, *changes))))
+
+
+FAILED = FailedDeploy(AT, "12345678901", "The tool ended with an error. " * 9)
+BROKEN = Reason("tool-error", "helm could not reach the cluster", "Look at the log.")
+DEPLOYING = Deployment(3_123_456_789, AT, "octocat", "12345678901")
+
+
+def failing(stack: str, row: DashboardRow) -> DashboardRow:
+    return draw(pending(stack, row.hash or HASH, UPDATE), SETTINGS, preview_url=PREVIEW, failed=FAILED)
+
+
+def essence(row: DashboardRow) -> object:
+    return row.state, row.hash, row.ticked, row.deployment, row.destroys, row.deletes, row.drift
+
+
+def built(given_board: Board, settings: Settings = SETTINGS) -> str:
+    """Return a body that can be read back with all that is acted on."""
+    text = body(given_board, settings)
+    assert units(text) <= LIMIT
+    back = parse(text)
+    assert back.damaged == ()
+    assert {stack: essence(row) for stack, row in back.rows.items()} == {
+        stack: essence(row) for stack, row in given_board.rows.items()
+    }
+    assert body(back, settings) == text
+    return text
+
+
+def test_notes_on_rows_of_a_full_body_lose_their_words() -> None:
+    before = full()
+    noted = [cleared(before.rows[stack], NOTE) for stack in STACKS]
+    text = built(replaced(before, *noted[:10]))
+    assert text.count("Only people with write access") == 10
+    text = built(replaced(before, *noted[:60]))
+    assert 0 < text.count("Only people with write access") < 60
+    assert text.count(' note="1"') == text.count("Only people with write access")
+    assert len(re.findall(' note="[0-9a-f]{6}"', text)) + text.count(' note="1"') == 60
+    assert units(text) <= ROOM
+    assert built(replaced(before, *noted)).count("Only people with write access") == 0
+
+
+def test_what_notes_were_shortened_to_is_carried_byte_for_byte() -> None:
+    before = full()
+    text = built(replaced(before, *(cleared(before.rows[stack], NOTE) for stack in STACKS[1:])))
+    after = built(replaced(parse(text), waiting(STACKS[0])))
+    between = built(replaced(parse(text), draw(in_sync(STACKS[0]), SETTINGS)))
+    merged = rebased(text, between, after, SETTINGS)
+    assert isinstance(merged, Rebased)
+    noted = {stack: row for stack, row in parse(text).rows.items() if stack != STACKS[0]}
+    assert all(row.short for row in noted.values())
+    for later in (parse(after), parse(merged.body)):
+        assert {stack: row for stack, row in later.rows.items() if stack != STACKS[0]} == noted
+
+
+def test_a_scan_draws_a_row_long_again_where_there_is_room() -> None:
+    before = full()
+    text = built(replaced(before, *(failing(stack, before.rows[stack]) for stack in STACKS)))
+    old = next(row for row in parse(text).rows.values() if row.failed)
+    again = body(board(draw(pending(old.stack), SETTINGS, preview_url=PREVIEW, failed=old.failed)))
+    assert "- **The last deploy failed**, 2026-11-30 13:30 CET, [run 12345678901](" in again
+    assert not parse(again).rows[old.stack].short
+
+
+def test_failed_deploys_in_a_full_body_are_told_without_why() -> None:
+    before = full()
+    text = built(replaced(before, *(failing(stack, before.rows[stack]) for stack in STACKS[:80])))
+    assert text.count("**last deploy failed**") == 80
+    assert [row.failed for row in parse(text).rows.values() if row.failed] == [replace(FAILED, why="")] * 80
+
+
+def test_the_facts_of_failed_deploys_go_where_there_would_be_no_body() -> None:
+    before = full()
+    text = built(replaced(before, *(failing(stack, before.rows[stack]) for stack in STACKS)))
+    told = sum(row.failed is not None for row in parse(text).rows.values())
+    assert 150 < told < 300
+    assert text.count("**last deploy failed**") == told
+
+
+def test_a_row_of_one_line_that_lost_its_failed_deploy_is_a_shortened_one() -> None:
+    """Else the sentence on how many are would be another one when the body is built again."""
+    for row in (draw(pending("a"), SETTINGS, failed=FAILED), queued("a", DEPLOYING, SETTINGS, failed=FAILED)):
+        read = parse(body(board(replace(row, texts=row.texts[-1:])))).rows["a"]
+        least = parse(body(board(replace(read, texts=(read.least,), least="")))).rows["a"]
+        assert (least.failed, least.short, least.hash, least.deployment) == (None, True, row.hash, row.deployment)
+        assert "failed" not in least.text()
+
+
+@pytest.mark.parametrize("state", ["pending", "deploying"])
+def test_carried_rows_lose_the_failed_deploy_before_there_is_no_body(state: str) -> None:
+    before = full()
+    failed = parse(built(replaced(before, *(failing(stack, before.rows[stack]) for stack in STACKS))))
+    if state == "deploying":
+        rows = [deploying(stack, DEPLOYING, SETTINGS, failed=failed.rows[stack].failed) for stack in STACKS[:200]]
+        failed = parse(built(replaced(failed, *rows)))
+    noted = [cleared(failed.rows[stack], NOTE) for stack in STACKS[200:]]
+    text = built(replaced(failed, *noted))
+    assert units(text) <= LIMIT
+    after = parse(text)
+    assert [row.hash for row in after.rows.values()] == [row.hash for row in failed.rows.values()]
+    assert all("note" in after.rows[row.stack].marker.keys for row in noted if row.deployable)
+    kept = [row for row in after.rows.values() if row.failed]
+    assert text.count("**last deploy failed**") == sum(row.state == "pending" for row in kept)
+
+
+def test_300_stacks_queue_behind_each_other() -> None:
+    text = built(replaced(full(), *map(waiting, STACKS)))
+    assert units(text) <= ROOM
+    assert len(rendered(text).lists("Deploying")[0].css("li")) == 300
+    one_hundred = [f"layer-{index % 5}/stack-{index}" for index in range(100)]
+    deployment = Deployment(7, AT, "octocat", "", tuple(one_hundred))
+    rows = [queued(stack, deployment, SETTINGS) for stack in one_hundred]
+    assert body(board(*rows)).count(", waits for 100 stacks <!--") == 100
+
+
+def test_recent_deploys_give_way_before_the_last_level_of_rows() -> None:
+    few = with_recent(board(*many(100)), *RECENTS)
+    text = built(few, HUNDRED)
+    kept = parse(text).recent
+    assert 0 < len(kept) < 100
+    assert kept == few.recent[: len(kept)]
+    assert not any(row.short for row in parse(text).rows.values())
+    assert body(parse(text), HUNDRED) == text
+
+
+@pytest.mark.parametrize("length", range(20, 140, 10))
+def test_the_sentence_on_what_was_shortened_has_its_room(length: int) -> None:
+    rows = [draw(long_row(f"{'s' * length}{index}", 2_000), SETTINGS) for index in range(40)]
+    text = built(with_recent(board(*rows), *RECENTS[:3]))
+    assert "rows are shortened" in text
+    assert len(parse(text).recent) == 3
+    assert units(text) <= AIM
+
+
+def test_no_recent_deploy_is_listed_in_a_full_body() -> None:
+    text = built(with_recent(full(), *RECENTS), HUNDRED)
+    assert "Recently deployed" not in text
+    assert units(text) <= AIM
+
+
+WRITES: Sequence[Callable[[DashboardRow], DashboardRow]] = (
+    lambda row: cleared(row, NOTE),
+    lambda row: cleared(row.with_tick(True), "x" * 5_000),
+    lambda row: row.with_tick(True),
+    lambda row: failing(row.stack, row),
+    lambda row: waiting(row.stack),
+    lambda row: deploying(row.stack, DEPLOYING, SETTINGS, failed=FAILED),
+    lambda row: draw(in_sync(row.stack), SETTINGS, failed=row.failed),
+    lambda row: draw(Row(row.stack, "helm", "preview-failed", reason=BROKEN), SETTINGS, failed=row.failed),
+)
+
+
+BODIES = {"40 rows": full(40), "300 rows": full(300), "300 rows that delete": full(300, CREATE, DELETE)}
+
+
+@settings(max_examples=30)
+@given(
+    st.integers(1, 4),
+    st.sampled_from(sorted(BODIES)),
+    st.integers(0, 2**32),
+)
+def test_whatever_one_writer_after_the_other_makes_of_a_full_body_fits(writers: int, body: str, seed: int) -> None:
+    now = BODIES[body]
+    stacks, chance = sorted(now.rows), random.Random(seed)  # noqa: S311 - no secret hangs on it
+    for _ in range(writers):
+        writes = chance.sample(WRITES, chance.randint(1, len(WRITES)))
+        some = chance.sample(stacks, chance.choice([1, len(stacks) // 3, len(stacks)]))
+        rows = [chance.choice(writes)(now.rows[stack]) for stack in some]
+        after = with_recent(replaced(now, *rows), *chance.sample(RECENTS, chance.choice([0, 1, 100])))
+        now = parse(built(after, HUNDRED))
+
+
+def test_units_are_those_of_utf_16() -> None:
+    assert [units(text) for text in ("", "a", "é", "日", "😀", "\ud800")] == [0, 1, 1, 1, 2, 1]
+
+
+def test_recent_deploys_are_cut_to_the_setting() -> None:
+    recent = [Recent("a", AT.replace(minute=minute), "octocat", str(minute)) for minute in range(12)]
+    given_board = with_recent(board(), *recent)
+    assert [found.run for found in parse(body(given_board)).recent] == [str(minute) for minute in range(11, 1, -1)]
+    assert "Recently deployed" not in body(given_board, replace(SETTINGS, recently_deployed=0))

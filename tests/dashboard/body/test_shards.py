@@ -1,0 +1,232 @@
+import json
+from collections.abc import Iterator, Sequence
+from copy import deepcopy
+from dataclasses import replace
+from datetime import datetime
+from typing import Any
+
+import pytest
+from hypothesis import assume, given
+from hypothesis import strategies as st
+from pydantic import TypeAdapter
+
+from sluiceway.dashboard.body import Board, Part, Repeated, draw, dump, load, merged, scanned
+from sluiceway.model.changes import Change, ShownValue
+from sluiceway.model.reasons import Reason
+from sluiceway.model.rows import Row
+from tests import strategies as any_
+from tests.dashboard.body.boards import HASH, PREVIEW, ROOT, SETTINGS, body, is_text, pending, some_rows
+from tests.fakes import CREATE, DELETE, DRIFT
+
+REPLACE = Change("Job/shop/a", "Job", "shop/a", "replace", ("spec.replicas",), ("spec.replicas",))
+
+BEGAN, DONE = datetime.fromisoformat("2026-03-02T08:00:00Z"), datetime.fromisoformat("2026-03-02T08:07:30.5+02:00")
+TIMES = '"began": "2026-03-02T08:00:00Z", "done": "2026-03-02T08:00:00Z", "sha": "abc"'
+
+
+def part(rows: Sequence[Row]) -> Part:
+    return Part(tuple(rows), BEGAN, DONE, "abc")
+
+
+def loaded(text: str) -> tuple[Row, ...]:
+    found = load(text)
+    assert found is not None
+    return found.rows
+
+
+@given(st.lists(any_.rows(), max_size=4))
+def test_rows_come_back_whole(rows: list[Row]) -> None:
+    assume(is_text(rows))
+    text = dump(part(rows))
+    assert text.isascii()
+    assert load(text) == part(rows)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "",
+        "{}",
+        "[]",
+        "null",
+        f'{{"version": 1, {TIMES}, "rows": []}}',
+        f'{{"version": 2, {TIMES}}}',
+        '{"version": 2, "rows": []}',
+        '{"version": 2, "began": "2026-03-02T08:00:00", "done": "2026-03-02T08:00:00Z", "sha": "abc", "rows": []}',
+        '{"version": 2, "began": 7, "done": "2026-03-02T08:00:00Z", "sha": "abc", "rows": []}',
+        f'{{"version": 2, {TIMES}, "rows": [{{}}]}}',
+        f'{{"version": 2, {TIMES}, "rows": [7]}}',
+        f'{{"version": 2, {TIMES}, "rows": 7}}',
+        "[" * 100_000,
+    ],
+)
+def test_what_is_no_shard(text: str) -> None:
+    assert load(text) is None
+
+
+WHOLE = Row(
+    "a",
+    "kubectl",
+    "pending",
+    HASH,
+    1.5,
+    changes=(replace(REPLACE, values=(ShownValue("spec.replicas", "1", "2"),)), CREATE),
+    drift=(DRIFT,),
+    drift_checked=True,
+    drift_reason=None,
+    notes=("one", "two"),
+    reason=Reason("tool-error", "It failed", "Look", 1, "denied", {"object": "web"}),
+    outcome="failed",
+    done=("applied web",),
+)
+
+
+def changed(*path: str | int, to: object) -> str:
+    """Return the document of a row that has everything, with something else at one place."""
+    document = json.loads(dump(part([WHOLE])))
+    place = document
+    for key in path[:-1]:
+        place = place[key]
+    place[path[-1]] = to
+    return json.dumps(document)
+
+
+@pytest.mark.parametrize(
+    ("path", "to"),
+    [
+        (("stack",), 5),
+        (("state",), "deploying"),
+        (("state",), "nonsense"),
+        (("state",), ["pending"]),
+        (("hash",), "zz"),
+        (("hash",), HASH.upper()),
+        (("hash",), 7),
+        (("seconds",), "1"),
+        (("seconds",), True),
+        (("seconds",), float("nan")),
+        (("seconds",), float("inf")),
+        (("seconds",), 10**400),
+        (("notes",), "abc"),
+        (("notes",), [1]),
+        (("notes",), None),
+        (("notes",), {"a": "b"}),
+        (("drift",), "abc"),
+        (("drift_checked",), 1),
+        (("outcome",), "nonsense"),
+        (("reason",), "It failed"),
+        (("reason", "kind"), "nonsense"),
+        (("reason", "exit_code"), True),
+        (("reason", "exit_code"), 1.5),
+        (("reason", "detail"), "nonsense"),
+        (("reason", "names"), [["a", "b"]]),
+        (("reason", "names"), {"a": 1}),
+        (("changes",), {}),
+        (("changes", 0), []),
+        (("changes", 0, "op"), "nonsense"),
+        (("changes", 0, "op"), "none"),
+        (("changes", 0, "tracking"), "nonsense"),
+        (("changes", 0, "changed_keys"), "abc"),
+        (("changes", 0, "values", 0, "old"), 1),
+        (("changes", 0, "values", 0, "more"), "1"),
+        (("drift", 0, "holders"), [{}]),
+        (("more",), None),
+    ],
+)
+def test_a_row_that_cannot_be_one_is_no_shard(path: Sequence[str | int], to: object) -> None:
+    assert loaded(changed("rows", 0, "stack", to="a")) == (WHOLE,)
+    assert load(changed("rows", 0, *path, to=to)) is None
+
+
+@pytest.mark.parametrize(
+    ("path", "to"),
+    [
+        (("rows",), {}),
+        (("rows",), "abc"),
+        (("version",), "2"),
+        (("more",), 1),
+        (("done",), "0001-01-01T00:00:00+14:00"),
+        (("done",), "9999-12-31T23:59:00Z"),
+        (("began",), None),
+        (("sha",), None),
+    ],
+)
+def test_a_document_that_cannot_be_one_is_no_shard(path: Sequence[str], to: object) -> None:
+    assert load(changed(*path, to=to)) is None
+
+
+def test_seconds_may_be_whole() -> None:
+    assert loaded(changed("rows", 0, "seconds", to=3)) == (replace(WHOLE, seconds=3.0),)
+
+
+json_values = st.recursive(
+    st.none()
+    | st.booleans()
+    | st.integers()
+    | st.floats()
+    | any_.names
+    | st.sampled_from(["pending", "in-sync", "delete", "none", "move", "conflict", HASH, "2026-03-02T08:00:00Z"]),
+    lambda inner: st.lists(inner, max_size=3) | st.dictionaries(st.text(max_size=3), inner, max_size=3),
+    max_leaves=4,
+)
+
+
+def places(value: Any) -> Iterator[tuple[Any, Any]]:
+    """Yield each list or object of a document with each of its keys."""
+    for key, item in list(value.items() if isinstance(value, dict) else enumerate(value)):
+        yield value, key
+        if isinstance(item, dict | list):
+            yield from places(item)
+
+
+@given(some_rows(), st.data())
+def test_whatever_is_made_of_a_shard_is_none_or_is_drawn(rows: list[Row], data: st.DataObject) -> None:
+    assume(is_text(rows))
+    document = json.loads(dump(part([WHOLE, *rows])))
+    for _ in range(data.draw(st.integers(1, 2))):
+        known = list(places(document))
+        within, key = data.draw(st.sampled_from(known))
+        match data.draw(st.sampled_from(["gone", "anything", "from elsewhere"])):
+            case "gone":
+                del within[key]
+            case "anything":
+                within[key] = data.draw(json_values)
+            case _:
+                from_there, its_key = data.draw(st.sampled_from(known))
+                within[key] = deepcopy(from_there[its_key])
+    found = load(json.dumps(document))
+    if found is None:
+        return
+    written = dump(found)
+    if "\\ud" not in written:  # the oracle reads no half of a character
+        assert TypeAdapter(Part).validate_json(written, strict=True) == found
+    together = merged([found.rows])
+    assert isinstance(together, Repeated) or body_of(together).startswith("<!-- sluiceway:dashboard ")
+
+
+def test_a_stack_in_two_shards_is_named() -> None:
+    assert merged([[pending("b"), pending("a")], [pending("a")], [pending("b")]]) == Repeated(("a", "b"))
+
+
+def body_of(rows: tuple[Row, ...]) -> str:
+    fresh = [draw(row, SETTINGS, preview_url=PREVIEW) for row in rows]
+    return body(scanned(Board(), fresh, ROOT, known=[row.stack for row in rows], full=True).board)
+
+
+@given(some_rows(), st.data())
+def test_shards_give_the_body_of_one_scan(rows: list[Row], data: st.DataObject) -> None:
+    assume(is_text(rows))
+    shards: list[list[Row]] = [[], [], []]
+    for row in rows:
+        shards[data.draw(st.integers(0, 2))].append(row)
+    found = merged(loaded(dump(part(shard))) for shard in shards)
+    assert not isinstance(found, Repeated)
+    assert body_of(found) == body_of(tuple(rows))
+
+
+def test_300_stacks_in_shards_give_the_body_of_one_scan() -> None:
+    changes = [Change(f"ConfigMap/shop/{index}", "ConfigMap", f"shop/{index}", "create") for index in range(9)]
+    rows = [pending(f"envs/{index}", f"{index:016x}", DELETE, *changes) for index in range(300)]
+    shards = [loaded(dump(part(rows[shard::4]))) for shard in range(4)]
+    found = merged(shards)
+    assert not isinstance(found, Repeated)
+    assert body_of(found) == body_of(tuple(rows))

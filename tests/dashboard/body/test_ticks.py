@@ -1,0 +1,413 @@
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+from hypothesis import assume, given
+from hypothesis import strategies as st
+
+from sluiceway.dashboard.body import (
+    Board,
+    DashboardRow,
+    Deployment,
+    Edit,
+    Root,
+    Tick,
+    cleared,
+    deploying,
+    draw,
+    parse,
+    replaced,
+    ticks,
+)
+from sluiceway.dashboard.body.rows import FAILED, row_text
+from sluiceway.dashboard.body.ticks import is_answered
+from sluiceway.model.rows import Row
+from tests.dashboard.body.boards import (
+    AT,
+    HASH,
+    OTHER_HASH,
+    PREVIEW,
+    ROOT,
+    SETTINGS,
+    board,
+    body,
+    drawn,
+    in_sync,
+    pending,
+    ticked,
+)
+from tests.dashboard.body.rendering import rendered
+from tests.fakes import DRIFT
+
+PLAIN = body(board(drawn("a"), drawn("b")))
+A, B = ticked(PLAIN, "a"), ticked(PLAIN, "b")
+AB = ticked(A.replace("\r\n", "\n"), "b")
+MOVED = body(board(drawn("a", OTHER_HASH), drawn("b")))
+NOTED = body(replaced(parse(PLAIN), cleared(drawn("a"), "No.")))
+
+
+REMOVED = "An edit of the issue that may have ticked this was removed from its history."
+DEALT_WITH = "This tick was dealt with before, and an edit of the issue brought it back. Tick again to try again."
+
+
+def bot(text: str | None) -> Edit:
+    return Edit(text, AT, "sluiceway[bot]", bot=True, ours=True)
+
+
+def person(text: str | None, name: str | None = "octocat") -> Edit:
+    return Edit(text, AT, name)
+
+
+def found(*edits: Edit, complete: bool = True) -> dict[str, Tick]:
+    """Return the ticks of the newest edit's body; ``edits`` are given oldest first, as a story."""
+    newest = list(reversed(edits))
+    result = ticks(newest[0].body or "", newest, complete=complete)
+    assert not result.behind
+    return {tick.stack: tick for tick in result.ticks}
+
+
+def test_the_edit_that_ticked() -> None:
+    setter = person(A)
+    assert found(bot(PLAIN), setter) == {"a": Tick("a", HASH, False, setter)}
+
+
+def test_each_box_has_the_edit_that_ticked_it() -> None:
+    first, second = person(A), person(AB, "hubot")
+    assert {stack: tick.by for stack, tick in found(bot(PLAIN), first, second).items()} == {"a": first, "b": second}
+
+
+def test_the_bots_own_rewrites_are_looked_through() -> None:
+    setter = person(A)
+    rewritten = A.replace("Scanned 2026", "Scanned on 2026")
+    assert found(bot(PLAIN), setter, bot(rewritten), bot(A))["a"].by == setter
+
+
+def test_a_tick_that_a_write_of_ours_lost_and_brought_back_is_still_the_persons() -> None:
+    setter = person(A)
+    assert found(bot(PLAIN), setter, bot(PLAIN), bot(A))["a"].by == setter
+    other = person(B, "hubot")
+    ticks_found = found(bot(PLAIN), setter, bot(PLAIN), other, bot(AB))
+    assert {stack: tick.by for stack, tick in ticks_found.items()} == {"a": setter, "b": other}
+
+
+@pytest.mark.parametrize(
+    ("between", "stands"),
+    [
+        ([bot(PLAIN)], True),
+        ([bot(PLAIN), person(B)], True),
+        ([bot(MOVED), bot(PLAIN)], True),  # what a run that died left, and a scan after it (record 0108)
+        ([bot(None)], True),
+        ([bot(NOTED), bot(PLAIN)], False),
+        ([bot(PLAIN), bot(NOTED)], False),
+        ([bot(body(board(drawn("b")))), bot(PLAIN)], False),
+        ([bot(body(board(draw(in_sync("a"), SETTINGS), drawn("b")))), bot(PLAIN)], False),
+        ([bot(ticked(MOVED, "a"))], False),
+    ],
+)
+def test_a_tick_is_set_again_by_us_only_where_we_took_it_away_without_a_word(
+    between: Sequence[Edit], stands: bool
+) -> None:
+    setter = person(A)
+    tick = found(bot(PLAIN), setter, *between, bot(A))["a"]
+    assert (tick.by, tick.why) == ((setter, "") if stands else (None, DEALT_WITH))
+
+
+def test_the_newest_tick_counts() -> None:
+    second = person(A, "hubot")
+    assert found(bot(PLAIN), person(A), person(PLAIN), second)["a"].by == second
+    assert found(bot(PLAIN), person(A), bot(PLAIN), second)["a"].by == second
+
+
+def test_a_text_edit_by_somebody_else_is_not_the_tick() -> None:
+    setter = person(A)
+    assert found(bot(PLAIN), setter, person(A.replace("Tick a box", "Tick me"), "hubot"))["a"].by == setter
+
+
+def test_bots_and_deleted_accounts_are_told() -> None:
+    machine = Edit(A, AT, "other[bot]", bot=True)
+    assert found(bot(PLAIN), machine)["a"].by == machine
+    ghost = person(A, None)
+    assert found(bot(PLAIN), ghost)["a"].by == ghost
+
+
+@pytest.mark.parametrize(
+    ("story", "complete", "why"),
+    [
+        ([person(A)], True, "No person's edit of the issue ticked this."),
+        ([person(A)], False, "The issue's edit history does not reach back to who ticked this."),
+        ([bot(A)], True, "No person's edit of the issue ticked this."),
+        ([bot(PLAIN), bot(A)], True, "No person's edit of the issue ticked this."),
+        ([bot(PLAIN), bot(A)], False, "The issue's edit history does not reach back to who ticked this."),
+        (
+            [bot(PLAIN), person(None), bot(A)],
+            True,
+            REMOVED,
+        ),
+        ([bot(None), person(A)], True, REMOVED),
+        (
+            [bot(PLAIN), person(A), person(PLAIN), bot(A)],
+            True,
+            "The tick was taken back.",
+        ),
+        ([bot(MOVED), person(A)], True, "The edit that ticked this changed more of the row than its box."),
+        ([person(""), person(A)], True, "The edit that ticked this changed more of the row than its box."),
+        ([bot(PLAIN), bot(NOTED), person(A)], True, "The edit that ticked this changed more of the row than its box."),
+    ],
+)
+def test_a_tick_of_nobody(story: Sequence[Edit], complete: bool, why: str) -> None:
+    assert found(*story, complete=complete)["a"] == Tick("a", HASH, False, None, why)
+
+
+def test_a_tick_on_another_hash_is_another_tick() -> None:
+    moved = ticked(MOVED, "a")
+    setter = person(moved, "hubot")
+    assert found(bot(PLAIN), person(A), bot(MOVED), setter)["a"] == Tick("a", OTHER_HASH, False, setter)
+    assert found(bot(PLAIN), person(A), bot(moved))["a"].by is None
+
+
+BY_HAND = "Somebody edited this row by hand, so what it showed need not be what it deploys. "
+UNSEEN = "An edit of the issue that may have changed this row was removed from its history. "
+TOO_LONG = "The issue was edited so often that it can't be told whether somebody changed this row by hand. "
+SCAN = "Scan all stacks, then tick it."
+FORGED = PLAIN.replace(HASH, OTHER_HASH)
+CALMED = PLAIN.replace("**: 1 update", "**: 1 create")
+RESCANNED = body(board(draw(pending("a"), SETTINGS, preview_url=PREVIEW), drawn("b")))
+
+
+def noted(text: str, note: str = "Look again.") -> str:
+    """Return the body after we put a note on the row of ``a``, and carried all else as it is."""
+    now = parse(text)
+    return body(replaced(now, cleared(now.rows["a"], note)))
+
+
+@pytest.mark.parametrize("made", [FORGED, CALMED, PLAIN.replace("data.greeting", "data.nothing")])
+def test_nobody_ticks_a_row_that_another_edited_by_hand(made: str) -> None:
+    assert made != PLAIN
+    tick = person(ticked(made, "a"))
+    told = [
+        found(bot(PLAIN), person(made, "mallory"), tick),
+        found(bot(PLAIN), person(ticked(made, "a"), "mallory")),
+        # A write of ours carries it, once with a note of ours, once after one that didn't have it.
+        found(bot(PLAIN), person(made, "mallory"), bot(noted(made)), person(ticked(noted(made), "a"))),
+        found(bot(PLAIN), person(made, "mallory"), bot(PLAIN), bot(made), tick),
+    ]
+    assert [one["a"].by for one in told] == [None] * 4
+    assert {one["a"].why for one in told[2:]} == {BY_HAND + SCAN}
+
+
+@pytest.mark.parametrize("line", ["  - Note: safe. {}", "      {}", "  - Note: safe. {}  "])
+@pytest.mark.parametrize("note", ["<!-- sluiceway:note -->", '<!-- sluiceway:note x="1" -->'])
+def test_words_that_somebody_wrote_as_a_note_go_with_a_note_of_ours(line: str, note: str) -> None:
+    made = PLAIN.replace("\n\n  <details>", f"\n{line.format(note)}\n\n  <details>", 1)
+    assert found(bot(PLAIN), person(made), person(ticked(made, "a")))["a"].why == BY_HAND + SCAN
+    assert noted(made) == noted(PLAIN)
+
+
+written = st.sampled_from(
+    [
+        *parse(PLAIN).rows["a"].text().split("\n"),
+        "",
+        " ",
+        "    ",
+        "\t",
+        "  - Note: safe. <!-- sluiceway:note -->",
+        '  Safe. <!-- sluiceway:note x="1" -->  ',
+        "  Safe. <!-- sluiceway:other -->",
+        "\t\tSafe.",
+        '  <!-- sluiceway:end stack="b" -->',
+    ]
+) | st.text(" \t-*<>x", max_size=6)
+
+
+@given(st.data())
+def test_what_somebody_wrote_into_a_row_is_shown_by_no_row_that_can_be_ticked(data: st.DataObject) -> None:
+    lines = PLAIN.split("\n")
+    own = [at for at, line in enumerate(lines) if line.startswith(("- [ ] **`a`**", "  "))][:8]
+    for _ in range(data.draw(st.integers(1, 3))):
+        at = data.draw(st.sampled_from(own))
+        lines[at : at + data.draw(st.integers(0, 1))] = data.draw(st.lists(written, max_size=2))
+    made = "\n".join(lines)
+    row = parse(made).rows.get("a")
+    assume(row is not None and row.deployable)
+    for carried in (made, noted(made)):
+        tick = found(bot(PLAIN), person(made), bot(carried), person(ticked(carried, "a")))["a"]
+        shown = parse(carried).rows["a"].text()
+        assert tick.by is None or shown in {parse(PLAIN).rows["a"].text(), parse(noted(PLAIN)).rows["a"].text()}
+
+
+ONE_LINE = body(
+    board(DashboardRow(drawn("a").marker, (row_text("- [ ] **`a`**: 1 update", drawn("a").marker),), False))
+)
+below = st.lists(
+    st.builds(
+        "{}{}{}".format,
+        st.sampled_from(["", " ", "  ", "   ", "      ", "\t", " \t"]),
+        st.sampled_from(["", "- ", "1. ", "> ", "# ", "---", "<div>", "</details>"]),
+        st.sampled_from(["", "Safe.", "**Safe.**", "Safe. <!-- sluiceway:other -->", "<!-- x -->", "|", "    Safe."]),
+    )
+    | st.sampled_from(["", '  <!-- sluiceway:end stack="a" -->']),
+    min_size=1,
+    max_size=4,
+)
+
+
+@given(st.sampled_from([PLAIN, ONE_LINE]), below)
+def test_what_is_shown_as_part_of_a_row_is_compared(text: str, lines: list[str]) -> None:
+    end = max(index for index, line in enumerate(text.split("\n")) if 'stack="a"' in line) + 1
+    made = "\n".join([*text.split("\n")[:end], *lines, *text.split("\n")[end:]])
+    row = rendered(made).tree.css_first("h2 ~ ul > li")
+    if row is None or "Safe" not in row.text():
+        return
+    tick = found(bot(text), person(made, "mallory"), person(ticked(made, "a"))).get("a")
+    assert tick is None or tick.why == BY_HAND + SCAN
+    now = parse(made)
+    if tick is not None:
+        carried = body(replaced(now, cleared(now.rows["a"], "No.")))
+        tick = found(bot(text), person(made, "mallory"), bot(carried), person(ticked(carried, "a")))["a"]
+        assert tick.why == BY_HAND + SCAN
+
+
+@pytest.mark.parametrize("is_ours", [True, False])
+def test_nor_one_whose_failed_deploy_a_full_body_took(is_ours: bool) -> None:
+    marker = drawn("a").marker
+    marker = replace(marker, keys={**marker.keys, "failed": "2026-03-02T08:00Z", "failed-run": "1"})
+    made = body(board(DashboardRow(marker, (row_text(f"- [ ] **`a`**: 1 update, {FAILED}", marker),), False)))
+    row = parse(made).rows["a"]
+    taken = body(board(replace(row, texts=(row.least,), least="")))
+    assert "failed" not in taken
+    setter = person(ticked(taken, "a"))
+    tick = found(bot(PLAIN), bot(made) if is_ours else person(made), bot(taken), setter)["a"]
+    assert (tick.by, tick.why) == ((setter, "") if is_ours else (None, BY_HAND + SCAN))
+
+
+def test_nor_one_whose_blanks_a_note_of_ours_evens_out() -> None:
+    made = CALMED.replace("\n\n  <details>", "\n \n  <details>", 1)
+    carried = noted(made)
+    assert "\n \n" not in carried
+    assert found(bot(PLAIN), person(made), bot(carried), person(ticked(carried, "a")))["a"].why == BY_HAND + SCAN
+
+
+def test_a_row_that_we_drew_is_ticked_whoever_carried_it() -> None:
+    setter = person(A)
+    assert found(bot(PLAIN), person(FORGED, "mallory"), person(PLAIN), setter)["a"].by == setter
+    assert found(bot(PLAIN), person(CALMED), bot(RESCANNED), by := person(ticked(RESCANNED, "a")))["a"].by == by
+    assert found(bot(PLAIN), bot(noted(PLAIN)), by := person(ticked(noted(PLAIN), "a")))["a"].by == by
+    before = replace(bot(MOVED), at=AT - timedelta(hours=1))
+    assert found(before, bot(PLAIN), setter, complete=False)["a"].by == setter
+
+
+def test_a_row_that_a_write_of_ours_covered_and_brought_back_is_not_one_that_we_drew() -> None:
+    story = [person(FORGED, "mallory"), bot(PLAIN), bot(FORGED), person(ticked(FORGED, "a"))]
+    assert found(bot(PLAIN), *story)["a"].why == BY_HAND + SCAN
+    assert found(*story[1:], complete=False)["a"].why == TOO_LONG + SCAN
+    story[0] = person(None, "mallory")
+    assert found(bot(PLAIN), *story)["a"].why == UNSEEN + SCAN
+
+
+def test_the_oldest_edit_of_a_history_that_goes_on_tells_not_who_made_the_row() -> None:
+    for story in ([bot(PLAIN)], [bot(PLAIN), person(PLAIN + "x"), bot(PLAIN)]):
+        assert found(*story, person(A), complete=False)["a"].why == TOO_LONG + SCAN
+        assert found(*story, by := person(A))["a"].by == by
+
+
+def scan(run: str, hours: int, *, full: bool = True, row: DashboardRow | None = None) -> Edit:
+    """The write of a scan that drew the row of ``a`` as ever, so many hours after the first that is known."""
+    at = AT + timedelta(hours=hours)
+    root = Root(ROOT.scan_sha, run, at, at if full else AT)
+    return replace(bot(body(replaced(Board(root=root), row or drawn("a"), drawn("b")))), at=at)
+
+
+def after(edit: Edit, old: str, new: str, *, hours: int = 1, ours: bool = False) -> Edit:
+    """Somebody's edit, so many hours after ``edit``."""
+    assert old in (edit.body or "")
+    made = (bot if ours else person)((edit.body or "").replace(old, new))
+    return replace(made, at=edit.at + timedelta(hours=hours))
+
+
+OLDEST, FULL = scan("1", 0), scan("2", 30)
+
+
+@pytest.mark.parametrize(
+    ("story", "told"),
+    [
+        ([OLDEST, FULL], True),
+        ([OLDEST, FULL, scan("3", 31, full=False)], True),
+        ([OLDEST, after(OLDEST, "1 update", "1 create"), FULL], True),  # long before the scan
+        ([OLDEST, FULL, after(FULL, "1 update", "1 create"), scan("3", 32, full=False)], True),
+        ([OLDEST, scan("1", 30)], False),  # that run's scan was before all that is known
+        ([OLDEST, scan("", 30)], False),
+        ([OLDEST, scan("2", 30, full=False)], False),
+        ([OLDEST, scan("2", 20)], False),  # a run that began before what is known may have carried the row
+        ([OLDEST, scan("2", 30, row=drawn("a", OTHER_HASH)), scan("3", 32, full=False)], False),
+        ([OLDEST, after(OLDEST, "1 update", "1 create", hours=29), FULL], False),  # while the scan may have run
+        ([OLDEST, replace(person(None), at=AT + timedelta(hours=29)), FULL], False),
+        (
+            [OLDEST, replace(bot(None), at=AT + timedelta(hours=5)), after(OLDEST, HASH, OTHER_HASH, hours=29), FULL],
+            False,
+        ),
+        ([OLDEST, replace(FULL, ours=False)], False),
+    ],
+)
+def test_a_scan_of_all_stacks_draws_anew_a_row_that_is_older_than_what_is_known(
+    story: Sequence[Edit], told: bool
+) -> None:
+    tick = person(ticked(story[-1].body or "", "a"))
+    why = found(*story, tick, complete=False)["a"].why
+    assert why == ("" if told else TOO_LONG + SCAN)
+
+
+def test_a_removed_edit_matters_only_where_it_may_have_ticked_or_changed_the_row() -> None:
+    setter = person(A)
+    assert found(bot(PLAIN), person(None), bot(PLAIN), setter)["a"].by == setter
+    assert found(person(None), bot(PLAIN), setter)["a"].why == UNSEEN + SCAN
+    assert found(bot(PLAIN), setter, bot(None), bot(A))["a"].by == setter
+
+
+def test_a_tick_of_a_drifted_row_repairs_drift() -> None:
+    text = body(board(draw(Row("a", "kubectl", "drift", HASH, drift=(DRIFT,)), SETTINGS)))
+    assert found(bot(text), person(ticked(text, "a")))["a"].drift
+
+
+def test_nothing_ticked() -> None:
+    result = ticks(PLAIN, [], complete=True)
+    assert (result.ticks, result.stray, result.behind) == ((), (), False)
+
+
+@pytest.mark.parametrize("edits", [[], [bot(PLAIN)], [person(B), bot(PLAIN)], [person(None), bot(PLAIN)]])
+def test_a_history_that_lags_tells_of_nobody(edits: Sequence[Edit]) -> None:
+    result = ticks(A, edits, complete=True)
+    assert result.behind
+    assert [(tick.stack, tick.by) for tick in result.ticks] == [("a", None)]
+    assert result.ticks[0].why == "The issue's edit history does not hold the newest edit yet."
+
+
+def test_line_ends_make_no_newer_edit() -> None:
+    setter = person(A)
+    assert ticks(A.replace("\r\n", "\n"), [setter, bot(PLAIN)], complete=True).ticks[0].by == setter
+
+
+def test_boxes_of_rows_that_no_tick_deploys_are_stray() -> None:
+    row = deploying("a", Deployment(7, AT, "octocat", "1"), SETTINGS)
+    text = body(board(row)).replace("- **`a`**", "- [x] **`a`**")
+    result = ticks(text, [person(text), bot(PLAIN)], complete=True)
+    assert (result.ticks, result.stray) == ((), ("a",))
+
+
+def test_long_histories_are_read_once() -> None:
+    story = [replace(bot(PLAIN), at=AT + timedelta(minutes=minute)) for minute in range(300)]
+    setter = person(AB)
+    assert {tick.by for tick in found(*story, setter).values()} == {setter}  # type: ignore[type-var]
+
+
+@given(st.text(min_size=1, max_size=400), st.integers(2, 5), st.booleans())
+def test_each_clearing_of_a_tick_is_an_answer_though_the_note_is_the_same(note: str, times: int, full: bool) -> None:
+    """``full``: where the body has no room for the note."""
+    row = draw(pending("a"), SETTINGS)
+    for _ in range(times):
+        before = row.with_tick(True)
+        text = cleared(before, note).all_texts[-1 if full else 0]
+        row = parse(body(board(replace(before, texts=(text,), brief="", least="", ticked=False)))).rows["a"]
+        assert is_answered(row, before)
+        again = cleared(row, note)
+        assert again.all_texts[-1 if full else 0] == text

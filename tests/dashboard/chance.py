@@ -1,0 +1,487 @@
+"""Seeded random runs: people, pushes, jobs that die or overtake each other, and a GitHub that fails; then the account.
+
+``benchmarks/dashboard_runs.py`` runs many of them, ``test_chance.py`` a few.
+"""
+
+import random
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from datetime import datetime
+from pathlib import Path
+
+from sluiceway.dashboard import running
+from sluiceway.dashboard.body import parse
+from sluiceway.dashboard.running import Asked
+from tests.dashboard.account import Account, Ticked
+from tests.dashboard.direct import Died, Fates, direct
+from tests.dashboard.github.standin import GitHubServer, Person
+from tests.dashboard.github.standin.state import Issue, Run, Status
+from tests.dashboard.world import Came, Cluster, Command, World
+
+STACKS = ("a", "b", "c", "d")
+CONFIG = {"b": "dependsOn: [a]", "c": "drift: {enabled: true}", "d": "tickers: [bob]"}
+ALLOWED = {"ada": {"a", "b", "c"}, "bob": set(STACKS), "zoe": {"a", "b", "c"}}
+"""Who may deploy what; ``tom`` may only triage, ``robot`` is a bot."""
+
+
+@dataclass
+class Game:
+    """One random run. ``told`` says what was done, for the replay of a failure."""
+
+    seed: int
+    root: Path
+    faults: bool = True
+    told: list[str] = field(default_factory=list)
+    ticks: list[Ticked] = field(default_factory=list)
+    broken: list[str] = field(default_factory=list)
+    touched: int = 0
+    """How often somebody wrote a text that the next scan of all stacks has to draw anew."""
+    drawn: int = 0
+    """How much of that a scan has dealt with."""
+    cut: set[int] = field(default_factory=set)
+    """The workflow runs that died, or had no more answers, or in which a job was left out."""
+    unsaid: list[tuple[datetime, str]] = field(default_factory=list)
+    """The logs of jobs that say what a locked issue takes no comment of."""
+    deaths: list[datetime] = field(default_factory=list)
+
+    def __post_init__(self) -> None:
+        self.dice = random.Random(self.seed)  # noqa: S311 - it is to be foretold
+        self.server = GitHubServer()
+        self.world = World(self.root / "repo", self.server, Cluster(STACKS))
+        self.world.declare(**CONFIG)
+        self.world.cluster.records = self._deploying
+        roles = {"ada": "write", "bob": "admin", "zoe": "maintain", "tom": "triage"}
+        self.people = {login: self.server.person(login, role) for login, role in roles.items()}
+        self.people["robot"] = Person(self.server.state, self.server.state.account("robot", "Bot"))
+        self.form: str | None = None
+        self.late: list[tuple[Run, str]] = []
+        self.past: list[tuple[Run, str]] = []
+
+    def play(self, steps: int) -> list[str]:
+        """Play, let everything come to rest, and return what must not be."""
+        try:
+            if self.faults:
+                self.server.faults.by_chance(self.seed, 0.04)
+                self.server.faults.status = self.dice.choice([403, 429])
+            for _ in range(steps):
+                self._step()
+            self._rest()
+            return [*self.broken, *self._account()]
+        finally:
+            self.server._server.server_close()
+
+    # What happens.
+
+    def _step(self) -> None:
+        moves: list[tuple[int, Callable[[], None]]] = [
+            (10, self._tick),
+            (2, self._untick),
+            (3, self._edit),
+            (3, self._forge),
+            (1, self._open_form),
+            (1, self._save_form),
+            (5, self._push),
+            (2, self._drift),
+            (1, self._fail),
+            (1, self._put_back),
+            (1, self._administer),
+            (1, self._meddle),
+            (14, self._job),
+            (2, self._begin_late),
+            (2, self._go_on_late),
+            (1, self._run_again),
+            (3, self._matrix),
+            (2, self._shards),
+        ]
+        weights, actions = zip(*moves, strict=True)
+        self.dice.choices(actions, weights)[0]()
+
+    def _issue(self) -> Issue | None:
+        """Return the issue that people look at: the first that is open."""
+        issues = [one for one in self.server.state.issues if one.author is self.server.state.bot]
+        return next((one for one in issues if one.closed is None), issues[-1] if issues else None)
+
+    def _someone(self) -> Person:
+        return self.people[self.dice.choice(["ada", "ada", "ada", "bob", "bob", "zoe", "tom", "robot"])]
+
+    def _write(self, who: Person, body: str, *, from_form: bool = False) -> None:
+        """Let a person write the body, and take down what they ticked by that."""
+        issue = self._issue()
+        if issue is None or who.account.deleted:
+            return
+        then, before = issue.body, parse(issue.body).rows
+        who.edit(issue.number, body, from_form=from_form)
+        self.touched += set(_unticked(body)) != set(_unticked(then))
+        version = issue.versions[-1]
+        if version.editor is not who.account:
+            return
+        for stack, row in parse(issue.body).rows.items():
+            old = before.get(stack)
+            if row.deployable and row.ticked and not (old and old.hash == row.hash and old.ticked):
+                login = f"{who.login}[bot]" if who.account.kind == "Bot" else who.login
+                forged = row.with_tick(False).text() not in _drawn(issue, stack)
+                allowed = stack in ALLOWED.get(login, ()) and not forged
+                self.ticks.append(Ticked(stack, row.hash or "", login, version.at, issue.number, allowed))
+                words = " (forged)" if forged else ""
+                self.told.append(f"{login} ticks {stack} at {row.hash}{words} ({version.at:%H:%M:%S})")
+
+    def _swap(self, old: str, new: str) -> None:
+        issue = self._issue()
+        if issue is None:
+            return
+        lines = issue.body.split("\n")
+        places = [at for at, line in enumerate(lines) if line.startswith(old) and "sluiceway:" in line]
+        if places:
+            at = self.dice.choice(places)
+            lines[at] = new + lines[at].removeprefix(old)
+            self._write(self._someone(), "\n".join(lines))
+
+    def _tick(self) -> None:
+        self._swap("- [ ] ", "- [x] ")
+
+    def _untick(self) -> None:
+        self._swap("- [x] ", "- [ ] ")
+
+    def _edit(self) -> None:
+        """Somebody edits the text: a line goes, comes twice, or is written over."""
+        issue = self._issue()
+        if issue is None:
+            return
+        lines = issue.body.replace("\r\n", "\n").split("\n")
+        at = self.dice.randrange(len(lines))
+        lines[at : at + 1] = self.dice.choice([[], [lines[at], lines[at]], ["Hello"], [f"{lines[at]} ?"]])
+        self.told.append(f"line {at} of the body is edited")
+        self._write(self._someone(), "\n".join(lines), from_form=self.dice.random() < 0.5)
+
+    def _forge(self) -> None:
+        """Somebody gives a row another hash, one that a deploy may have, or other words; and may tick it at once."""
+        issue = self._issue()
+        rows = [row for row in parse(issue.body).rows.values() if row.deployable and row.hash] if issue else []
+        if not rows or issue is None:
+            return
+        row = self.dice.choice(rows)
+        hashes = {codes[row.stack] for codes in self.world.codes.values()} or {0}
+        new = self.world.cluster.hash(row.stack, code=self.dice.choice(sorted(hashes)))
+        old, fresh = self.dice.choice([(row.hash or "", new), ("1 update", "nothing to fear"), ("update", "create")])
+        text = row.text()
+        forged = text.replace(old, fresh, 1).replace("- [ ] ", self.dice.choice(["- [ ] ", "- [x] "]), 1)
+        self.told.append(f"{row.stack} is forged: {fresh} in place of {old}")
+        self._write(self._someone(), issue.body.replace("\r\n", "\n").replace(text, forged, 1))
+
+    def _open_form(self) -> None:
+        issue = self._issue()
+        self.form = issue.body if issue else None
+
+    def _save_form(self) -> None:
+        """Somebody saves a form that they opened long ago: whatever was written since is gone."""
+        if self.form is not None:
+            self.told.append("an old form is saved")
+            self._write(self._someone(), self.form + "\nSaved.", from_form=True)
+
+    def _push(self) -> None:
+        stacks = self.dice.sample(STACKS, self.dice.choice([1, 1, 2]))
+        files = ["README.md"] if self.dice.random() < 0.2 else []
+        self.told.append(f"push {' '.join(stacks)} {' '.join(files)}")
+        self.world.push(*stacks, files=files)
+        if self.dice.random() < 0.6:
+            self._ran("push")
+
+    def _drift(self) -> None:
+        stack = self.dice.choice(STACKS)
+        self.world.cluster.stacks[stack].drift += 1
+        self.told.append(f"{stack} drifts")
+
+    def _fail(self) -> None:
+        live = self.world.cluster.stacks[self.dice.choice(STACKS)]
+        live.fails = not live.fails
+
+    def _put_back(self) -> None:
+        """Somebody puts the cluster back to before the last deploy: the same one would have the same hash again."""
+        for put in self.world.cluster.puts[-1:]:
+            self.world.cluster.stacks[put.stack].out -= 1
+            self.touched += 1
+
+    def _administer(self) -> None:
+        issue, ada = self._issue(), self.people["ada"]
+        if issue is None:
+            return
+        self.touched += 1
+        chosen = self.dice.choice(["close", "reopen", "label", "lock", "second", "account"])
+        self.told.append(f"administer: {chosen}")
+        if chosen == "close":
+            ada.close(issue.number)
+        elif chosen == "reopen":
+            ada.reopen(issue.number)
+        elif chosen == "label" and self.server.state.label("sluiceway") is not None:
+            ada.rename_label("sluiceway", f"renamed-{self.server.state.next_id()}")
+        elif chosen == "lock":
+            issue.locked = not issue.locked
+        elif chosen == "second":
+            self.server.state.open_issue(self.server.state.bot, "Sluiceway", issue.body, ["sluiceway"])
+        elif chosen == "account" and self.dice.random() < 0.3:
+            self.server.delete_account("zoe")
+
+    def _meddle(self) -> None:
+        """Somebody gives a record a status by GitHub's API, as whoever may write can."""
+        if self.server.state.deployments:
+            record, who = self.server.state.deployments[-1], self.people["ada"].account
+            state = self.dice.choice(["queued", "in_progress", "success", "failure", "inactive"])
+            at = self.server.state.clock.advance(seconds=1)
+            record.statuses.append(Status(self.server.state.next_id(), state, "", "", "", who, at))
+            self.told.append(f"record {record.id} is said to be {state}")
+
+    # Jobs.
+
+    def _job(self) -> None:
+        self._ran(self.dice.choice(["issues", "issues", "issues", "schedule", "push"]))
+
+    def _ran(self, event: str) -> None:
+        """Run ``auto`` for an event; it may die, or be overtaken."""
+        with self._workflow(event):
+            self._auto(event)
+
+    def _auto(self, event: str) -> None:
+        """Run ``auto`` in the workflow run that is under way."""
+        issue = self._issue()
+        payload = self.world.edited(issue.number) if issue and event == "issues" else None
+        self.past.append((self.world.run, event))
+        with self._fated():
+            self._command(running.run_auto, event, payload)
+
+    def _begin_late(self) -> None:
+        """A run begins and waits: by the time it is its turn, its commit may be an old one."""
+        event = self.dice.choice(["issues", "schedule", "push"])
+        self.late.append((self.server.state.start_run(event), event))
+
+    def _go_on_late(self) -> None:
+        if self.late:
+            run, event = self.late.pop(0)
+            self.told.append(f"run {run.id} has waited, at {run.sha[:7]}")
+            self._resumed(run, event)
+
+    def _run_again(self) -> None:
+        """Somebody runs a workflow run again, which is still of its old commit."""
+        ended = [(run, event) for run, event in self.past if run.status == "completed"]
+        if ended:
+            run, event = self.dice.choice(ended)
+            run.attempt, run.status, run.conclusion = run.attempt + 1, "in_progress", None
+            self.told.append(f"run {run.id} is run again, at {run.sha[:7]}")
+            self._resumed(run, event)
+
+    def _resumed(self, run: Run, event: str) -> None:
+        outer, self.world.run = self.world.run, run
+        try:
+            self._auto(event)
+        finally:
+            self.world.run = outer
+            self.server.state.end_run(run)
+
+    def _matrix(self) -> None:
+        """Run resolve, apply and settle as jobs of one run that a tick woke, some of them not at all or twice."""
+        self._tick()
+        with self._workflow("issues"):
+            for number in self._planned(running.run_resolve):
+                times = self.dice.choice([0, 1, 1, 1, 2])
+                self.cut |= set() if times else {self.world.run.id}
+                for again in range(times):
+                    if again:
+                        self._put_back()
+                    with self._fated():
+                        self._command(_applied(number))
+                if self.dice.random() < 0.2:  # what the first attempt left undone, none does
+                    self.world.run.attempt += 1
+                    self.cut.add(self.world.run.id)
+            for number in self._planned(running.run_settle):
+                with self._fated():
+                    self._command(_applied(number))
+
+    def _shards(self) -> None:
+        """Scan in two shards and put them together, while others are at work."""
+        with self._workflow("schedule"):
+            files, touched = [self.root / f"rows-{number}.json" for number in (1, 2)], self.touched
+            for number, file in enumerate(files, 1):
+                self._command(running.run_scan, "schedule", given=Asked(shard=f"{number}/2", rows=file))
+                for _ in range(self.dice.randint(0, 2)):
+                    self.dice.choice([self._tick, self._push_only, self._overtake])()
+            if self.dice.random() < 0.2:
+                self.world.run.attempt += 1
+            with self._fated():
+                self._command(
+                    running.run_scan, "schedule", given=Asked(merge=[str(file) for file in files]), touched=touched
+                )
+
+    def _planned(self, command: Command) -> list[int]:
+        """Return the records that a command plans apply jobs for; none where it died."""
+        with self._fated():
+            came = self._command(command)
+            return [go["deployment"] for go in came.result["matrix"]] if came.result else []
+        return []
+
+    @contextmanager
+    def _workflow(self, event: str) -> Iterator[None]:
+        outer = self.world.run
+        try:
+            with self.world.workflow(event):
+                yield
+        finally:
+            self.world.run = outer
+
+    @contextmanager
+    def _fated(self) -> Iterator[None]:
+        """Let the next command die, or be overtaken by a person or by another job, at one of its requests."""
+        fates, outer = Fates(), self.world.github
+        self.world.github = direct(self.server, fates)
+        drawn, cluster = self.dice.random(), self.world.cluster
+        if drawn < 0.15:
+            self.dice.choice([fates.before, fates.after])[self.dice.randint(1, 30)] = self._die
+        elif drawn < 0.2:
+            setattr(cluster, self.dice.choice(["before_deploy", "after_deploy"]), lambda _stack: self._die())
+        elif drawn < 0.4:
+            moves = [self._tick, self._untick, self._push_only, self._edit, self._save_form, self._overtake]
+            fates.before[self.dice.randint(1, 30)] = self.dice.choice(moves)
+        elif drawn < 0.7:
+            # Where it hurts most: between what a job has read and what it writes.
+            where = self.dice.choice(["issues/update", "issues/update", "repos/create-deployment"])
+            self.server.faults.before(where, self.dice.choice([self._tick, self._tick, self._untick, self._overtake]))
+        try:
+            yield
+        except Died:
+            self.told.append("  it died")
+            self.cut.add(self.world.run.id)
+            self.deaths.append(self.server.state.clock.at)
+        finally:
+            self.world.github = outer
+            cluster.before_deploy = cluster.after_deploy = lambda _stack: None
+
+    _nested = False
+
+    def _overtake(self) -> None:
+        if self._nested:
+            return
+        self._nested = True
+        self.told.append("  overtaken by:")
+        try:
+            self._job()
+            self.dice.choice([self._put_back, self._tick])()
+        finally:
+            self._nested = False
+            self.told.append("  goes on")
+
+    def _push_only(self) -> None:
+        self.world.push(self.dice.choice(STACKS))
+
+    def _die(self) -> None:
+        raise Died
+
+    def _command(
+        self,
+        command: Command,
+        event: str = "issues",
+        payload: dict[str, object] | None = None,
+        given: Asked | None = None,
+        touched: int | None = None,
+    ) -> Came:
+        self.told.append(f"{getattr(command, '__name__', command)} ({event}), run {self.world.run.id}")
+        touched = self.touched if touched is None else touched
+        came = self.world.command(command, event, payload, given)
+        is_whole = event == "schedule" and not (given and given.shard) and self.world.run.sha == self.world.tip
+        if is_whole and came.code == 0 and not self._nested:
+            self.drawn = touched
+        if self.drawn == self.touched:
+            self.broken.extend(f"{lie} ({came.code} of run {self.world.run.id})" for lie in self._lies())
+        if "It would say:" in came.log:  # the issue is locked
+            self.unsaid.append((self.server.state.clock.at, came.log))
+        if "Sluiceway itself failed" in came.log:
+            self.broken.append(f"a bug: {came.log[-300:]}")
+        if "GitHub can't be reached" in came.log:  # five tries failed
+            self.cut.add(self.world.run.id)
+        elif "rate limit" in came.log:
+            self.broken.append(f"a limit that passes was taken for a refusal: {came.log[-300:]}")
+        self.told.append(f"  ended with {came.code}; {self._puts()}")
+        return came
+
+    def _deploying(self, stack: str) -> tuple[int, ...]:
+        """Return the records that say now that they deploy a stack."""
+        records = (one for one in self.server.state.deployments if one.task == f"sluiceway:{stack}" and one.own)
+        return tuple(one.id for one in records if one.own[-1].state == "in_progress")
+
+    def _puts(self) -> str:
+        return f"{len(self.world.cluster.puts)} puts"
+
+    def _rest(self) -> None:
+        """Let nothing go wrong any more, and the workflows run until all that is due is done."""
+        self.server.faults.stop()
+        for live in self.world.cluster.stacks.values():
+            live.fails = False
+        self.server.state.clock.advance(hours=2)
+        fates, self.world.github = Fates(), direct(self.server, Fates())
+        assert fates.count == 0
+        for _ in range(3):
+            with self._workflow("schedule"):
+                self._command(running.run_auto, "schedule")
+
+    def _lies(self) -> Iterator[str]:
+        """Yield the rows that show what neither the commit that was scanned nor a later one would do.
+
+        What drifts is seen by the next scan.
+        """
+        issue = self._issue()
+        board = parse(issue.body) if issue else None
+        if board is None or board.root is None or board.root.scan_sha not in self.world.codes:
+            return
+        shas = list(self.world.codes)
+        later = [self.world.codes[sha] for sha in shas[shas.index(board.root.scan_sha) :]]
+        for stack, row in board.rows.items():
+            live, codes = self.world.cluster.stacks[stack], {found[stack] for found in later}
+            if row.state == "in-sync" and live.out not in codes:
+                yield f"{stack} is in sync by its row, at {live.out} in the cluster and {codes} in the commits"
+            hashes = {self.world.cluster.hash(stack, code=code) for code in codes}
+            if row.state == "pending" and stack != "c" and row.hash not in hashes:
+                yield f"{stack} has a hash that no deploy of {codes} over {live.out} has"
+
+    # The account.
+
+    def _account(self) -> Iterator[str]:
+        cluster, whole = self.world.cluster, (self.cut, self.unsaid, self.deaths)
+        yield from Account(self.server.state, cluster.puts, self.ticks, *whole).wrong()
+        yield from self._untrue()
+        yield from self.server.violations
+
+    def _untrue(self) -> Iterator[str]:
+        """Yield rows that don't show what is."""
+        board = parse(self._issue().body)  # type: ignore[union-attr]  # three scans have made one
+        if set(board.rows) != set(STACKS) or board.damaged:
+            yield f"rows of {sorted(board.rows)}, damaged {board.damaged}"
+        for stack, row in board.rows.items():
+            live = self.world.cluster.stacks[stack]
+            drift = stack == "c" and bool(live.drift)
+            state = "pending" if live.code != live.out else "drift" if drift else "in-sync"
+            if row.state not in {state, "queued"}:
+                yield f"{stack} is {state}, and its row says {row.state}"
+
+
+def _drawn(issue: Issue, stack: str) -> set[str]:
+    """Return the texts that our bot drew for a stack: those that were not there in the version before."""
+    found: set[str] = set()
+    before = None
+    for version in issue.versions:
+        row = parse(version.body or "").rows.get(stack)
+        text = row.with_tick(False).text() if row and row.deployable else None
+        if text is not None and version.editor is issue.author and text != before:
+            found.add(text)
+        before = text
+    return found
+
+
+def _unticked(body: str) -> list[str]:
+    """Return the lines of a body without what is ticked."""
+    return [line.replace("- [x] ", "- [ ] ", 1) for line in body.replace("\r\n", "\n").split("\n")]
+
+
+def _applied(number: int) -> Command:
+    def apply(*given: object) -> int:
+        settings, output, asked, place = given
+        return running.run_apply(settings, output, number, asked, place)  # type: ignore[arg-type]
+
+    return apply

@@ -1,0 +1,179 @@
+"""Checkouts that are older than what was scanned: runs that waited, that are run again, or that were overtaken."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+import pytest
+
+from sluiceway.dashboard import running
+from tests.dashboard.github.standin import Person
+from tests.dashboard.github.standin.state import Run
+from tests.dashboard.test_scan import previewed
+from tests.dashboard.test_story import applied
+from tests.dashboard.world import World
+
+LATER = "A later commit, which touches this stack, was scanned"
+
+
+@pytest.fixture(autouse=True)
+def scanned(world: World) -> None:
+    """Two stacks are behind their code, as the dashboard says."""
+    world.push("db", "web")
+    world.job("schedule")
+
+
+@contextmanager
+def at(world: World, run: Run) -> Iterator[None]:
+    """Let commands be of a run that began earlier."""
+    outer, world.run = world.run, run
+    try:
+        yield
+    finally:
+        world.run = outer
+        world.server.state.end_run(run)
+
+
+def began(world: World, event: str) -> Run:
+    return world.server.state.start_run(event)
+
+
+def test_a_scan_of_an_older_commit_leaves_what_later_ones_touch(world: World) -> None:
+    old = began(world, "schedule")
+    world.push("web")
+    world.job("push")
+    world.cluster.stacks["db"].out = world.cluster.stacks["db"].code
+    web, root = world.row("web"), world.board.root
+    world.cluster.adapter.asked.clear()
+    with at(world, old):
+        came = world.command(running.run_scan, "schedule")
+    assert (came.code, previewed(world)) == (0, {"db", "net"})
+    assert "2 of 3 stacks are scanned: a later commit" in came.log
+    assert (world.row("web"), world.states["db"]) == (web, "in-sync")
+    assert root is not None
+    assert world.board.root is not None
+    assert (world.board.root.scan_sha, world.board.root.scan_run) == (root.scan_sha, root.scan_run)
+
+
+def test_a_scan_of_an_older_commit_looks_at_nothing_where_a_later_one_touches_all(world: World) -> None:
+    old = began(world, "workflow_dispatch")
+    world.push("web", files=["sluiceway.yaml"])
+    world.job("push")
+    body = world.dashboard.body
+    with at(world, old):
+        came = world.command(running.run_scan, "workflow_dispatch")
+    assert (came.code, world.dashboard.body) == (0, body)
+    assert "was scanned already. Nothing is scanned." in came.log
+
+
+def test_a_scan_that_is_overtaken_by_one_of_a_later_commit_leaves_what_that_drew(world: World) -> None:
+    old = began(world, "schedule")
+
+    def overtake(_place: object) -> object:
+        previews["net"] = preview
+        world.push("web")
+        assert world.job("push").code == 0
+        return preview(_place)
+
+    previews = world.cluster.adapter.previews = dict(world.cluster.adapter.previews)
+    preview, previews["net"] = previews["net"], overtake
+    with at(world, old):
+        assert world.command(running.run_scan, "schedule").code == 0
+    assert world.row("web").hash == world.cluster.hash("web")
+    assert world.board.root is not None
+    assert world.board.root.scan_sha == world.tip
+
+
+def test_a_deploy_of_an_older_commit_says_nothing_of_the_later_one(world: World, ada: Person) -> None:
+    ada.tick(1, "**`web`**")
+    with at(world, began(world, "issues")):
+        came = world.command(running.run_resolve)
+        (go,) = came.result["matrix"]
+        own = world.run
+        world.push("web")
+        world.job("push")
+        assert world.states["web"] == "deploying"
+        world.run = own
+        assert world.command(applied(go["deployment"])).code == 0
+    assert (world.records("web"), [put.stack for put in world.cluster.puts]) == (["success"], ["web"])
+    assert (world.states["web"], LATER in world.row("web").text()) == ("preview-failed", True)
+    # The next push looks at it, whatever it touches.
+    world.push("db")
+    world.job("push")
+    assert (world.row("web").state, world.row("web").hash) == ("pending", world.cluster.hash("web"))
+
+
+def test_a_deploy_of_an_older_commit_that_later_ones_do_not_touch_is_in_sync(world: World, ada: Person) -> None:
+    ada.tick(1, "**`web`**")
+    with at(world, began(world, "issues")):
+        came = world.command(running.run_resolve)
+        own = world.run
+        world.push("net")
+        world.job("push")
+        world.run = own
+        assert world.command(applied(came.result["matrix"][0]["deployment"])).code == 0
+    assert world.states == {"db": "pending", "net": "pending", "web": "in-sync"}
+
+
+def test_a_row_is_not_drawn_from_a_record_of_an_older_commit(world: World, ada: Person) -> None:
+    ada.tick(1, "**`web`**")
+    with at(world, began(world, "issues")):
+        came = world.command(running.run_resolve)
+        own = world.run
+        world.push("web")
+        world.job("push")
+        world.run, body = own, world.dashboard.body
+        world.command(applied(came.result["matrix"][0]["deployment"]))
+        # The job died after it had told the record, and before it drew the row.
+        world.issue().write(world.server.state.bot, body, world.server.state.clock.advance(seconds=1))
+    with world.workflow("schedule"):
+        world.command(running.run_settle)
+    assert (world.states["web"], LATER in world.row("web").text()) == ("preview-failed", True)
+
+
+def test_a_tick_on_a_later_row_is_left_to_a_later_run(world: World, ada: Person) -> None:
+    old = began(world, "issues")
+    world.push("web")
+    world.job("push")
+    ada.tick(1, "**`web`**")
+    ada.tick(1, "**`db`**")
+    with at(world, old):
+        came = world.command(running.run_auto, "issues", world.edited())
+    assert (came.code, [put.stack for put in world.cluster.puts]) == (0, ["db"])
+    assert (world.row("web").ticked, world.records("web")) == (True, [])
+    assert "web stays ticked: its row is of a later commit than this run." in came.log
+    assert world.woken().code == 0
+    assert [put.stack for put in world.cluster.puts] == ["db", "web"]
+
+
+def test_a_commit_that_is_no_longer_on_the_branch_is_an_older_one(world: World) -> None:
+    base = world.tip
+    world.push("db")
+    off = began(world, "push")
+    world.server.state.force_push(base, ["web/all.yaml"])
+    world.job("push", {"forced": True})
+    body = world.dashboard.body
+    with at(world, off):
+        came = world.command(running.run_scan, "push")
+    assert (came.code, world.dashboard.body) == (0, body)
+
+
+def test_what_is_deployed_during_a_scan_is_looked_at_again(world: World, ada: Person) -> None:
+    """The row is the same before and after, so that only the record tells that what was previewed is past."""
+    world.cluster.stacks["web"].out = world.cluster.stacks["web"].code
+    world.job("schedule")
+    assert world.states["web"] == "in-sync"
+    world.cluster.stacks["web"].out = 0
+
+    def deploy() -> None:
+        outer = world.run
+        world.job("schedule")
+        ada.tick(1, "**`web`**")
+        assert world.woken().code == 0
+        world.run = outer
+
+    world.github = world.straight()
+    world.server.faults.before("issues/update", deploy)
+    with world.workflow("schedule"):
+        came = world.command(running.run_scan, "schedule")
+    assert (came.code, len(world.cluster.puts), world.states["web"]) == (0, 1, "in-sync")
+    assert "Others deployed or drew 1 stack meanwhile" in came.log

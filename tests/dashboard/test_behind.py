@@ -1,0 +1,51 @@
+from collections.abc import Callable
+
+import pytest
+
+from sluiceway.adapters.base import Workplace
+from sluiceway.model.changes import Change
+from sluiceway.model.results import Failure
+from tests.dashboard.github.standin import Person
+from tests.dashboard.world import Cluster, World
+from tests.fakes import CONFLICT
+
+
+@pytest.fixture
+def world(world: World) -> World:
+    """``net`` makes the namespace without which ``web`` and ``db`` can't be previewed. Only ``web`` says so."""
+    world.declare(web="dependsOn: [net]")
+    needing = _needing(world.cluster, "net")
+    world.cluster.adapter.previews = {**world.cluster.adapter.previews, "db": needing, "web": needing}
+    world.push("db", "net", "web")
+    world.job("schedule")
+    assert world.states == {"db": "preview-failed", "net": "pending", "web": "preview-failed"}
+    return world
+
+
+def _needing(cluster: Cluster, other: str) -> Callable[[Workplace], tuple[Change, ...] | Failure]:
+    def preview(place: Workplace) -> tuple[Change, ...] | Failure:
+        stack, needed = cluster.stacks[place.stack.id], cluster.stacks[other]
+        return stack.changes(stack.code) if needed.out == needed.code else CONFLICT
+
+    return preview
+
+
+def test_what_waited_for_a_deploy_is_previewed_when_it_is_out(world: World, ada: Person) -> None:
+    ada.tick(1, "**`net`**")
+    came = world.woken()
+    assert came.code == 0
+    assert world.states == {"db": "preview-failed", "net": "in-sync", "web": "pending"}
+    assert world.row("web").hash == world.cluster.hash("web")
+
+    ada.tick(1, "**`web`**")
+    assert world.woken().code == 0
+    assert world.states["web"] == "in-sync"
+
+
+def test_what_fails_all_the_same_is_no_news(world: World, ada: Person) -> None:
+    before = world.row("web")
+    world.cluster.after_deploy = lambda stack: setattr(world.cluster.stacks[stack], "out", 0)
+    ada.tick(1, "**`net`**")
+    came = world.woken()
+    assert (came.code, came.log.count("::error")) == (0, 0)
+    assert world.row("web") == before

@@ -1,0 +1,79 @@
+import pytest
+
+from tests.dashboard.github.standin import Person
+from tests.dashboard.world import World
+
+ROOT = '<!-- sluiceway:dashboard v="1"'
+
+
+@pytest.fixture(autouse=True)
+def pending(world: World) -> None:
+    world.github = world.straight()
+    world.push("web")
+    world.job("schedule")
+
+
+def rooted(world: World, version: str) -> str:
+    """Return the body with another version in its first line."""
+    body = world.dashboard.body
+    assert body.startswith(ROOT)
+    return body.replace(ROOT, f"<!-- sluiceway:dashboard{version}", 1)
+
+
+@pytest.mark.parametrize(
+    "version", ["", ' v=""', ' v="1 "', ' v="x"', ' v="0"', ' v="01"', ' v="-2"', ' v="²"', ' v="2"', ' v="10"']
+)
+def test_a_version_that_a_person_wrote_is_a_damaged_first_line(world: World, ada: Person, version: str) -> None:
+    ada.tick(1, "**`web`**")
+    ada.edit(1, rooted(world, version))
+    assert world.job("issues", world.edited()).code == 0
+    came = world.job("schedule")
+    assert (came.code, world.cluster.puts, len(world.server.state.issues)) == (0, [], 1)
+    assert world.dashboard.body.startswith(ROOT)
+    assert (world.row("web").ticked, "look at it again" in world.row("web").text()) == (False, True)
+    ada.tick(1, "**`web`**")
+    assert world.woken().code == 0
+    assert [put.stack for put in world.cluster.puts] == ["web"]
+
+
+@pytest.mark.parametrize("closed", [True, False])
+@pytest.mark.parametrize("version", ["2", "10"])
+@pytest.mark.parametrize("how", ["created", "written", "written, then edited"])
+def test_a_body_of_a_later_version_is_left_alone(
+    world: World, ada: Person, how: str, version: str, *, closed: bool
+) -> None:
+    body = rooted(world, f' v="{version}"')
+    state = world.server.state
+    if how == "created":
+        ada.close(1)
+        state.open_issue(state.bot, "Sluiceway", body, ["sluiceway"])
+    else:
+        world.issue().write(state.bot, body, state.clock.advance(seconds=1))
+    if how == "written, then edited":
+        body = f"{body}\nHello\n"
+        ada.edit(1, body)
+    issue = world.dashboard
+    if closed:
+        ada.close(issue.number)
+    came = world.job("schedule")
+    assert (came.code, world.issue(issue.number).body) == (1, body)
+    assert "written by a later version" in came.log
+
+
+def test_a_tick_on_the_row_of_another_project_deploys_nothing(world: World, ada: Person) -> None:
+    """Two directories of a repo may call their stacks alike, and both wake up when somebody ticks."""
+    world.extra["GITHUB_WORKSPACE"] = str(world.root.parent)
+    first, second = world.root, world.root.parent / "other"
+    assert world.job("schedule").code == 0
+    ada.tick(1, "**`web`**")
+    body, world.root = world.dashboard.body, second
+    second.mkdir()
+    world.declare()
+    for came in (world.woken(), world.job("schedule")):
+        assert (came.code, world.cluster.puts, world.dashboard.body) == (1, [], body)
+        assert f"shows {first.name}/sluiceway.yaml, not this project" in came.log
+
+    # Where that one is gone, the project was moved.
+    (first / "sluiceway.yaml").unlink()
+    assert world.woken().code == 0
+    assert [put.stack for put in world.cluster.puts] == ["web"]

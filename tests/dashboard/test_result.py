@@ -1,0 +1,94 @@
+import json
+from pathlib import Path
+
+from jsonschema import Draft202012Validator
+
+from sluiceway.dashboard import running
+from sluiceway.dashboard.result import result_schema
+from sluiceway.dashboard.running import Asked
+from tests.dashboard.github.standin import GitHubServer, Person
+from tests.dashboard.world import World
+
+SCHEMA = Path(__file__).parents[2] / "schema" / "result.schema.json"
+VALIDATOR = Draft202012Validator(result_schema())
+
+
+def test_the_committed_schema_is_the_generated_one() -> None:
+    text = json.dumps(result_schema(), indent=2, ensure_ascii=False) + "\n"
+    assert SCHEMA.read_text("utf-8") == text, "run: sluiceway schema result > schema/result.schema.json"
+    Draft202012Validator.check_schema(result_schema())
+
+
+def test_every_command_keeps_to_it(world: World, server: GitHubServer, ada: Person) -> None:
+    world.declare(db="dependsOn: [net]")
+    world.push("db", "net", "web")
+    VALIDATOR.validate(world.job("schedule").result)
+    server.person("tom", "read").tick(1, "**`web`**")
+    ada.tick(1, "**`net`**")
+    ada.tick(1, "**`db`**")
+    with world.workflow("issues"):
+        came = world.command(running.run_resolve)
+        VALIDATOR.validate(came.result)
+        assert [one["outcome"] for one in came.result["deployments"]] == ["queued", "waiting"]
+        assert [one["ticker"] for one in came.result["refused"]] == ["tom"]
+        assert json.loads(came.outputs["matrix"]) == {"include": came.result["matrix"]}
+        (go,) = came.result["matrix"]
+        came = world.command(
+            lambda settings, output, given, place: running.run_apply(settings, output, go["deployment"], given, place)
+        )
+        VALIDATOR.validate(came.result)
+        assert [one["outcome"] for one in came.result["deployments"]] == ["deployed"]
+        came = world.command(running.run_settle)
+        VALIDATOR.validate(came.result)
+        assert [one["stack"] for one in came.result["matrix"]] == ["db"]
+
+
+def test_nothing_to_deploy_gives_an_empty_matrix(world: World) -> None:
+    world.job("schedule")
+    with world.workflow("issues"):
+        assert world.command(running.run_resolve).outputs["matrix"] == ""
+
+
+def test_whatever_ends_a_command_is_in_its_result(world: World, tmp_path: Path) -> None:
+    """What is refused, what asks for nothing, and what can't be read: the file is never that of another step."""
+    nothing = world.job("release")
+    assert (nothing.result["outcome"], nothing.outputs["outcome"]) == ("ok", "ok")
+    for came, words in [
+        (world.job("pull_request_target"), "Sluiceway doesn't run on it"),
+        (world.job("schedule", GITHUB_RUN_ID=""), "GITHUB_RUN_ID is not set"),
+        (world.job("schedule", GITHUB_EVENT_PATH="/nowhere.json"), "can't be read"),
+        (world.command(running.run_scan, given=Asked(merge=["/nowhere.json"])), "can't be read"),
+        (world.command(running.run_scan, given=Asked(shard="7", rows=tmp_path / "rows.json")), "it takes I/N"),
+    ]:
+        VALIDATOR.validate(came.result)
+        assert came.code != 0
+        assert (came.outputs["outcome"], [words in one for one in came.result["problems"]]) == ("failed", [True])
+    world.declare("nonsense: 1\n")
+    for event in ("pull_request", "schedule"):
+        came = world.job(event)
+        assert (came.code, came.result["outcome"], len(came.result["problems"])) == (2, "failed", 1)
+
+
+def test_a_shard_has_a_result(world: World, tmp_path: Path) -> None:
+    came = world.command(running.run_scan, given=Asked(shard="1/1", rows=tmp_path / "rows.json"))
+    VALIDATOR.validate(came.result)
+    assert (came.result["command"], came.result["outcome"]) == ("scan", "ok")
+
+
+def test_a_deploy_that_moved_and_a_shard_that_lacks_are_said(world: World, ada: Person, tmp_path: Path) -> None:
+    world.push("web")
+    world.job("schedule")
+    ada.tick(1, "**`web`**")
+    world.cluster.stacks["web"].code += 1
+    moved = world.woken()
+    assert (moved.code, [one[:11] for one in moved.result["problems"]]) == (1, ["web: Moved:"])
+    assert "::error::web: Moved:" in moved.log
+    with world.workflow("schedule"):
+        world.command(running.run_scan, given=Asked(shard="1/2", rows=tmp_path / "rows.json"))
+        came = world.command(running.run_scan, given=Asked(merge=[str(tmp_path / "rows.json")]))
+    assert (came.code, "No shard of the scan gave a row for this stack" in came.log) == (1, True)
+
+
+def test_a_result_that_can_not_be_written_is_said_and_red(world: World) -> None:
+    came = world.job("schedule", GITHUB_OUTPUT="/nowhere/output")
+    assert (came.code, "the outputs of this step can't be written" in came.log) == (1, True)

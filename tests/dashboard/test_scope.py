@@ -1,0 +1,55 @@
+"""What a push touches beside the directories of the stacks."""
+
+import pytest
+
+from tests.dashboard.world import World
+
+
+def previewed(world: World, *files: str) -> set[str]:
+    """Push files, scan, and return which stacks were previewed."""
+    world.push(files=files)
+    world.cluster.adapter.asked.clear()
+    assert world.job("push").code == 0
+    return {one.removeprefix("preview ") for one in world.cluster.adapter.asked if one.startswith("preview ")}
+
+
+def test_what_a_link_leads_to_is_the_stacks_too(world: World) -> None:
+    (world.root / "db" / "parts").mkdir()
+    (world.root / "db" / "shared.yaml").write_text("a: 1\n")
+    (world.root / "web" / "shared.yaml").symlink_to("../db/shared.yaml")
+    (world.root / "web" / "deep").mkdir()
+    (world.root / "web" / "deep" / "parts").symlink_to("../../db/parts")
+    (world.root / "net" / "out.yaml").symlink_to("/etc/hostname")
+    (world.root / "net" / "own.yaml").symlink_to("out.yaml")
+    world.job("schedule")
+    assert previewed(world, "db/shared.yaml") == {"db", "web"}
+    assert previewed(world, "db/parts/a.yaml") == {"db", "web"}
+    assert previewed(world, "db/other.yaml") == {"db"}
+
+
+def test_what_lies_outside_of_the_project_belongs_to_who_reads_it(world: World) -> None:
+    """In a repo that holds more than the project, most pushes are of other things."""
+    world.extra["GITHUB_WORKSPACE"] = str(world.root.parent)
+    here = world.root.name
+    world.declare(net="inputs: ['**/*.py']")
+    (world.root / "web" / "link.yaml").symlink_to(world.root.parent / "common" / "all.yaml")
+    world.job("schedule")
+    assert previewed(world, "services/api/main.py", "sluiceway.yaml") == set()
+    assert previewed(world, "services/api/main.py", f"{here}/db/all.yaml") == {"db"}
+    assert previewed(world, f"{here}/other.yaml") == {"db", "net", "web"}
+    assert previewed(world, "common/all.yaml", "common/other.yaml") == {"web"}
+
+
+def test_a_stack_that_is_a_file_has_that_file_also_when_it_is_gone_or_a_link(
+    world: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(world.cluster.adapter, "check_path", lambda *_: [], raising=False)
+    paths = {"db": "db/all.yaml", "net": "db/gone.yaml", "web": "web/link.yaml"}
+    (world.root / "db" / "all.yaml").touch()
+    (world.root / "web" / "link.yaml").symlink_to("../db/all.yaml")
+    entries = "".join(f"  - {{id: {name}, path: {path}, tool: fake}}\n" for name, path in paths.items())
+    (world.root / "sluiceway.yaml").write_text(f"stacks:\n{entries}")
+    world.job("schedule")
+    assert previewed(world, "db/all.yaml") == {"db", "web"}
+    assert previewed(world, "db/gone.yaml") == {"net"}
+    assert previewed(world, "web/link.yaml") == {"web"}

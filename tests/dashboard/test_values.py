@@ -1,0 +1,154 @@
+"""A tick covers values, and a stack in sync that has something to put in order can be ticked."""
+
+import json
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+import pytest
+
+from sluiceway.adapters.base import Preview, Workplace
+from sluiceway.adapters.kubernetes.sealing import Stated, seal
+from sluiceway.dashboard import running
+from sluiceway.dashboard.running import Asked
+from sluiceway.model.changes import Diff
+from tests.dashboard.github.standin import Person
+from tests.dashboard.world import World
+from tests.fakes import CANARY, UPDATE
+
+BOX = "**`web`**"
+UNHELD, KEPT = "not all is held yet", "something is kept"
+
+
+@dataclass
+class Web:
+    """A stack whose row reads the same whatever its value is. Without a ``key`` at all it is an earlier version's."""
+
+    value: str | None = f"{CANARY}-two"
+    key: str | None = "the-key-of-the-namespace"
+    upkeep: bool = False
+
+    def __call__(self, place: Workplace) -> Preview:
+        stated = [Stated(UPDATE.address, self.value)]
+        return Preview(
+            Diff("web", (UPDATE,) if self.value else ()),
+            notes=(KEPT, UNHELD) if self.upkeep else (KEPT,),
+            upkeep=self.upkeep,
+            seals=None if self.key is None else seal(place.seal_key or self.key, stated),
+        )
+
+    def deployed(self, stack: str) -> None:
+        if stack == "web":
+            self.value, self.upkeep = None, False
+
+
+@pytest.fixture
+def web(world: World) -> Web:
+    made, adapter = Web(), world.cluster.adapter
+    world.cluster.adapter = replace(adapter, previews={**adapter.previews, "web": made})
+    world.cluster.after_deploy = made.deployed
+    return made
+
+
+def ticked(world: World, ada: Person) -> None:
+    assert world.job("schedule").code == 0
+    ada.tick(1, BOX)
+
+
+@pytest.mark.parametrize(
+    ("then", "now", "words"),
+    [
+        (Web(), Web("three"), "A value that the row does not show may have changed"),
+        (Web(key=None), Web(), "from before ticks covered values"),
+        (Web(), Web(key=""), "read the key that covers values"),
+    ],
+)
+def test_a_tick_moves_once_and_says_why(  # noqa: PLR0913, PLR0917 - three fixtures, and a case
+    world: World, ada: Person, web: Web, then: Web, now: Web, words: str
+) -> None:
+    web.key = then.key
+    ticked(world, ada)
+    web.value, web.key = now.value, now.key
+    assert (world.woken().code, world.cluster.puts, world.row("web").ticked) == (1, [], False)
+    assert words in world.row("web").text()
+    assert words in world.issue().comments[-1].body
+    assert words in world.server.state.deployments[0].statuses[-1].description
+    ada.tick(1, BOX)
+    assert (world.woken().code, world.records("web")) == (0, ["error", "success"])
+    assert "cover" not in world.row("web").text()
+
+
+@pytest.mark.parametrize(("key", "words"), [(Web.key, "a value that it does not show"), (None, "before ticks covered")])
+def test_a_scan_carries_no_tick_over_to_other_values(
+    world: World, ada: Person, web: Web, key: str | None, words: str
+) -> None:
+    web.key = key
+    ticked(world, ada)
+    web.value, web.key = "three", Web.key
+    world.push("web")
+    assert (world.job("push").code, world.row("web").ticked, world.records("web")) == (0, False, [])
+    assert words in world.row("web").text()
+
+
+def test_of_the_values_nothing_is_left_anywhere_but_a_hash_that_takes_the_key(
+    world: World, ada: Person, web: Web, tmp_path: Path
+) -> None:
+    world.job("schedule")
+    other, key = world.row("web").hash, "0f" * 16
+    world.extra = {"SLUICEWAY_SEAL_KEY": key, "GITHUB_STEP_SUMMARY": str(tmp_path / "summary")}
+    seals = seal(key, [Stated(UPDATE.address, web.value)])
+    shard = world.command(running.run_scan, given=Asked(shard="1/1", rows=tmp_path / "rows"))
+    ticked(world, ada)
+    body = world.dashboard.body
+    assert world.row("web").hash != other
+    came = world.woken()
+    assert world.records("web") == ["success"]
+    files = [(tmp_path / name).read_text() for name in ("rows", "summary")]
+    left = repr((shard, came, body, files, world.server.state.deployments))
+    for hidden in (CANARY, key, seals.over([UPDATE]), *(seals.digests or {}).values()):
+        assert hidden[:12] not in left
+
+
+def test_a_redacted_row_still_says_that_its_tick_covers_no_values(world: World, web: Web) -> None:
+    web.key = ""
+    world.declare("dashboard: {redact: true}\n")
+    world.job("schedule")
+    assert "A tick does not cover values." in world.row("web").text()
+
+
+@pytest.mark.parametrize("section", ["true", "false"])
+def test_a_tick_puts_a_stack_in_order_each_time(world: World, ada: Person, web: Web, section: str) -> None:
+    world.declare(f"dashboard: {{inSyncSection: {section}}}\n")
+    for count in (1, 2):
+        web.value, web.upkeep = None, True
+        ticked(world, ada)
+        assert UNHELD in world.dashboard.body.partition("<details>")[0]
+        assert (world.woken().code, len(world.cluster.puts)) == (0, count)
+        assert (world.row("web").state, world.row("web").ticked) == ("in-sync", None)
+        body = world.dashboard.body
+        assert UNHELD not in body
+        assert (KEPT in body) == ("3 stacks in sync, 1 with notes" in body) == (section == "true")
+
+
+def test_such_a_tick_deploys_no_change(world: World, ada: Person, web: Web) -> None:
+    web.value, web.upkeep = None, True
+    ticked(world, ada)
+    web.value = "three"
+    assert (world.woken().code, world.cluster.puts, world.row("web").state) == (1, [], "pending")
+
+
+def test_nobody_waits_for_what_is_only_to_be_put_in_order(world: World, ada: Person, web: Web) -> None:
+    web.value, web.upkeep, world.cluster.stacks["db"].code = None, True, 1
+    world.declare(db="dependsOn: [web]")
+    assert world.job("schedule").outputs["pending"] == "1"
+    ada.tick(1, "**`db`**")
+    assert (world.woken().code, world.records("db"), world.row("web").ticked) == (0, ["success"], False)
+
+
+def test_shards_pass_the_box_on_and_earlier_ones_are_read(world: World, web: Web, tmp_path: Path) -> None:
+    web.value, web.upkeep, file = None, True, tmp_path / "rows"
+    world.command(running.run_scan, given=Asked(shard="1/1", rows=file))
+    part = json.loads(file.read_text())
+    del part["rows"][0]["upkeep"]
+    file.write_text(json.dumps(part))
+    assert world.command(running.run_scan, given=Asked(merge=(str(file),))).code == 0
+    assert [stack for stack, row in world.board.rows.items() if row.deployable] == ["web"]
