@@ -6,7 +6,7 @@ import sys
 
 
 def main() -> int:
-    """Do what the command line says, and return the exit code (``spec/core.md``, Commands of the runtime)."""
+    """Do what the command line says, and return the exit code."""
     arguments = sys.argv[1:]
     if arguments == ["--version"]:
         # The answer must not wait for anything to be imported: scripts ask for it.

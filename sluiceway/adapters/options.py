@@ -1,7 +1,6 @@
 """What the options of every tool are made of: strict models whose keys an editor completes and checks.
 
 One declaration gives three things: the check of ``sluiceway.yaml``, the words of a problem, and the JSON Schema.
-Source: ``spec/core.md``, ``sluiceway.yaml``.
 """
 
 import re
@@ -171,7 +170,7 @@ Namespace = Annotated[
         "a DNS label: at most 63 lower-case letters, digits and `-`, a letter or digit first and last",
     ),
 ]
-"""A Kubernetes namespace, one rule for every tool (record 0060)."""
+"""A Kubernetes namespace, one rule for every tool."""
 
 
 def found(value: Any) -> str:

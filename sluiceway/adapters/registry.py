@@ -1,7 +1,4 @@
-"""Finding the adapter of a tool, without loading any other.
-
-Source: ``design.md`` ("An adapter is found through an entry point, so a tool can be added by another package").
-"""
+"""Finding the adapter of a tool, without loading any other."""
 
 from importlib import import_module
 from typing import TYPE_CHECKING, cast

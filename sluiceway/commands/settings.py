@@ -34,7 +34,7 @@ class Act(StrEnum):
 
 
 class Exit(IntEnum):
-    """The exit codes (``spec/core.md``, Commands of the runtime)."""
+    """The exit codes."""
 
     DONE = 0
     FAILED = 1

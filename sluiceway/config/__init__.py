@@ -1,7 +1,4 @@
-"""``sluiceway.yaml``: what a person declares, checked as a whole before anything runs.
-
-Source: ``spec/core.md``, ``sluiceway.yaml``. All problems of a file are told at once, in its order, each with its line.
-"""
+"""``sluiceway.yaml``: what a person declares, checked as a whole before anything runs."""
 
 from pathlib import Path
 from typing import Any

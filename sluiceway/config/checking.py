@@ -1,6 +1,6 @@
 """Checking ``sluiceway.yaml`` step by step, as far as it can be read, for everything that is wrong with it.
 
-A problem in one place hides none in another: what is right is read on. Source: ``spec/core.md``, ``sluiceway.yaml``.
+A problem in one place hides none in another: what is right is read on.
 """
 
 from collections.abc import Callable

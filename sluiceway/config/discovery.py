@@ -1,4 +1,4 @@
-"""From entries to stacks, by files alone: no tool, no cluster (``spec/core.md``, Stack ids and discovery)."""
+"""From entries to stacks, by files alone: no tool, no cluster."""
 
 import re
 from dataclasses import dataclass

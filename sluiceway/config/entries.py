@@ -1,6 +1,6 @@
 """What the entries of ``stacks`` must be to each other: unique, and in an order that can be deployed.
 
-Works on drafts, so that these problems are told beside those of single keys (``spec/core.md``, ``sluiceway.yaml``).
+Works on drafts, so that these problems are told beside those of single keys.
 """
 
 from collections.abc import Callable, Iterator

@@ -1,4 +1,4 @@
-"""Finding ``sluiceway.yaml`` and reading its text, whatever lies there (``spec/core.md``, ``sluiceway.yaml``)."""
+"""Finding ``sluiceway.yaml`` and reading its text, whatever lies there."""
 
 import codecs
 import re

@@ -1,7 +1,4 @@
-"""The keys of ``sluiceway.yaml``: what a person can write, and the words an editor shows beside it.
-
-Source: ``spec/core.md``, ``sluiceway.yaml``; ``spec/dashboard.md``.
-"""
+"""The keys of ``sluiceway.yaml``: what a person can write, and the words an editor shows beside it."""
 
 from typing import Annotated, Any, Literal
 

@@ -1,4 +1,4 @@
-"""Reading ``sluiceway.yaml``, with everything that is wrong with it (``spec/core.md``, ``sluiceway.yaml``).
+"""Reading ``sluiceway.yaml``, with everything that is wrong with it.
 
 A right file is read by its shape alone, which is quick. Any other is checked by the models, which have the words.
 """

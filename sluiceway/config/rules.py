@@ -50,7 +50,7 @@ def glob(value: str) -> str:
 
 
 def shown_value(value: str) -> str:
-    """Return a glob over property paths; it must name something (``spec/core.md``, Values and secrets)."""
+    """Return a glob over property paths; it must name something."""
     if _CONTROL.search(value):
         raise ValueError("holds a control character or a line break: take it out")
     if "**" in value:

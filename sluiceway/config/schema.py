@@ -1,4 +1,4 @@
-"""The JSON Schema of ``sluiceway.yaml``, from the models that check it (``spec/core.md``, ``sluiceway.yaml``)."""
+"""The JSON Schema of ``sluiceway.yaml``, from the models that check it."""
 
 import json
 from typing import TYPE_CHECKING, Any

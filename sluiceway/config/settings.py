@@ -43,7 +43,7 @@ class Scan:
 
 @dataclass(frozen=True, slots=True)
 class Dashboard:
-    """Settings of the dashboard issue (``spec/dashboard.md``)."""
+    """Settings of the dashboard issue."""
 
     title: str = "Sluiceway"
     label: str = "sluiceway"
@@ -80,7 +80,7 @@ class Config:
 
 
 def stack_id(path: str, name: str | None, given: str | None = None) -> str:
-    """Return a stack's id: the one that was given, else ``path`` or ``path:name`` (record 0006)."""
+    """Return a stack's id: the one that was given, else ``path`` or ``path:name``."""
     return given or (f"{path}:{name}" if name else path)
 
 

@@ -1,1 +1,1 @@
-"""The commands around the dashboard issue: scan, resolve, apply, settle, init, auto (``spec/dashboard.md``)."""
+"""The commands around the dashboard issue: scan, resolve, apply, settle, init, auto."""

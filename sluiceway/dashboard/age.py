@@ -1,4 +1,4 @@
-"""How old a checkout is: an older one can't speak of what a later commit touches that was scanned (record 0113)."""
+"""How old a checkout is: an older one can't speak of what a later commit touches that was scanned (decision 0113)."""
 
 from dataclasses import dataclass
 

@@ -1,4 +1,4 @@
-"""``sluiceway apply``: one deployment record, deployed exactly as it was approved (``spec/dashboard.md``, Records)."""
+"""``sluiceway apply``: one deployment record, deployed exactly as it was approved."""
 
 from dataclasses import dataclass, replace
 from datetime import datetime

@@ -1,4 +1,4 @@
-"""Stacks behind one that was just deployed: what kept them from being previewed may be there now (record 0110)."""
+"""Stacks behind one that was just deployed: what kept them from being previewed may be there now (decision 0110)."""
 
 from collections.abc import Sequence
 

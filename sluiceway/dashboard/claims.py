@@ -1,4 +1,4 @@
-"""Which stacks files belong to: a stack's path, its inputs, and what its adapter reads elsewhere (record 0109)."""
+"""Which stacks files belong to: a stack's path, its inputs, and what its adapter reads elsewhere (decision 0109)."""
 
 import os
 from collections.abc import Iterable, Iterator

@@ -31,7 +31,7 @@ def find(desk: Desk) -> Found:
 
     One whose label was renamed or taken off is found by its author and marker, one whose first line was damaged by its
     history. Raises :class:`Halt` where GitHub gives no answer, where a later version of Sluiceway wrote it, or where it
-    is another project's. A first line that names any other version is a damaged one (record 0112).
+    is another project's. A first line that names any other version is a damaged one (decision 0112).
     """
     label = desk.config.dashboard.label
     labelled = sure(desk.github.issues(creator=desk.bot.login, label=label, open=True))

@@ -1,4 +1,4 @@
-"""What becomes of each tick, in the order of ``spec/dashboard.md``, Who may deploy."""
+"""What becomes of each tick."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass

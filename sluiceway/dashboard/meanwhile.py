@@ -1,4 +1,4 @@
-"""Deploys that ended while a scan was at work: what it saw of their stacks may be past (record 0113)."""
+"""Deploys that ended while a scan was at work: what it saw of their stacks may be past (decision 0113)."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass

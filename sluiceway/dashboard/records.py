@@ -1,4 +1,4 @@
-"""Deployment records: the lock and the history of a stack's deploys (``spec/dashboard.md``, Records; record 0107)."""
+"""Deployment records: the lock and the history of a stack's deploys (decision 0107)."""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field

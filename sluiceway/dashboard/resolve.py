@@ -1,4 +1,4 @@
-"""``sluiceway resolve``: from ticks to deployment records (``spec/dashboard.md``, Who may deploy)."""
+"""``sluiceway resolve``: from ticks to deployment records."""
 
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, field, replace

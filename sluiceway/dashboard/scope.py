@@ -26,10 +26,10 @@ class Scope:
 
 
 def scope(desk: Desk, board: Board) -> Scope:
-    """Return what a scan has to preview. Only a push narrows it, by all commits since the last scan (record 0109).
+    """Return what a scan has to preview. Only a push narrows it, by all commits since the last scan (decision 0109).
 
     GitHub may leave out a run that waited: comparing with the last commit that was scanned loses none of its pushes.
-    Of a checkout that is older than the last scan, what later commits touch is left out (record 0113).
+    Of a checkout that is older than the last scan, what later commits touch is left out (decision 0113).
     """
     own = age(desk, board, desk.facts.sha)
     if own.older and board.root is not None:

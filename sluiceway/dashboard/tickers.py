@@ -1,4 +1,4 @@
-"""Who may deploy: a person with write access, asked live, whom the stack's ``tickers`` let (``spec/dashboard.md``)."""
+"""Who may deploy: a person with write access, asked live, whom the stack's ``tickers`` let."""
 
 from dataclasses import dataclass, field
 

@@ -1,4 +1,4 @@
-"""Writing the issue without a lock (``spec/dashboard.md``): read late, write, read back, take in what came between."""
+"""Writing the issue without a lock: read late, write, read back, take in what came between."""
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -62,7 +62,7 @@ class _Draft:
 def write(desk: Desk, number: int, change: Change, *, anew: bool = False) -> Written:
     """Write what ``change`` makes of the issue's body, and nothing else.
 
-    A body whose root marker is damaged is left as it is, unless it is written ``anew``, as a scan does (record 0112):
+    A body whose root marker is damaged is left as it is, unless it is written ``anew``, as a scan does (decision 0112):
     else the ticks of a damaged body would come to stand in a sound one. A tick that somebody set in between is carried
     over; where its row now shows something else, the row says so, or a comment where the row has no box any more.
     Raises :class:`Halt` where GitHub gives no answer, where the body would be too large, and after three tries.
@@ -200,7 +200,7 @@ def post(desk: Desk, number: int, text: str, plain: str) -> None:
 
 
 def signed(desk: Desk, note: str) -> str:
-    """Return a note for a row that names this run: by that, two clearings of one box differ (record 0108)."""
+    """Return a note for a row that names this run: by that, two clearings of one box differ (decision 0108)."""
     return f"{note} (run {desk.facts.run})" if desk.facts.run else note
 
 

@@ -1,4 +1,4 @@
-"""The job log: what a tool wrote, with known values taken out and no way to command the job (``spec/core.md``).
+"""The job log: what a tool wrote, with known values taken out and no way to command the job.
 
 What a runner relays goes through ``Concealed.clean`` and then to ``JobLog.tool_line``.
 """

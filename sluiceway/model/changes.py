@@ -64,10 +64,10 @@ class Holder:
 
 @dataclass(frozen=True, slots=True)
 class Change:
-    """What a deploy would do to one object (``spec/core.md``, Changes).
+    """What a deploy would do to one object.
 
     ``address`` is opaque and unique within a diff. ``changed_keys`` are property paths in the
-    common notation (record 0046). ``edits`` say the same for people; in drift, what was done outside the code.
+    common notation. ``edits`` say the same for people; in drift, what was done outside the code.
     ``holders`` hold fields that change; with tracking ``import`` the object is taken over from them.
     ``unchecked``: the cluster could not dry-run the object yet.
     ``only_stored``: a hook that this deploy does not run. A note says so too; it is neither hashed nor in the JSON.

@@ -1,4 +1,4 @@
-"""The diff hash: what a person approves (``spec/core.md``, The diff hash)."""
+"""The diff hash: what a person approves."""
 
 import hashlib
 import json

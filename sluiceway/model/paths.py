@@ -1,4 +1,4 @@
-"""Property paths in the one notation that every adapter writes (record 0046, ``spec/core.md``)."""
+"""Property paths in the one notation that every adapter writes."""
 
 import re
 from collections.abc import Container, Iterator, Sequence

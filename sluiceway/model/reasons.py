@@ -1,4 +1,4 @@
-"""Why something failed: a fixed list of reasons in our own words (``spec/core.md``, The tool's words)."""
+"""Why something failed: a fixed list of reasons in our own words."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field

@@ -1,4 +1,4 @@
-"""What adapters return. Results are values, never exceptions (``design.md``)."""
+"""What adapters return. Results are values, never exceptions."""
 
 from dataclasses import dataclass
 

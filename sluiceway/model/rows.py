@@ -13,7 +13,7 @@ Outcome = Literal["deployed", "in-sync", "moved", "refused", "failed"]
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """One stack as it is reported (``spec/core.md``, JSON on stdout).
+    """One stack as it is reported.
 
     ``hash`` is set only with a fresh diff; ``reason`` only with a failure. ``drift`` and ``drift_checked`` are None
     where drift was not asked for. ``seconds`` is wall time. ``done`` holds ``applied <address>`` and

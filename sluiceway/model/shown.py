@@ -1,4 +1,4 @@
-"""What may be shown of a value: only what ``dashboard.showValues`` names, and only one-line scalars (record 0052)."""
+"""What may be shown of a value: only what ``dashboard.showValues`` names, and only one-line scalars."""
 
 import re
 from collections.abc import Iterable

@@ -1,4 +1,4 @@
-"""The comparison of two trees: every leaf path that differs (record 0060; ``spec/core.md``, Property paths).
+"""The comparison of two trees: every leaf path that differs.
 
 A tree is made of ``dict`` (text keys), ``list`` and scalars: ``str``, ``int``, ``bool``, ``None``, ``float`` and
 :class:`Float`. Two scalars are the same only when their types are the same too: ``1``, ``True`` and ``"1"`` differ.

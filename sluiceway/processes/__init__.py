@@ -1,4 +1,4 @@
-"""Running tools: the ``Runner`` protocol, and the real one (``spec/core.md``, Running a tool).
+"""Running tools: the ``Runner`` protocol, and the real one.
 
 ``Command``, ``Outcome``, ``Running`` and ``Runner`` are all that an adapter knows; a recording answers the same
 protocol. ``ProcessRunner`` starts real processes, ``tool_environment`` gives them their environment, and

@@ -13,7 +13,7 @@ Sieve = Callable[[str], Sequence[Gap] | None]
 """Gets the lines of one command's stderr in their order, and tells what of each is left out; None for all of it."""
 
 STDOUT_LIMIT_MIB = 128
-"""At most this much of a tool's stdout is kept; more is a failure (``spec/core.md``, Running a tool)."""
+"""At most this much of a tool's stdout is kept; more is a failure."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,4 +1,4 @@
-"""Private directories: where values are on disk while a run needs them (``spec/core.md``, Values and secrets).
+"""Private directories: where values are on disk while a run needs them.
 
 Each is ``$TMPDIR/sluiceway-<uid>/<random>``, mode 0700, with a file in it that stays locked while its process lives.
 It is removed on every way out. What a SIGKILL leaves behind has a free lock, and the next :func:`sweep` removes it.

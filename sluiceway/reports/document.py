@@ -1,4 +1,4 @@
-"""The JSON documents on stdout, version 1 (``spec/core.md``, JSON on stdout).
+"""The JSON documents on stdout, version 1.
 
 Others build on them: a change here is a change of ``schema/output.schema.json``, which is generated from these types.
 An optional that is absent is left out, never null.

@@ -1,4 +1,4 @@
-"""Deploys: a fresh preview, and only if it is what was approved, its plan put out (``spec/core.md``, Commands)."""
+"""Deploys: a fresh preview, and only if it is what was approved, its plan put out."""
 
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack

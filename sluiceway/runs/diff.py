@@ -1,4 +1,4 @@
-"""The tool's own diff, for a person (record 0048; ``spec/core.md``, The tool's words)."""
+"""The tool's own diff, for a person."""
 
 from sluiceway.model.results import Failure, ToolDiff
 from sluiceway.model.stacks import Stack

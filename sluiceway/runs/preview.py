@@ -1,4 +1,4 @@
-"""Previews: one stack's row, and the rows of many, side by side (``spec/core.md``, Running a tool)."""
+"""Previews: one stack's row, and the rows of many, side by side."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import nullcontext

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 
 class Readiness:
-    """What a job found out about its tools, each asked once (``spec/core.md``, Running a tool).
+    """What a job found out about its tools, each asked once.
 
     A tool that can't serve fails exactly the stacks of that tool. Nothing else of the job runs while a tool is asked
     or stacks are prepared, so that no preview meets a half-built chart.

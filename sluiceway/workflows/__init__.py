@@ -1,6 +1,6 @@
 """The workflows of a repo that run Sluiceway, checked by files alone: no token, no tool, no GitHub.
 
-Source: ``spec/dashboard.md``, Commands; what of it is a problem and what is advice: decision 0115. Only what can't work
+Decision 0115 says what is a problem and what is advice. Only what can't work
 on GitHub is a problem: nobody's unusual workflow, if it is right, may be refused.
 """
 

@@ -74,7 +74,7 @@ def test_every_hand_is_told_and_taken_back(repo: Repo) -> None:
         },
         f"Secret/{space}/s": {("kubectl-patch", "Update", "", "data")},
     }
-    # What a manifest states as stringData is always its own: a change, and nobody's drift (spec/kubectl.md).
+    # What a manifest states as stringData is always its own: a change, and nobody's drift.
     ours = {f"ConfigMap/{space}/ours": ["data.k"], f"Secret/{space}/t": ["data"]}
     assert seen.changes == {**seen.drift, **ours, f"ConfigMap/{space}/gone": "create"}
     plain = repo.preview()

@@ -41,7 +41,7 @@ def test_a_preview_that_is_ended_leaves_nothing(repo: Repo) -> None:
     sessions = notes_sessions(repo)
 
     with repo.start("preview", "--format=json") as process:
-        # kubectl keeps whole objects in these, and leaves them behind when a signal ends it (spec/kubectl.md).
+        # kubectl keeps whole objects in these, and leaves them behind when a signal ends it.
         until(lambda: any(path.name.startswith("LIVE-") for path in repo.left()))
         process.send_signal(signal.SIGTERM)
         answer = repo.ended(process)

@@ -112,7 +112,7 @@ def test_who_may_not_is_told_what(repo: Repo) -> None:
 
     why = reason(repo)
 
-    # A server-side apply that creates needs the right to create (spec/kubectl.md, rights).
+    # A server-side apply that creates needs the right to create.
     assert why["detail"] == "denied"
     assert (why["names"]["resource"], why["names"]["verb"]) == ("secrets", "create")
     repo.environment["KUBECONFIG"] = "/nonexistent/kubeconfig"

@@ -1,4 +1,4 @@
-"""Helm: a release made from a chart is a stack (record 0069)."""
+"""Helm: a release made from a chart is a stack."""
 
 from sluiceway.adapters.helm.adapter import HelmAdapter
 

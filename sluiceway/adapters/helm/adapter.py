@@ -1,4 +1,4 @@
-"""The adapter for Helm releases (record 0069; ``spec/helm.md``)."""
+"""The adapter for Helm releases."""
 
 from collections.abc import Sequence
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""The command lines of helm, exactly (``spec/helm.md``; record 0069)."""
+"""The command lines of helm, exactly."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
@@ -10,7 +10,7 @@ from sluiceway.adapters.kubernetes.secrets import QUOTES
 from sluiceway.processes import Command
 
 PLUGIN_VARIABLES = ("HELM_DIFF_*", "HELM_DEBUG")
-"""A person's own settings: some turn the plugin's diff into another one, one adds words to it (``spec/helm.md``)."""
+"""A person's own settings: some turn the plugin's diff into another one, one adds words to it."""
 
 NOT_INSTALLED = "Error: release: not found"
 """What helm answers about a release that is not there."""
@@ -125,11 +125,11 @@ class Commands:
         return self._diff("--output=structured")
 
     def three_way(self, output: str = "structured") -> Command:
-        """Ask what a deploy would change of the live objects: the code's changes and the drift (record 0069)."""
+        """Ask what a deploy would change of the live objects: the code's changes and the drift."""
         return self._diff("--three-way-merge", "--no-hooks", f"--output={output}")
 
     def diff_for_a_person(self, told: Capabilities | None = None) -> Command:
-        """Show the same diff as text, with the person's own settings of the plugin (record 0048)."""
+        """Show the same diff as text, with the person's own settings of the plugin."""
         anew = ("--normalize-manifests",) if self.target.left else ()  # our post-renderer writes in another form
         argv = self._diff_argv("--output=diff", *anew, *(("--disable-validation", *told.flags()) if told else ()))
         return replace(self._run(argv, without=("HELM_DEBUG",)), shown=True)
@@ -221,15 +221,15 @@ class Commands:
         return _newer(replace(command, answers=frozenset({NOT_INSTALLED})))
 
     def metadata(self) -> Command:
-        """Read the release's metadata, which says how helm applies it; it holds no value (record 0069)."""
+        """Read the release's metadata, which says how helm applies it; it holds no value."""
         return self._command("get", "metadata", self.target.release, self.target.namespace_flag(), "--output=json")
 
     def version(self) -> Command:
-        """Ask for helm's version right before a deploy, which decides its flags (record 0069)."""
+        """Ask for helm's version right before a deploy, which decides its flags."""
         return self._command("version", "--template={{.Version}}")
 
     def upgrade(self, *flags: str) -> Command:
-        """Deploy the release, with the flags that this helm and this deploy want (record 0069)."""
+        """Deploy the release, with the flags that this helm and this deploy want."""
         chart = self.target.chart_flags()
         arguments = ("upgrade", *chart, "--install", "--reset-values", *flags, "--hide-notes", *self._values())
         skip = "--skip-crds"  # they are made before, as far as they are on the row

@@ -1,7 +1,7 @@
 """Our own reading of an upgrade: what the chart renders against what helm stored for the release.
 
 It shares nothing with the diff plugin's reading but helm itself, so that what one loses the other one shows
-(``spec/helm.md``, Never silently in sync; decision 0087).
+(decision 0087).
 """
 
 from collections.abc import Iterable, Iterator

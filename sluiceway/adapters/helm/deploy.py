@@ -1,4 +1,4 @@
-"""The deploy: see that all is as it was previewed, choose the flags, then upgrade (record 0069, The deploy)."""
+"""The deploy: see that all is as it was previewed, choose the flags, then upgrade."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""The oldest versions that are served (``spec/helm.md``; records 0058 and 0069)."""
+"""The oldest versions that are served."""
 
 from sluiceway.adapters.kubernetes.versions import dotted
 

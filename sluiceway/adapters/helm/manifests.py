@@ -1,4 +1,4 @@
-"""What a chart renders and what a release holds: texts of many documents, read into objects (``spec/helm.md``)."""
+"""What a chart renders and what a release holds: texts of many documents, read into objects."""
 
 import re
 from collections.abc import Collection, Iterable, Iterator

@@ -1,4 +1,4 @@
-"""The options of a stack with ``tool: helm`` (record 0069; ``spec/core.md``)."""
+"""The options of a stack with ``tool: helm``."""
 
 from typing import Annotated, ClassVar
 

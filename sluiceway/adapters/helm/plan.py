@@ -1,4 +1,4 @@
-"""The saved plan: what the render held, in memory, and what the row said (record 0069, The deploy)."""
+"""The saved plan: what the render held, in memory, and what the row said."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field

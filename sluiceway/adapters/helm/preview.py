@@ -1,4 +1,4 @@
-"""The preview of a Helm stack: what a deploy would change (record 0069; ``spec/helm.md``)."""
+"""The preview of a Helm stack: what a deploy would change."""
 
 import hashlib
 from collections.abc import Iterable, Iterator, Sequence

@@ -1,4 +1,4 @@
-"""The rules for the texts of a Helm stack's options, as helm v3.18.0 and v4.3.0 read them (``spec/core.md``).
+"""The rules for the texts of a Helm stack's options, as helm v3.18.0 and v4.3.0 read them.
 
 Each returns the text, or raises ``ValueError`` with the problem. They take no library, so that a right
 ``sluiceway.yaml`` is read without one.

@@ -1,4 +1,4 @@
-"""What a Helm stack is pointed at: its release, its chart, and the flags that say so (record 0069)."""
+"""What a Helm stack is pointed at: its release, its chart, and the flags that say so."""
 
 from dataclasses import dataclass
 
@@ -62,5 +62,5 @@ class Target:
 
 
 def is_local(chart: str) -> bool:
-    """Tell whether ``chart`` names a directory: ``.``, ``./x`` or ``../x`` (``spec/core.md``)."""
+    """Tell whether ``chart`` names a directory: ``.``, ``./x`` or ``../x``."""
     return chart in (".", "..") or chart.startswith(("./", "../"))

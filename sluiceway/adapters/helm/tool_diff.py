@@ -1,4 +1,4 @@
-"""Helm's own diff, for a person (record 0048): the plugin's diff as text, with the person's own settings of it."""
+"""Helm's own diff, for a person: the plugin's diff as text, with the person's own settings of it."""
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm import manifests

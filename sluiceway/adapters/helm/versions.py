@@ -1,4 +1,4 @@
-"""The version checks of helm and its diff plugin (records 0058 and 0069)."""
+"""The version checks of helm and its diff plugin."""
 
 from pathlib import Path
 

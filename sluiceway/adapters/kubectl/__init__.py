@@ -1,4 +1,4 @@
-"""kubectl: a file or a directory of manifests, or a kustomization, is a stack (records 0060 and 0070)."""
+"""kubectl: a file or a directory of manifests, or a kustomization, is a stack."""
 
 from sluiceway.adapters.kubectl.adapter import KubectlAdapter
 

@@ -1,4 +1,4 @@
-"""The adapter for plain manifests and kustomizations (records 0060 and 0070)."""
+"""The adapter for plain manifests and kustomizations."""
 
 from collections.abc import Sequence
 from pathlib import Path

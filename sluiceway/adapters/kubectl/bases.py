@@ -1,4 +1,4 @@
-"""The local bases that a kustomization reads, followed in the files: none may leave the repo (``spec/kubectl.md``)."""
+"""The local bases that a kustomization reads, followed in the files: none may leave the repo."""
 
 import os
 import re

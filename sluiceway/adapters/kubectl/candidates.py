@@ -1,4 +1,4 @@
-"""Reading from the cluster what pruning needs: the inventory, its candidates, and who else holds them (record 0070)."""
+"""Reading from the cluster what pruning needs: the inventory, its candidates, and who else holds them."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace

@@ -41,7 +41,7 @@ def changes_of(session: Session, readings: Readings, hidden: "Hidden | None", na
 
 
 def _change(diff: ObjectDiff, hidden: "Hidden | None", shows: Callable[[str], bool]) -> Change | None:
-    """Fold one object of the diff (the table of record 0060)."""
+    """Fold one object of the diff."""
     if diff.live is None:
         return fold.create(diff.either)
     if diff.merged is None:

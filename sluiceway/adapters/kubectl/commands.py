@@ -1,4 +1,4 @@
-"""The command lines of kubectl, exactly (``spec/kubectl.md``; records 0060 and 0070)."""
+"""The command lines of kubectl, exactly."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
@@ -11,7 +11,7 @@ from sluiceway.adapters.kubernetes.secrets import QUOTES
 from sluiceway.processes import Command
 
 DIFF_PROGRAM = "diff -N -U1000000"
-"""The diff program of every diff that is read: one hunk holds the whole object (record 0060)."""
+"""The diff program of every diff that is read: one hunk holds the whole object."""
 
 MANIFESTS = "manifests.yaml"
 PRUNE = "prune.yaml"
@@ -122,7 +122,7 @@ class Commands:
         return replace(command, answers=_CONFLICT, chatter=(*_RETRIED, *self.expected))
 
     def diff_for_a_person(self) -> Command:
-        """Show the same diff with the job's own diff program and kuberc (record 0048)."""
+        """Show the same diff with the job's own diff program and kuberc."""
         argv = ("kubectl", "diff", "--server-side", *self._diff_flags(), "-f", self._asked_about())
         return Command(
             argv,

@@ -1,4 +1,4 @@
-"""The deploy: apply exactly the saved set, then delete what its prune file names (records 0060 and 0070)."""
+"""The deploy: apply exactly the saved set, then delete what its prune file names."""
 
 import re
 from collections import Counter
@@ -278,7 +278,7 @@ def _waits(waiting: dict[str, tuple[str, ...]]) -> tuple[str, ...]:
 
 
 def _still_ours(session: Session, plan: KubectlPlan, done: tuple[str, ...]) -> _Check | Failure:
-    """Read again the inventory and what goes; whatever is not as it was judged stops every delete (record 0070).
+    """Read again the inventory and what goes; whatever is not as it was judged stops every delete.
 
     The inventories come last, all in one read: a deploy that comes in between has written its own.
     """

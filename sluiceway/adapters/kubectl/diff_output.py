@@ -1,4 +1,4 @@
-"""What ``kubectl diff`` prints with the adapter's diff program, read back into whole objects (record 0060)."""
+"""What ``kubectl diff`` prints with the adapter's diff program, read back into whole objects."""
 
 import re
 from collections.abc import Iterator
@@ -68,7 +68,7 @@ class ObjectDiff:
 
     @property
     def raced(self) -> bool:
-        """Whether someone wrote between kubectl's two reads (``spec/kubectl.md``, a raced preview)."""
+        """Whether someone wrote between kubectl's two reads."""
         if self.live is None or self.merged is None:
             return False
         return self.live.resource_version != self.merged.resource_version

@@ -73,7 +73,7 @@ class Manifest:
 
     @property
     def identity(self) -> tuple[str, str, str | None, str]:
-        """Group, kind, namespace as written and name: a new API version is the same object (record 0070)."""
+        """Group, kind, namespace as written and name: a new API version is the same object."""
         return (self.group, self.kind, self.namespace, self.name)
 
     @property

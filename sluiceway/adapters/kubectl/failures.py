@@ -1,4 +1,4 @@
-"""Why kubectl failed: our own words, with names cut from stderr by fixed patterns and checked (``spec/core.md``)."""
+"""Why kubectl failed: our own words, with names cut from stderr by fixed patterns and checked."""
 
 import re
 from collections.abc import Mapping

@@ -1,4 +1,4 @@
-"""The files of a stack: which ones kubectl reads, and in what order (records 0060 and 0070)."""
+"""The files of a stack: which ones kubectl reads, and in what order."""
 
 import os
 import stat

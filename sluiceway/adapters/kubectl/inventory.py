@@ -1,4 +1,4 @@
-"""The inventory: one ConfigMap that lists the objects of a stack (record 0070)."""
+"""The inventory: one ConfigMap that lists the objects of a stack."""
 
 import hashlib
 import json

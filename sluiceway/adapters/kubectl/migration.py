@@ -3,7 +3,7 @@
 An object that was once applied client-side has an ``Update`` entry that owns the last-applied annotation. After its
 first server-side apply, kubectl moves what that entry holds to its own ``Apply`` entry and applies again: what the
 manifest does not state is then removed, or goes back to its default. ``kubectl diff --server-side`` shows none of it.
-This module says what the second apply leaves. Source: ``spec/kubectl.md`` (What the dry run hides), decision 0071.
+This module says what the second apply leaves.
 """
 
 import json

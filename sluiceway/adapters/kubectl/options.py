@@ -1,4 +1,4 @@
-"""The options of a stack with ``tool: kubectl`` (records 0060 and 0070; ``spec/core.md``)."""
+"""The options of a stack with ``tool: kubectl``."""
 
 from typing import Annotated
 

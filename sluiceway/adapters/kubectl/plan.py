@@ -75,7 +75,7 @@ class KubectlPlan:
         return any(candidate.namespaced for candidate in self.deletes)
 
     def unchanged(self) -> bool:
-        """Tell whether the set and the prune file still hold what the preview saw (record 0060)."""
+        """Tell whether the set and the prune file still hold what the preview saw."""
         if not still_holds(self.commands.manifests, self.digest):
             return False
         return self.prune_digest is None or still_holds(self.commands.prune, self.prune_digest)

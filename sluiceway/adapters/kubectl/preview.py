@@ -1,4 +1,4 @@
-"""The preview: what a deploy of the rendered set would change now (records 0060 and 0070)."""
+"""The preview: what a deploy of the rendered set would change now."""
 
 import shlex
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""Pruning: which objects of the inventory the deploy deletes, and which it keeps (record 0070).
+"""Pruning: which objects of the inventory the deploy deletes, and which it keeps.
 
 Nothing is a delete but what the stack's own inventory lists, the manifests no longer hold, the cluster still holds,
 and the stack's own field manager applied. Everything else is kept, and a note says why.

@@ -18,7 +18,7 @@ from sluiceway.model.results import Failure
 from sluiceway.processes import Outcome
 
 RETAKES = 3
-"""How often a raced preview is taken again (``spec/kubectl.md``, a raced preview)."""
+"""How often a raced preview is taken again."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -140,7 +140,7 @@ def diff_with_managed_fields(session: Session, manifests: tuple[Manifest, ...]) 
 
 
 def read_diff_outcome(outcome: Outcome, manifests: tuple[Manifest, ...]) -> list[ObjectDiff] | Failure:
-    """Read what ``kubectl diff`` ended with: 0 no differences, 1 differences, above 1 an error (record 0060)."""
+    """Read what ``kubectl diff`` ended with: 0 no differences, 1 differences, above 1 an error."""
     if outcome.ended != "exited" or outcome.exit_code not in (0, 1) or (outcome.exit_code == 1 and not outcome.stdout):
         return Failure(with_set(failed(outcome, "kubectl diff"), manifests))
     if outcome.exit_code == 0:

@@ -1,4 +1,4 @@
-"""The rendered set: what the preview diffs and the deploy applies, as one YAML stream (records 0060 and 0070)."""
+"""The rendered set: what the preview diffs and the deploy applies, as one YAML stream."""
 
 import hashlib
 import os
@@ -142,7 +142,7 @@ def write_private(path: Path, content: bytes) -> str:
 
 
 def digest(content: bytes) -> str:
-    """Return the SHA-256 of ``content``, in hex. It never leaves the process (record 0060)."""
+    """Return the SHA-256 of ``content``, in hex. It never leaves the process."""
     return hashlib.sha256(content).hexdigest()
 
 

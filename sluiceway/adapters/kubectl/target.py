@@ -1,4 +1,4 @@
-"""What a kubectl stack is pointed at, and the flags that say so (records 0060 and 0070)."""
+"""What a kubectl stack is pointed at, and the flags that say so."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -7,7 +7,7 @@ from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, OPTION, LeftFie
 from sluiceway.model.stacks import Stack
 
 DEFAULT_MANAGER = "kubectl"
-"""The field manager of a server-side apply that names none (record 0060)."""
+"""The field manager of a server-side apply that names none."""
 
 _INVENTORY_OPTIONS = {"labels": "inventoryLabels", "annotations": "inventoryAnnotations"}
 
@@ -63,7 +63,7 @@ class Target:
         return (*self.context_flags(), *((f"--namespace={self.namespace}",) if self.namespace else ()))
 
     def apply_flags(self) -> tuple[str, ...]:
-        """Return the flags of ``diff`` and ``apply``, in the one order of ``spec/kubectl.md``."""
+        """Return the flags of ``diff`` and ``apply``, always in the same order."""
         return (
             *self.cluster_flags(),
             *(("--force-conflicts",) if self.force_conflicts else ()),

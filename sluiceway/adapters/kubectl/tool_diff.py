@@ -1,4 +1,4 @@
-"""kubectl's own diff, for a person (record 0048): the same command with the job's own diff program."""
+"""kubectl's own diff, for a person: the same command with the job's own diff program."""
 
 from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.failures import failed

@@ -1,4 +1,4 @@
-"""The version check: kubectl v1.34.0 or newer (record 0060)."""
+"""The version check: kubectl v1.34.0 or newer."""
 
 import json
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""The fold: both sides of one object become a change (the table of record 0060)."""
+"""The fold: both sides of one object become a change."""
 
 from collections.abc import Callable, Iterable
 from dataclasses import replace

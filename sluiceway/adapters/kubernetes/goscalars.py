@@ -2,7 +2,6 @@
 
 ``y`` and ``on`` are booleans, ``08`` is a number, a date and ``12:30:45`` are text. Two different values never become
 equal: integers are exact, floats keep a text of their own (:class:`~sluiceway.model.trees.Float`).
-Source: ``spec/kubectl.md`` (Reading ``kubectl diff``), ``cases.md`` (Files and YAML).
 """
 
 import json

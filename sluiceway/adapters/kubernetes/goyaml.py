@@ -1,8 +1,7 @@
 """YAML read as kubectl and helm read it: Go's sigs.k8s.io/yaml, then its conversion to JSON.
 
 The parser is libyaml's, through PyYAML; what a scalar means is Go's (:mod:`~sluiceway.adapters.kubernetes.goscalars`),
-and so is the order in which merged keys count. Source: ``spec/kubectl.md`` (Reading ``kubectl diff``), ``cases.md``
-(Files and YAML). ``tests/live/test_yaml_as_kubectl.py`` holds it to the real kubectl.
+and so is the order in which merged keys count. ``tests/live/test_yaml_as_kubectl.py`` holds it to the real kubectl.
 """
 
 import re

@@ -1,4 +1,4 @@
-"""Managed fields: who holds which part of a live object (record 0070; ``spec/kubectl.md``)."""
+"""Managed fields: who holds which part of a live object."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -51,7 +51,7 @@ class Entry:
     fields: dict[str, Any] = field(repr=False)
 
     def applied_by(self, manager: str) -> bool:
-        """Tell whether this is the ``Apply`` entry of ``manager``: the stack's own (record 0070)."""
+        """Tell whether this is the ``Apply`` entry of ``manager``: the stack's own."""
         return self.operation == "Apply" and self.manager == manager and self.subresource is None
 
     def holder(self, keys: tuple[str, ...] = ()) -> Holder:

@@ -23,7 +23,7 @@ def group_of(api_version: str) -> str:
 
 
 def address_of(group: str, kind: str, namespace: str | None, name: str) -> str:
-    """Return ``Deployment.apps/shop/web`` or ``ClusterRole.rbac.authorization.k8s.io/reader`` (record 0060)."""
+    """Return ``Deployment.apps/shop/web`` or ``ClusterRole.rbac.authorization.k8s.io/reader``."""
     return f"{kind}.{group}/{place_of(namespace, name)}" if group else f"{kind}/{place_of(namespace, name)}"
 
 
@@ -108,7 +108,7 @@ class LiveObject:
 
     @property
     def is_secret(self) -> bool:
-        """Whether this is a v1 Secret, held whole (record 0060)."""
+        """Whether this is a v1 Secret, held whole."""
         return self.kind == "Secret" and self.group == ""
 
     @property

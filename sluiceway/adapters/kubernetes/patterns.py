@@ -1,4 +1,4 @@
-"""Patterns over what a tool wrote to stderr, and the words made of the names that they cut out (``spec/core.md``).
+"""Patterns over what a tool wrote to stderr, and the words made of the names that they cut out.
 
 A pattern is matched only where the tool's own error begins. Names are checked by the pattern itself: what stands
 anywhere else in the text is never shown.

@@ -1,6 +1,6 @@
 """The dashboard's body: one GitHub issue's text, with a row for each stack. Pure: no network, clock, environment, file.
 
-Source: ``spec/dashboard.md``; decisions 0100 to 0103.
+See decisions 0100 to 0103.
 """
 
 from sluiceway.dashboard.body.board import Board, Recent, Root, Scanned, missing, replaced, scanned, with_recent

@@ -50,7 +50,7 @@ def build(board: Board, settings: Settings) -> Built | TooLarge:
     """Return the body of ``board``; what is biggest is shortened first, one level at a time, until it fits.
 
     That is a row, or the list of recent deploys, which loses its oldest. A body that does not fit even so loses what
-    the deployment records tell too. Source: records 0101 and 0116.
+    the deployment records tell too. Source: decisions 0101 and 0116.
     """
     draft = _Draft(board, settings)
     if units(draft.body()) > AIM:

@@ -30,7 +30,7 @@ _NAMELESS = re.compile(rf"(?:{'|'.join(map(re.escape, _WHY.values()))})(?: \([a-
 
 @dataclass(frozen=True, slots=True)
 class OpenReason(Reason):
-    """A reason that names nothing but stacks, so that a redacted dashboard says it too (record 0103)."""
+    """A reason that names nothing but stacks, so that a redacted dashboard says it too (decision 0103)."""
 
 
 def warnings(changes: Sequence[Change], *, paths: bool) -> Iterator[str]:

@@ -1,4 +1,4 @@
-"""Markers: the HTML comments that hold what a machine reads of the body (``spec/dashboard.md``, The body)."""
+"""Markers: the HTML comments that hold what a machine reads of the body."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -33,7 +33,7 @@ def encoded(value: str) -> str:
 
     Percent-encoded are ``%``, ``"``, ``<``, ``>``, all that can't be printed, a second hyphen in a row, which GitHub's
     Markdown takes for the end of a comment within a line, and the bracket of ``[x]``, which ticks the box of the line
-    that it stands in, wherever that is (record 0100).
+    that it stands in, wherever that is (decision 0100).
     """
     if value.isprintable() and not _NOT_PLAIN.search(value):
         return value

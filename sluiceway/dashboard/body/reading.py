@@ -73,7 +73,7 @@ class _Reader:
     """Reads one line after the other. A row is open from its line to the marker that closes it.
 
     What somebody wrote below a row with a box so that GitHub shows it as part of the row is taken into it: else words
-    could stand there that are compared with nothing (record 0102).
+    could stand there that are compared with nothing (decision 0102).
     """
 
     def __init__(self) -> None:

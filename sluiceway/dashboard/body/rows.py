@@ -74,7 +74,7 @@ class DashboardRow:
     A row that was read from a body has one text. ``ticked`` is None where there is no box. Texts are kept unticked.
     ``short`` says that the text was shortened before. Behind ``texts`` come two that a row need not have: ``brief`` is
     without what was said of it after the last scan, ``least`` without what the deployment records tell too, and in
-    fewer words (record 0116).
+    fewer words (decision 0116).
     """
 
     marker: Marker
@@ -243,7 +243,7 @@ def _marks(row: DashboardRow, note: str) -> tuple[str, str]:
     """Return what a marker says of a note that is shown, and of one that there is no room for.
 
     On two ticks of a row it is never the same, though the notes may be, word for word: by that each is an answer
-    (record 0108). Where there is no tick, what is there stays.
+    (decision 0108). Where there is no tick, what is there stays.
     """
     old = row.marker.keys.get("note", "")
     if not row.ticked and old:
@@ -265,7 +265,7 @@ def as_drawn(row: DashboardRow) -> object:
 
 
 def at_least(row: DashboardRow) -> object:
-    """Return what is left of a row to be compared where a full body also takes its failed deploy (record 0116)."""
+    """Return what is left of a row to be compared where a full body also takes its failed deploy (decision 0116)."""
     keys = {key: value for key, value in row.marker.keys.items() if key not in {"note", *_FAILURE}}
     return keys, _parts(row.least or row.texts[0])
 

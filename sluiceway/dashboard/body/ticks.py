@@ -1,4 +1,4 @@
-"""Ticks: which boxes are ticked, and whose edit of the issue set each (``spec/dashboard.md``, Who may deploy)."""
+"""Ticks: which boxes are ticked, and whose edit of the issue set each."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -139,7 +139,7 @@ class _History:
     def _dealt_with(self, index: int, stack: str, diff_hash: str) -> bool:
         """Tell whether our edit ``index`` dealt with an earlier tick of the row, so that it can't be set again by it.
 
-        Our bot sets a tick again only where an edit of its own took it away without a word (record 0108).
+        Our bot sets a tick again only where an edit of its own took it away without a word (decision 0108).
         """
         board = self._boards[index]
         if board is None:

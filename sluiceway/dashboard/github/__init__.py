@@ -1,7 +1,7 @@
-"""The one port to GitHub (``spec/dashboard.md``).
+"""The one port to GitHub.
 
 :func:`connect` gives a :class:`GitHub`, each operation of which returns a value or a :class:`Problem`. The client
-library (record 0104) is loaded by ``connect`` alone.
+library (decision 0104) is loaded by ``connect`` alone.
 """
 
 from sluiceway.dashboard.github.port import GitHub, connect

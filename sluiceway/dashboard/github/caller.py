@@ -1,4 +1,4 @@
-"""A request with its tries: what is sent again, when, and what a refusal means (record 0105).
+"""A request with its tries: what is sent again, when, and what a refusal means (decision 0105).
 
 A read is sent again whenever an answer may still come. A write is sent again by itself only where it surely was not
 made: it never arrived, or a rate limit turned it away. Where its answer was lost, its ``made`` looks first.

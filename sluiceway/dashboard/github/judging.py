@@ -1,4 +1,4 @@
-"""What an outcome means: an answer, a refusal in words, or another try and when (record 0105)."""
+"""What an outcome means: an answer, a refusal in words, or another try and when (decision 0105)."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass

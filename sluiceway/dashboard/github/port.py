@@ -18,7 +18,7 @@ class GitHub(IssuesPort, DeploymentsPort, RepositoryPort):
     """One repository on GitHub, as one token may see it.
 
     Every operation returns a value or a ``Problem``, and none raises for what GitHub
-    answers. Each request has a time limit; which are sent again says record 0105.
+    answers. Each request has a time limit; which are sent again says decision 0105.
     """
 
     def __init__(self, caller: Caller, settings: Settings) -> None:

@@ -1,4 +1,4 @@
-"""Why an operation on GitHub has no value. Results are values, never exceptions (``design.md``)."""
+"""Why an operation on GitHub has no value. Results are values, never exceptions."""
 
 from dataclasses import dataclass
 

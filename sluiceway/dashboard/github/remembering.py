@@ -1,4 +1,4 @@
-"""Conditional requests: what was read before is asked for again with its ETag (record 0104).
+"""Conditional requests: what was read before is asked for again with its ETag (decision 0104).
 
 Nothing is ever taken for fresh. Each read goes to GitHub, and only its own 304 brings back what it answered before.
 """

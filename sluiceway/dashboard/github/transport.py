@@ -1,4 +1,4 @@
-"""One request and what came of it, over PyGithub (record 0104). The only module that knows the library.
+"""One request and what came of it, over PyGithub (decision 0104). The only module that knows the library.
 
 PyGithub keeps the connection, the headers, the pace and the addresses of GitHub Enterprise Server. Its retries are off:
 it would send a write again whose answer was lost.

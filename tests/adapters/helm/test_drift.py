@@ -1,4 +1,4 @@
-"""Drift: what the three-way diff finds beyond the plain one (record 0069's table, and its exceptions)."""
+"""Drift: what the three-way diff finds beyond the plain one."""
 
 from dataclasses import replace
 from pathlib import Path
@@ -63,7 +63,7 @@ def test_what_live_secrets_hold_is_concealed_before_a_diff_is_waited_for(scene: 
     assert scene.events.index("conceal of-the-secret") < scene.events.index(LIVE)
 
 
-# the table of record 0069
+# what counts as drift
 
 
 def test_an_object_that_a_deploy_would_make_again_is_gone(scene: DriftScene) -> None:

@@ -1,4 +1,4 @@
-"""What is sent again, and what never is (record 0105)."""
+"""What is sent again, and what never is (decision 0105)."""
 
 from collections.abc import Callable
 from typing import Any

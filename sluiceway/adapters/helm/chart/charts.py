@@ -1,4 +1,4 @@
-"""Local charts and the local charts they depend on, from their files alone (record 0069, Subcharts)."""
+"""Local charts and the local charts they depend on, from their files alone."""
 
 import os
 from collections.abc import Iterator, Mapping
@@ -67,7 +67,7 @@ def tree(directory: Path, root: Path) -> dict[str, Chart]:
     """Return the chart in ``directory`` and the local charts of its whole tree, by path, each behind those it needs.
 
     A dependency is not followed that is no chart inside the repo, that can't be read, or that closes a circle: it is
-    left to helm (record 0069). A chart that can't be read itself has an empty tree.
+    left to helm. A chart that can't be read itself has an empty tree.
     """
     done: dict[str, Chart] = {}
     first = _opened(directory, root)

@@ -1,4 +1,4 @@
-"""The files of a Helm stack: its chart and its values files (``spec/core.md``, Stack ids and discovery)."""
+"""The files of a Helm stack: its chart and its values files."""
 
 import os
 from collections.abc import Iterator

@@ -1,4 +1,4 @@
-"""The values that a stack's own files hold, none of which may be relayed (``spec/core.md``, The tool's words)."""
+"""The values that a stack's own files hold, none of which may be relayed."""
 
 import re
 from collections.abc import Iterator

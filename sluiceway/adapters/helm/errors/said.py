@@ -1,4 +1,4 @@
-"""What helm said when it failed: the cause, and around it what became of the release (``spec/core.md``).
+"""What helm said when it failed: the cause, and around it what became of the release.
 
 Helm wraps one error into the next. What it puts around a cause is taken off piece by piece from the start, by fixed
 patterns: behind the cause stand texts of others (a webhook, a chart's ``fail``) that may look like one of helm's.

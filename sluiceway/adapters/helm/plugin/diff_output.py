@@ -1,4 +1,4 @@
-"""What ``helm diff upgrade --three-way-merge --output=diff`` prints, read back into whole objects (``spec/helm.md``).
+"""What ``helm diff upgrade --three-way-merge --output=diff`` prints, read back into whole objects.
 
 The plugin prints an object whole: each line behind ``+ ``, ``- `` or two spaces, and an empty one that both sides have
 as it is. So no line of an object looks like the line that names the next one. Of a Secret it prints stand-ins. In the

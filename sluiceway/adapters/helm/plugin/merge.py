@@ -1,4 +1,4 @@
-"""Two readings of one upgrade made into one row: the plugin's, and ours (``spec/helm.md``, Never silently in sync)."""
+"""Two readings of one upgrade made into one row: the plugin's, and ours."""
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace

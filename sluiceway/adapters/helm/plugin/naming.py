@@ -1,4 +1,4 @@
-"""How the diff plugin names an object: ``<namespace>, <name>, <Kind> (<group>)`` (``spec/helm.md``)."""
+"""How the diff plugin names an object: ``<namespace>, <name>, <Kind> (<group>)``."""
 
 import re
 from collections.abc import Collection

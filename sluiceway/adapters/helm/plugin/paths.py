@@ -1,4 +1,4 @@
-"""The diff plugin's ``path`` and ``field`` as a path of the model (``spec/helm.md``, Reading the structured output).
+"""The diff plugin's ``path`` and ``field`` as a path of the model.
 
 The plugin joins the keys of ``path`` with dots, writes one of digits alone as ``[n]``, be it a key or an index, and
 leaves out an empty one; ``field`` is the last of them as it is. So a key with a dot, a key of digits and an empty key

@@ -1,4 +1,4 @@
-"""What ``helm diff upgrade --output=structured`` prints, read without its values (``spec/helm.md``)."""
+"""What ``helm diff upgrade --output=structured`` prints, read without its values."""
 
 import re
 from collections.abc import Iterable, Iterator

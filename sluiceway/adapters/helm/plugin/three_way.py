@@ -1,4 +1,4 @@
-"""What the three-way diff finds beyond the plain one (record 0069, The drift check)."""
+"""What the three-way diff finds beyond the plain one."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -121,7 +121,7 @@ def _addresses(checked: Checked) -> Sequence[str]:
 
 
 def _drifted(checked: Checked, address: str, of_the_code: Change | None) -> Change | None:
-    """Return the drift of one object (the table of record 0069), or None."""
+    """Return the drift of one object, or None."""
     plain, live, sides = checked.plain.get(address), checked.live.get(address), checked.sides.get(address)
     if (plain is not None and plain.change == "ADD") or (of_the_code is not None and of_the_code.op != "update"):
         return None  # what the code makes or takes away has no drift

@@ -1,4 +1,4 @@
-"""How helm applies a release: Helm 4 server-side, unless Helm 3 made it (record 0069)."""
+"""How helm applies a release: Helm 4 server-side, unless Helm 3 made it."""
 
 import json
 from dataclasses import dataclass

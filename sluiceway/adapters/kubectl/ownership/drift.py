@@ -1,4 +1,4 @@
-"""Drift: which of a row's changes came from outside the code, and who made them (record 0070)."""
+"""Drift: which of a row's changes came from outside the code, and who made them."""
 
 from collections.abc import Callable, Collection, Iterable, Sequence
 
