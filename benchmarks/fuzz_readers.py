@@ -16,22 +16,22 @@ from pathlib import Path
 from typing import Any
 
 from recorder.writing import dump
+from sluiceway.adapters.helm import errors as helm_failures
 from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm import stderr as helm_said
 from sluiceway.adapters.helm.chart import charts, ranges
 from sluiceway.adapters.helm.chart.sources import Unread
-from sluiceway.adapters.helm.errors import failures as helm_failures
-from sluiceway.adapters.helm.errors import said as helm_said
 from sluiceway.adapters.helm.plugin import diff_output as helm_diff
 from sluiceway.adapters.helm.plugin import structured
 from sluiceway.adapters.helm.plugin.paths import resolve
 from sluiceway.adapters.helm.stored import release
 from sluiceway.adapters.kubectl import answers, diff_output, documents, inventory, rendered
-from sluiceway.adapters.kubectl import failures as kubectl_failures
+from sluiceway.adapters.kubectl import errors as kubectl_failures
 from sluiceway.adapters.kubectl.proposals import propose
-from sluiceway.adapters.kubernetes import fold, goyaml, managed_fields
-from sluiceway.adapters.kubernetes.counterparts import Counterparts
+from sluiceway.adapters.kubernetes import goyaml, managed_fields, object_changes
+from sluiceway.adapters.kubernetes.ignore_differences import PathGlob
+from sluiceway.adapters.kubernetes.managed_fields import Counterparts
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.path_globs import PathGlob
 from sluiceway.config import reading
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome, env_files
@@ -119,16 +119,16 @@ def _kubectl_diff(data: bytes) -> Iterator[str]:
         except diff_output.UnreadableDiff as error:
             yield from _texts(error)
             continue
-        narrow = {path for path in fold.differing(item.live, item.merged.tree) if path[:1] != ("status",)}
-        whole = {path for path in fold.differing(LiveObject(live), merged) if path[:1] != ("status",)}
+        narrow = {path for path in object_changes.differing(item.live, item.merged.tree) if path[:1] != ("status",)}
+        whole = {path for path in object_changes.differing(LiveObject(live), merged) if path[:1] != ("status",)}
         assert narrow == whole, "both sides read together differ elsewhere than read whole"  # noqa: S101 - a fuzz target
-        fold.update(item.live, item.merged.tree, narrow, lambda _path: True)
+        object_changes.update(item.live, item.merged.tree, narrow, lambda _path: True)
 
 
 def _kubectl_objects(data: bytes) -> Iterator[str]:
     yield from _texts(answers.read_objects(data, "kubectl get"))
     for live in answers.read_stream(data):
-        fold.differing(live, _turned(live.tree))
+        object_changes.differing(live, _turned(live.tree))
 
 
 def _managed_fields(data: bytes) -> Iterator[str]:
@@ -205,7 +205,7 @@ def _helm_diff(data: bytes) -> Iterator[str]:
         return
     for sides in found:
         if sides.before is not None and sides.after is not None:
-            fold.differing(LiveObject(sides.before), sides.after)
+            object_changes.differing(LiveObject(sides.before), sides.after)
 
 
 def _release(data: bytes) -> Iterator[str]:

@@ -14,7 +14,7 @@ import yaml
 from timing import best
 
 from sluiceway.adapters.kubectl.diff_output import read_diff, read_hunks
-from sluiceway.adapters.kubernetes import fold
+from sluiceway.adapters.kubernetes import object_changes
 
 OBJECT = """apiVersion: apps/v1
 kind: Deployment
@@ -94,7 +94,7 @@ def _diff(objects: int) -> bytes:
 
 
 def _compared(output: bytes) -> int:
-    return sum(len(fold.differing(d.live, d.merged.tree)) for d in read_diff(output) if d.live and d.merged)
+    return sum(len(object_changes.differing(d.live, d.merged.tree)) for d in read_diff(output) if d.live and d.merged)
 
 
 def _loaded(output: bytes) -> None:

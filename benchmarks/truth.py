@@ -30,7 +30,7 @@ from recorder.clusters.api import wait_until
 from recorder.clusters.local import LocalCluster
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.kubectl.adapter import KubectlAdapter
-from sluiceway.adapters.kubernetes.fold import comparable, cut
+from sluiceway.adapters.kubernetes.object_changes import comparable, cut
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import write_path
 from sluiceway.model.results import Deployed, Failure

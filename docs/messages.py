@@ -20,8 +20,8 @@ from unittest.mock import patch
 
 import yaml
 
-from sluiceway.adapters.helm.errors.failures import failed as helm_failed
-from sluiceway.adapters.kubectl.failures import failed as kubectl_failed
+from sluiceway.adapters.helm.errors import failed as helm_failed
+from sluiceway.adapters.kubectl.errors import failed as kubectl_failed
 from sluiceway.cli import run
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome

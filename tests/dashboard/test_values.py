@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from sluiceway.adapters.base import Preview, Workplace
-from sluiceway.adapters.kubernetes.sealing import Stated, seal
+from sluiceway.adapters.kubernetes.digests import Stated, seal
 from sluiceway.dashboard import running
 from sluiceway.dashboard.running import Asked
 from sluiceway.model.changes import Diff

@@ -4,7 +4,7 @@ from copy import deepcopy
 
 import pytest
 
-from sluiceway.adapters.kubernetes.fold import differing
+from sluiceway.adapters.kubernetes.object_changes import differing
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import write_path
 from tests.live.repo import CANARY, SECRET, config_map, deployment, documents, secret

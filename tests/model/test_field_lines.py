@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from sluiceway.adapters.kubernetes.conflicts import told
+from sluiceway.adapters.kubernetes.errors.conflicts import told
 from sluiceway.dashboard.body import draw
 from sluiceway.job_log.log import Concealed
 from sluiceway.job_log.omissions import Setting

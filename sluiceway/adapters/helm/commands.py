@@ -5,7 +5,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from sluiceway.adapters.helm.target import Target
-from sluiceway.adapters.kubernetes.quoting import Quoted
+from sluiceway.adapters.kubernetes.errors.quoted_values import Quoted
 from sluiceway.adapters.kubernetes.secrets import QUOTES
 from sluiceway.processes import Command
 

@@ -9,8 +9,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Literal
 
 from sluiceway.adapters.helm.manifests import Item, Key, clusterwide, decoded_secret, placed
-from sluiceway.adapters.kubernetes.leaving import leaving
-from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, LeftFields
+from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoreRules, keep_ignored
 from sluiceway.adapters.kubernetes.objects import TEXT_MAPS
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import changed_paths
@@ -45,7 +44,7 @@ class Compared:
         return self.either.address
 
 
-def compare(before: Iterable[Item], after: Iterable[Item], left: LeftFields = NONE_LEFT) -> list[Compared]:
+def compare(before: Iterable[Item], after: Iterable[Item], left: IgnoreRules = NO_IGNORE_RULES) -> list[Compared]:
     """Compare what helm stored with what the chart renders now: an entry for each object of either.
 
     Hooks that only ``helm test`` runs are left out: no deploy makes them. Of two objects with one key the last counts.
@@ -85,12 +84,12 @@ def stands_twice(items: Iterable[Item]) -> Iterator[tuple[Item, Item]]:
             yield first, item
 
 
-def _as_stored(before: Item, after: Item, left: LeftFields) -> Item:
+def _as_stored(before: Item, after: Item, left: IgnoreRules) -> Item:
     """Return an object of the render with the fields that are left to others as helm stored them: they are no change.
 
     Nor are empty annotations, which Helm 4 drops behind a post-renderer.
     """
-    tree = after.tree if after.hook else leaving(after.tree, before.tree, left.of(after.object))
+    tree = after.tree if after.hook else keep_ignored(after.tree, before.tree, left.of(after.object))
     if tree["metadata"].get("annotations") == {} and "annotations" not in before.object.metadata:
         tree = {**tree, "metadata": {key: node for key, node in tree["metadata"].items() if key != "annotations"}}
     return replace(after, tree=tree)

@@ -12,10 +12,10 @@ from sluiceway.adapters.helm.preview import HelmPreview
 from sluiceway.adapters.helm.readings import Readings, with_live
 from sluiceway.adapters.helm.sealing import seals
 from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.kubernetes.conflicts import told
-from sluiceway.adapters.kubernetes.edits import as_drift
-from sluiceway.adapters.kubernetes.helm_marks import MANAGER
-from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.adapters.kubernetes.errors.conflicts import told
+from sluiceway.adapters.kubernetes.helm_ownership import MANAGER
+from sluiceway.adapters.kubernetes.object_changes import as_drift
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure

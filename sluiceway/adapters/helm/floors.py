@@ -1,6 +1,6 @@
 """The oldest versions that are served."""
 
-from sluiceway.adapters.kubernetes.versions import dotted
+from sluiceway.adapters.kubernetes.tool_versions import dotted
 
 HELM = (3, 18, 0)
 PLUGIN = (3, 15, 11)

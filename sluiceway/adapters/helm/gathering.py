@@ -23,7 +23,7 @@ from sluiceway.adapters.helm.stored import recovery, release
 from sluiceway.adapters.helm.stored.history import History, history_of
 from sluiceway.adapters.helm.stored.method import Method
 from sluiceway.adapters.helm.stored.release import DEPLOYED, UNINSTALLED, Release
-from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import Failure
 from sluiceway.processes import Outcome, Running
@@ -66,7 +66,7 @@ def _which_helm(session: Session) -> Callable[[], Outcome]:
 
     def wait() -> Outcome:
         outcome = running.wait() if running else Outcome("exited", 0, shared[command.argv].encode())
-        if answered(outcome):
+        if succeeded(outcome):
             shared[command.argv] = manifests.decoded(outcome.stdout)
         return outcome
 
@@ -177,7 +177,7 @@ def _revisions(session: Session, stored: Outcome) -> _Revisions | Reason:
 
 
 def _rendered(session: Session, outcome: Outcome) -> bytes | Reason:
-    if not answered(outcome):
+    if not succeeded(outcome):
         return session.failed(outcome, "helm template")
     session.conceal_secrets(outcome.stdout)
     return outcome.stdout
@@ -195,7 +195,7 @@ def _items(session: Session, render: bytes) -> list[Item] | Reason:
 
 def _entries(session: Session, diff: Running, *, has_twice: bool) -> Sequence[Entry] | Reason:
     outcome = diff.wait()
-    if not answered(outcome):
+    if not succeeded(outcome):
         return session.failed(outcome, "helm diff upgrade")
     if _DUPLICATE in outcome.stderr and not has_twice:
         return unreadable("helm diff upgrade", "each object once")

@@ -5,10 +5,9 @@ from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import Any, Literal
 
-from sluiceway.adapters.helm.errors.said import FILE
+from sluiceway.adapters.helm.stderr import FILE
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping, text
-from sluiceway.adapters.kubernetes.scopes import is_of_the_cluster
+from sluiceway.adapters.kubernetes.objects import LiveObject, is_of_the_cluster, items, mapping, text
 from sluiceway.adapters.kubernetes.secrets import from_base64, values_of_secret
 
 HOOK, HOOK_DELETE, POLICY = "helm.sh/hook", "helm.sh/hook-delete-policy", "helm.sh/resource-policy"

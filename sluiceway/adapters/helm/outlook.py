@@ -12,8 +12,8 @@ from sluiceway.adapters.helm.readings import Readings
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored import given_values
 from sluiceway.adapters.helm.stored.release import DEPLOYED, SUPERSEDED, Release
-from sluiceway.adapters.kubernetes.helm_marks import is_applied
-from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.adapters.kubernetes.helm_ownership import is_applied
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import write_path
 from sluiceway.model.trees import MISSING, at_path, leaves
 

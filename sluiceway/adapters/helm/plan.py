@@ -17,8 +17,8 @@ from sluiceway.adapters.helm.readings import Readings
 from sluiceway.adapters.helm.render.drawn import Drawn
 from sluiceway.adapters.helm.stored.history import History
 from sluiceway.adapters.helm.stored.method import Method
-from sluiceway.adapters.kubernetes.left_fields import LeftFields
-from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.adapters.kubernetes.ignore_differences import IgnoreRules
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change
 
 
@@ -55,7 +55,7 @@ class HelmPlan:
     ) -> None:
         """Remove nothing: the plan has nothing on disk."""
 
-    def objection(self, left: LeftFields) -> str | None:
+    def objection(self, left: IgnoreRules) -> str | None:
         """Return why helm must not undo this deploy if it fails; None where that loses nothing."""
         lost = self.forecast.lost_by_rollback
         return (

@@ -20,8 +20,8 @@ from sluiceway.adapters.helm.sealing import going, seals
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored import stored_versions
 from sluiceway.adapters.helm.stored.release import RELEASE, Release
-from sluiceway.adapters.kubernetes import fold
-from sluiceway.adapters.kubernetes.clusters import cluster_of
+from sluiceway.adapters.kubernetes import object_changes
+from sluiceway.adapters.kubernetes.digests import cluster_of
 from sluiceway.model.changes import Change, Diff, Edit
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
@@ -57,7 +57,7 @@ def _row(session: Session, readings: Readings, merged: Merged, *, keep: bool) ->
     kinds = CustomKinds(
         session, readings.way, readings.event, readings.compared, readings.crds, readings.live, readings.method
     )
-    made = (fold.create(item.object) for item in kinds.made)
+    made = (object_changes.create(item.object) for item in kinds.made)
     changes = (*merged.changes, *made, *_of_the_release(session, readings.release))
     notes = [*readings.notes, *_notes(session, readings, merged)]
     ahead = forecast(session, readings.compared, readings.live, readings.method)

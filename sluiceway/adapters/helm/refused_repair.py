@@ -4,8 +4,8 @@ from dataclasses import replace
 
 from sluiceway.adapters.helm.joining import joined, with_holders
 from sluiceway.adapters.helm.live.forecast import Forecast
-from sluiceway.adapters.kubernetes.conflicts import told
-from sluiceway.adapters.kubernetes.edits import as_drift
+from sluiceway.adapters.kubernetes.errors.conflicts import told
+from sluiceway.adapters.kubernetes.object_changes import as_drift
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure

@@ -10,7 +10,7 @@ from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.readings import Readings
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored.release import RELEASE
-from sluiceway.adapters.kubernetes.sealing import NO_KEY, Stated, seal
+from sluiceway.adapters.kubernetes.digests import NO_KEY, Stated, seal
 from sluiceway.model.changes import Change
 from sluiceway.model.sealing import Seals
 

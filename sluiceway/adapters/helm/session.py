@@ -7,7 +7,7 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.chart.values import values_of, with_cause
 from sluiceway.adapters.helm.commands import Commands
-from sluiceway.adapters.helm.errors.failures import failed
+from sluiceway.adapters.helm.errors import failed
 from sluiceway.adapters.helm.target import Target
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, OPTION, LeftFields
+from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, OPTION, IgnoreRules
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import Path
 from sluiceway.model.stacks import Stack
@@ -18,7 +18,7 @@ class Target:
     version: str | None = None
     values_files: tuple[str, ...] = ()
     create_namespace: bool = False
-    left: LeftFields = NONE_LEFT
+    left: IgnoreRules = NO_IGNORE_RULES
     wait: bool = True
     rollback: bool = True
 
@@ -33,7 +33,7 @@ class Target:
             version=options.get("version"),
             values_files=tuple(options.get("valuesFiles", ())),
             create_namespace=options.get("createNamespace", False),
-            left=LeftFields(options.get(OPTION, ())),
+            left=IgnoreRules(options.get(OPTION, ())),
             wait=options.get("wait", True),
             rollback=options.get("wait", True) and options.get("rollback", True),
         )

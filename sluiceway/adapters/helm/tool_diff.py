@@ -7,7 +7,7 @@ from sluiceway.adapters.helm.kinds import crds
 from sluiceway.adapters.helm.render import rendering
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored import release
-from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure, ToolDiff
 from sluiceway.processes import Outcome
@@ -20,7 +20,7 @@ def tool_diff(place: Workplace) -> ToolDiff | Failure:
     if isinstance(way, Reason):
         return Failure(way)
     outcome = place.runner.run(session.commands.diff_for_a_person(way.ahead[1] if way.ahead else None))
-    if not answered(outcome):
+    if not succeeded(outcome):
         return Failure(session.failed(outcome, "helm diff upgrade"))
     return ToolDiff(differs=bool(outcome.stdout.strip()))
 
@@ -33,7 +33,7 @@ def _conceal_both_sides(session: Session) -> Way | Reason:
     for doing, outcome in outcomes.items():
         if doing == "helm get all" and release.is_missing(outcome):
             continue  # a release that is not installed yet holds no Secret
-        if not answered(outcome):
+        if not succeeded(outcome):
             return session.failed(outcome, doing)
         session.conceal_secrets(outcome.stdout)
         session.spare_names(_items(outcome.stdout, session.target.namespace))

@@ -3,8 +3,8 @@
 from pathlib import Path
 
 from sluiceway.adapters.helm import commands, floors
-from sluiceway.adapters.helm.errors.failures import failed
-from sluiceway.adapters.kubernetes.versions import Version, dotted, read
+from sluiceway.adapters.helm.errors import failed
+from sluiceway.adapters.kubernetes.tool_versions import Version, dotted, read
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome, Runner
 

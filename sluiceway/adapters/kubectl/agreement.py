@@ -8,13 +8,13 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 
 from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.failures import failed
+from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.inventory import is_inventory
 from sluiceway.adapters.kubectl.plan import word_of
 from sluiceway.adapters.kubectl.readings import Readings
 from sluiceway.adapters.kubectl.session import Session
-from sluiceway.adapters.kubernetes.ends import answered
-from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason
 
 
@@ -42,7 +42,7 @@ def in_answers(manifests: Sequence[Manifest], readings: Readings, inventory: str
 def in_the_file(session: Session, manifests: Sequence[Manifest], inventory: str) -> Reason | None:
     """Have kubectl name all that the set holds. Live objects that are listed are picked by our names, and tell none."""
     outcome = session.place.runner.run(session.commands.names())
-    if not answered(outcome):
+    if not succeeded(outcome):
         return failed(outcome, "kubectl annotate --local")
     words = (word_of("", "ConfigMap", inventory), *(word_of(m.group, m.kind, m.name) for m in manifests))
     # By lines on both sides: the name of a role may hold a line break.

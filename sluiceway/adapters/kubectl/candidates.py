@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from sluiceway.adapters.kubectl import pruning
 from sluiceway.adapters.kubectl.answers import read_objects
 from sluiceway.adapters.kubectl.documents import Manifest, RefusedManifest
-from sluiceway.adapters.kubectl.failures import failed
+from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.inventory import (
     LEAVING_ANNOTATION,
     NONE_YET,
@@ -24,7 +24,7 @@ from sluiceway.adapters.kubectl.kinds import Live, look_again_for, read_alone
 from sluiceway.adapters.kubectl.pruning import Candidate, Held, Judgement, Surroundings
 from sluiceway.adapters.kubectl.rendered import Rendered, write_private
 from sluiceway.adapters.kubectl.session import Session, refused
-from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping, text
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import Failure
@@ -90,7 +90,7 @@ def read_live_inventory(session: Session) -> Inventory | Failure:
     """Read the inventory. One that can't be read is a failure, never an empty one."""
     name = name_of(session)
     outcome = session.place.runner.run(session.commands.inventory(name))
-    if not answered(outcome):
+    if not succeeded(outcome):
         return Failure(failed(outcome, "kubectl get configmap"))
     objects = read_objects(outcome.stdout, f"the inventory {name}")
     if isinstance(objects, Reason):
@@ -188,7 +188,7 @@ def read_candidates(session: Session, gone: list[Listed]) -> Live | Failure:
 def _read_group(session: Session, group: list[Listed], *, namespaced: bool) -> Live | Failure:
     write_private(session.commands.prune, pruning.candidate_file(group))
     outcome = session.place.runner.run(session.commands.live_candidates(namespaced=namespaced))
-    if answered(outcome):
+    if succeeded(outcome):
         objects = read_objects(outcome.stdout, "the live objects of the inventory")
         if isinstance(objects, Reason):
             return Failure(objects)
@@ -259,7 +259,7 @@ def _every_inventory(session: Session) -> list[LiveObject] | Failure | None:
     A list that fails for another reason (a server that goes away) is a failure: what another stack holds would go.
     """
     outcome = session.place.runner.run(session.commands.inventories())
-    if not answered(outcome):
+    if not succeeded(outcome):
         reason = failed(outcome, "kubectl get configmaps")
         return None if reason.detail == "denied" else Failure(reason)
     objects = read_objects(outcome.stdout, "the inventories")

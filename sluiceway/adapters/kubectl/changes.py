@@ -8,7 +8,7 @@ from sluiceway.adapters.kubectl.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.inventory import is_inventory
 from sluiceway.adapters.kubectl.readings import Readings
 from sluiceway.adapters.kubectl.session import Session
-from sluiceway.adapters.kubernetes import fold
+from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.managed_fields import with_entries
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change
@@ -35,7 +35,7 @@ def changes_of(session: Session, readings: Readings, hidden: "Hidden | None", na
             change = _being_deleted(live, change)
         if change is not None:
             changes[live.address] = change
-            if session.target.left.of(live) and change.changed_keys == (write_path(fold.LAST_APPLIED_PATH),):
+            if session.target.left.of(live) and change.changed_keys == (write_path(object_changes.LAST_APPLIED_PATH),):
                 del changes[live.address]  # the server's copy of what is applied follows the fields that are left
     return list(changes.values())
 
@@ -43,22 +43,22 @@ def changes_of(session: Session, readings: Readings, hidden: "Hidden | None", na
 def _change(diff: ObjectDiff, hidden: "Hidden | None", shows: Callable[[str], bool]) -> Change | None:
     """Fold one object of the diff."""
     if diff.live is None:
-        return fold.create(diff.either)
+        return object_changes.create(diff.either)
     if diff.merged is None:
-        return fold.delete(diff.live)
+        return object_changes.delete(diff.live)
     sides = hidden.after.get(diff.live.address) if hidden else None
     before, after = sides or (diff.live.tree, diff.merged.tree)
     more = hidden.more.get(diff.live.address, ()) if hidden else ()
     live = with_entries(LiveObject(before), diff.live.metadata.get("managedFields"))
-    paths = [*fold.differing(live, after), *more]
-    return fold.update(live, after, paths, shows) if paths else None
+    paths = [*object_changes.differing(live, after), *more]
+    return object_changes.update(live, after, paths, shows) if paths else None
 
 
 def _hidden_change(live: LiveObject, hidden: "Hidden", shows: Callable[[str], bool]) -> Change | None:
     """Return the change of an object that the diff does not show, and that the deploy changes all the same."""
     after = hidden.alone.get(live.address, live.tree)
-    paths = fold.differing(live, after)
-    return fold.update(live, after, paths, shows) if paths else None
+    paths = object_changes.differing(live, after)
+    return object_changes.update(live, after, paths, shows) if paths else None
 
 
 def _being_deleted(live: LiveObject, change: Change | None) -> Change:

@@ -5,8 +5,8 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from sluiceway.adapters.kubectl.target import Target
-from sluiceway.adapters.kubernetes.quoting import Quoted
-from sluiceway.adapters.kubernetes.sealing import KEY_OBJECT
+from sluiceway.adapters.kubernetes.digests import KEY_OBJECT
+from sluiceway.adapters.kubernetes.errors.quoted_values import Quoted
 from sluiceway.adapters.kubernetes.secrets import QUOTES
 from sluiceway.processes import Command
 

@@ -9,7 +9,7 @@ from sluiceway.adapters.kubectl.pairing import Pairing
 from sluiceway.adapters.kubectl.pruning import Candidate, Judgement
 from sluiceway.adapters.kubectl.rendered import Rendered
 from sluiceway.adapters.kubectl.session import Session
-from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.results import Failure
 
 

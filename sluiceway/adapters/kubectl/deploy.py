@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from sluiceway.adapters.kubectl import pruning
 from sluiceway.adapters.kubectl.answers import applied_words, read_objects
 from sluiceway.adapters.kubectl.candidates import Inventory, read_inventories
-from sluiceway.adapters.kubectl.failures import failed
+from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.inventory import Listed, objects_text
 from sluiceway.adapters.kubectl.kinds import look_again_for, read_alone
 from sluiceway.adapters.kubectl.leaving import write_set
@@ -21,9 +21,10 @@ from sluiceway.adapters.kubectl.refused import of_apply
 from sluiceway.adapters.kubectl.rendered import write_private
 from sluiceway.adapters.kubectl.session import Session
 from sluiceway.adapters.kubectl.takeovers import Look, look_again, made_anew
-from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
+from sluiceway.adapters.kubernetes.errors.table import NAME
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.patterns import NAME, listed
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
 
@@ -96,7 +97,7 @@ def _put_out(session: Session, plan: KubectlPlan) -> Deployed | Failure:
             return _half_applied(stage, plan, _said(stdout, plan))
         outcome = session.place.runner.run(stage.apply)
         stdout, stderr = stdout + outcome.stdout, stderr + outcome.stderr
-        if not answered(outcome):
+        if not succeeded(outcome):
             return _half_applied(of_apply(session, outcome, stage.manifests), plan, _said(stdout, plan))
     said = _said(stdout, plan)
     left = _left_over(stderr)
@@ -198,11 +199,11 @@ def _prune(session: Session, plan: KubectlPlan, done: tuple[str, ...]) -> Deploy
     outcome = session.place.runner.run(plan.commands.delete(namespaced=plan.namespaced))
     after = _live_candidates(session, plan)
     if isinstance(after, Reason):
-        reason = after if answered(outcome) else failed(outcome, "kubectl delete")
+        reason = after if succeeded(outcome) else failed(outcome, "kubectl delete")
         return Failure(reason, notes=_unknown_end(plan, waiting), done=done)
     doomed = _doomed(plan, after)
     look = look_again(session, plan, doomed, lambda: _still_doomed(session, plan, doomed))
-    if not answered(outcome):
+    if not succeeded(outcome):
         notes = (*_not_deleted(after.left, waiting), *_found(look))
         return Failure(failed(outcome, "kubectl delete"), notes=notes, done=(*done, *_gone(plan, after)))
     return _outcome(after, look, (*done, *_gone(plan, after)))
@@ -332,7 +333,7 @@ def _judged_anew(live: LiveObject, why: str) -> Reason:
 
 def _live_candidates(session: Session, plan: KubectlPlan) -> _Check | Reason:
     outcome = session.place.runner.run(plan.commands.live_candidates(namespaced=plan.namespaced))
-    if not answered(outcome):
+    if not succeeded(outcome):
         reason = failed(outcome, "kubectl get")
         # A CustomResourceDefinition among them takes its kind along, and then kubectl reads none of the rest.
         return _each_alone(session, plan) if reason.detail == "kind-unknown" else reason

@@ -11,13 +11,17 @@ from sluiceway.adapters.kubectl.pairing import Pair, Pairing
 from sluiceway.adapters.kubectl.probes import ask_defaults
 from sluiceway.adapters.kubectl.readings import diff_with_managed_fields
 from sluiceway.adapters.kubectl.session import Session
-from sluiceway.adapters.kubernetes.counterparts import Counterparts
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
-from sluiceway.adapters.kubernetes.fold import LAST_APPLIED, LAST_APPLIED_PATH, differing, was_applied
-from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, UnreadableFields, entries_of, with_entries
-from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping
-from sluiceway.adapters.kubernetes.patterns import listed
-from sluiceway.adapters.kubernetes.scopes import is_built_in
+from sluiceway.adapters.kubernetes.managed_fields import (
+    MADE_UP,
+    Counterparts,
+    UnreadableFields,
+    entries_of,
+    with_entries,
+)
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED, LAST_APPLIED_PATH, differing, was_applied
+from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in, items, mapping
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import Path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure

@@ -10,12 +10,12 @@ from typing import Any
 from sluiceway.adapters.kubectl import pruning
 from sluiceway.adapters.kubectl.answers import read_objects
 from sluiceway.adapters.kubectl.candidates import Stocktaking, read_holders, surroundings
-from sluiceway.adapters.kubectl.failures import failed
+from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.pairing import Pairing
 from sluiceway.adapters.kubectl.pruning import Candidate, Judgement, generated_from
 from sluiceway.adapters.kubectl.rendered import Rendered
 from sluiceway.adapters.kubectl.session import Session
-from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping, text
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
@@ -90,7 +90,7 @@ def _unread(session: Session, due: list[Candidate]) -> Judgement | Failure:
     notes = []
     for namespace in dict.fromkeys(candidate.live.namespace or "" for candidate in due):
         outcome = session.place.runner.run(session.commands.pods(namespace))
-        pods = read_objects(outcome.stdout, "the pods") if answered(outcome) else failed(outcome, "kubectl get pods")
+        pods = read_objects(outcome.stdout, "the pods") if succeeded(outcome) else failed(outcome, "kubectl get pods")
         if not isinstance(pods, Reason):
             users |= _users(pod for pod in pods if not pod.deletion_time)
         elif pods.detail == "denied":

@@ -12,12 +12,12 @@ from dataclasses import dataclass, replace
 from sluiceway.adapters.kubectl import pruning
 from sluiceway.adapters.kubectl.answers import read_kinds, read_objects, read_versions
 from sluiceway.adapters.kubectl.commands import NOT_SERVED
-from sluiceway.adapters.kubectl.failures import failed
+from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.inventory import Listed
 from sluiceway.adapters.kubectl.pruning import Candidate
 from sluiceway.adapters.kubectl.session import Session
-from sluiceway.adapters.kubernetes.ends import answered
-from sluiceway.adapters.kubernetes.scopes import is_built_in
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
+from sluiceway.adapters.kubernetes.objects import is_built_in
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 
@@ -60,7 +60,7 @@ def read_alone(session: Session, group: list[Listed]) -> Live | Failure:
     answering: set[str] = set()
     for item in group:
         outcome = session.place.runner.run(session.commands.live_candidate(item.resource, item.name, item.namespace))
-        if not answered(outcome):
+        if not succeeded(outcome):
             if not _kind_is_gone(outcome.stderr, item):
                 return Failure(failed(outcome, "kubectl get"))
             unavailable = None if item.group in answering else _unavailable(session, item.group)
@@ -95,6 +95,6 @@ def _unavailable(session: Session, group: str) -> Reason | None:
 def _served(session: Session, part: str) -> bytes | Reason:
     """Return what the API serves of a part of it, nothing where there is no such part."""
     outcome = session.place.runner.run(session.commands.served(part))
-    if answered(outcome):
+    if succeeded(outcome):
         return outcome.stdout
     return b"" if NOT_SERVED in outcome.stderr else failed(outcome, f"kubectl get --raw=/apis/{part}")

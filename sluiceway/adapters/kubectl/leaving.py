@@ -12,7 +12,7 @@ from sluiceway.adapters.kubectl.readings import Readings
 from sluiceway.adapters.kubectl.rendered import SIZE_LIMIT, write_private
 from sluiceway.adapters.kubectl.session import Session
 from sluiceway.adapters.kubernetes import gojson
-from sluiceway.adapters.kubernetes.leaving import by_apply, leaving
+from sluiceway.adapters.kubernetes.ignore_differences import by_apply, keep_ignored
 from sluiceway.model.results import Failure
 from sluiceway.model.trees import same
 
@@ -57,5 +57,5 @@ def _restated(session: Session, both: Pair) -> Manifest | None:
     manifest, live, target = both.manifest, both.live, session.target
     if live is None:
         return None
-    tree = leaving(manifest.tree, live.tree, target.left.of(live), by_apply(live, target.manager))
+    tree = keep_ignored(manifest.tree, live.tree, target.left.of(live), by_apply(live, target.manager))
     return None if same(tree, manifest.tree) else replace(manifest, tree=tree)

@@ -13,13 +13,12 @@ from dataclasses import dataclass, field, replace
 from sluiceway.adapters.kubectl.answers import read_objects
 from sluiceway.adapters.kubectl.commands import KEY_DENIED
 from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.failures import failed
+from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.rendered import write_private
 from sluiceway.adapters.kubectl.session import Session, with_set
-from sluiceway.adapters.kubernetes.ends import answered
-from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.scopes import is_of_the_cluster
-from sluiceway.adapters.kubernetes.sealing import KEY_OBJECT, is_key
+from sluiceway.adapters.kubernetes.digests import KEY_OBJECT, is_key
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
+from sluiceway.adapters.kubernetes.objects import LiveObject, is_of_the_cluster
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.processes import Outcome, Running
@@ -169,7 +168,7 @@ def key_file(namespace: str | None, manifests: _Manifests) -> bytes:
 
 
 def _answer(outcome: Outcome) -> list[LiveObject] | Reason:
-    if not answered(outcome) and not _lacks_only_the_key(outcome):
+    if not succeeded(outcome) and not _lacks_only_the_key(outcome):
         return failed(outcome, "kubectl get")
     return read_objects(outcome.stdout, "the live objects of the set")
 

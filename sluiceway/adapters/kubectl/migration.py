@@ -13,15 +13,20 @@ from typing import Any
 
 from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.target import DEFAULT_MANAGER
-from sluiceway.adapters.kubernetes.counterparts import Counterparts
-from sluiceway.adapters.kubernetes.fold import LAST_APPLIED, LAST_APPLIED_PATH, TEMPLATE_COUNT_PATH, comparable
 from sluiceway.adapters.kubernetes.managed_fields import (
     KEY_DEFAULTS,
+    Counterparts,
     Entry,
     Held,
     entries_of,
     read_element,
     with_string_data,
+)
+from sluiceway.adapters.kubernetes.object_changes import (
+    LAST_APPLIED,
+    LAST_APPLIED_PATH,
+    TEMPLATE_COUNT_PATH,
+    comparable,
 )
 from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping
 from sluiceway.model.paths import Path

@@ -1,6 +1,6 @@
 """Why ``kubectl kustomize`` builds nothing, as kustomize says it."""
 
-from sluiceway.adapters.kubernetes.patterns import Pattern
+from sluiceway.adapters.kubernetes.errors.table import Pattern
 
 _HERE = r"error: (?:accumulating [^\n`]{0,2000}?)?"
 """How an error begins, here or in a base: kustomize says before through which bases it came there."""

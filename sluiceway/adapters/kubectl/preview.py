@@ -19,10 +19,9 @@ from sluiceway.adapters.kubectl.rendered import write_private
 from sluiceway.adapters.kubectl.saved_set import SavedSet, save_set, shape_of
 from sluiceway.adapters.kubectl.session import Session, refused
 from sluiceway.adapters.kubectl.survey import Survey, survey
-from sluiceway.adapters.kubernetes import fold
-from sluiceway.adapters.kubernetes.clusters import cluster_of
+from sluiceway.adapters.kubernetes import object_changes
+from sluiceway.adapters.kubernetes.digests import Stated, cluster_of, seal
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.sealing import Stated, seal
 from sluiceway.model.changes import Change, Diff, repeated_address
 from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import Failure
@@ -131,7 +130,7 @@ def _seals(session: Session, saved: SavedSet, pairing: Pairing, changes: list[Ch
 
 def _hidden(session: Session, pairing: Pairing) -> "Hidden | Failure | None":
     """Look for what the dry run hides, where an object was ever applied client-side."""
-    if not any(pair.live and fold.was_applied(pair.live) for pair in pairing.pairs):
+    if not any(pair.live and object_changes.was_applied(pair.live) for pair in pairing.pairs):
         return None
     from sluiceway.adapters.kubectl.hidden import find_hidden  # noqa: PLC0415 - rare, and it needs a lot
 
@@ -163,7 +162,7 @@ def _home(session: Session, saved: SavedSet, readings: Readings, name: str) -> s
 
 
 def _deletes(saved: SavedSet) -> list[Change]:
-    return [fold.delete(candidate.live) for candidate in saved.stock.judgement.deletes] if saved.stock else []
+    return [object_changes.delete(candidate.live) for candidate in saved.stock.judgement.deletes] if saved.stock else []
 
 
 def _notes(session: Session, saved: SavedSet, taken: Survey, pairing: Pairing) -> tuple[str, ...]:

@@ -5,13 +5,13 @@ from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff, UnreadableDiff, read_diff
 from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.failures import failed
+from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.live_set import LiveSet
 from sluiceway.adapters.kubectl.parts import in_parts
 from sluiceway.adapters.kubectl.refused import of_diff
 from sluiceway.adapters.kubectl.session import Session, with_set
-from sluiceway.adapters.kubernetes.fold import differing
 from sluiceway.adapters.kubernetes.managed_fields import with_entries
+from sluiceway.adapters.kubernetes.object_changes import differing
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import Failure

@@ -5,16 +5,16 @@ from dataclasses import replace
 
 from sluiceway.adapters.kubectl.answers import applied_words
 from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.failures import CRASHED, failed
+from sluiceway.adapters.kubectl.errors import CRASHED, failed
 from sluiceway.adapters.kubectl.inventory import inventory_name
 from sluiceway.adapters.kubectl.ownership.former import is_former, unshared
 from sluiceway.adapters.kubectl.plan import word_of
 from sluiceway.adapters.kubectl.session import Session, placed, with_set
-from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH
 from sluiceway.adapters.kubernetes.managed_fields import Held, UnreadableFields, entries_of
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.patterns import listed
-from sluiceway.adapters.kubernetes.refusals import FILLED_IN, INVALID
+from sluiceway.adapters.kubernetes.refusals import INVALID
+from sluiceway.adapters.kubernetes.wording import FILLED_IN, listed
 from sluiceway.model.paths import Path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import MISSING, at_path, leaves

@@ -9,15 +9,15 @@ from sluiceway.adapters.kubectl import rendered
 from sluiceway.adapters.kubectl.bases import Bases
 from sluiceway.adapters.kubectl.commands import Commands
 from sluiceway.adapters.kubectl.documents import Manifest, RefusedManifest, stands_twice
-from sluiceway.adapters.kubectl.failures import failed
+from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.files import kustomization_in
 from sluiceway.adapters.kubectl.rendered import Rendered
 from sluiceway.adapters.kubectl.target import Target
-from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
+from sluiceway.adapters.kubernetes.errors.table import NAME
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, mapping
-from sluiceway.adapters.kubernetes.patterns import NAME, UNUSUAL
-from sluiceway.adapters.kubernetes.refusals import EXPORTED, ODD_KIND, ODD_NAME, ODD_NAMESPACE
 from sluiceway.adapters.kubernetes.secrets import values_of_secret
+from sluiceway.adapters.kubernetes.wording import EXPORTED, ODD_KIND, ODD_NAME, ODD_NAMESPACE, UNUSUAL
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 
@@ -65,7 +65,7 @@ class Session:
         bases.follow(self.place.directory, self.place.root)
         self.place.conceal(bases.secrets)
         outcome = self.place.runner.run(self.commands.kustomize())
-        if not answered(outcome):
+        if not succeeded(outcome):
             if outcome.ended == "exited":
                 bases.refuse_syntax()
             return Failure(failed(outcome, "kubectl kustomize"))

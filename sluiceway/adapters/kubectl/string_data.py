@@ -3,13 +3,13 @@
 from collections.abc import Iterator
 
 from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubernetes.left_fields import Fields
+from sluiceway.adapters.kubernetes.ignore_differences import IgnoredPaths
 from sluiceway.adapters.kubernetes.managed_fields import Entry, with_string_data
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
 
 
 def stranded_keys(
-    manifest: Manifest, live: LiveObject, own: Entry, others: list[Entry], theirs: Fields
+    manifest: Manifest, live: LiveObject, own: Entry, others: list[Entry], theirs: IgnoredPaths
 ) -> Iterator[str]:
     """Say how many keys of a Secret are not stated, are nobody else's, and outlast a deploy; never which."""
     if not manifest.tree.get("data") and own.fields.get("f:data") and not any("f:data" in e.fields for e in others):

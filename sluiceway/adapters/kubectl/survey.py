@@ -9,7 +9,7 @@ from sluiceway.adapters.kubectl.live_set import LiveSet
 from sluiceway.adapters.kubectl.order.needs import expecting
 from sluiceway.adapters.kubectl.readings import RETAKES, Readings, Taken, take
 from sluiceway.adapters.kubectl.session import Session
-from sluiceway.adapters.kubernetes import definitions
+from sluiceway.adapters.kubernetes import crd
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 
@@ -45,7 +45,7 @@ def survey(session: Session, manifests: tuple[Manifest, ...], inventory: str) ->
 
 
 def _split(session: Session, manifests: tuple[Manifest, ...], taken: Taken | Failure) -> "Split | Failure | None":
-    if isinstance(taken, Taken) and not definitions.by_kind(diff.live for diff in taken.readings.diffs):
+    if isinstance(taken, Taken) and not crd.by_kind(diff.live for diff in taken.readings.diffs):
         return None
     from sluiceway.adapters.kubectl.order.split import is_outdated, split_set  # noqa: PLC0415 - rare, and needs a lot
 

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, OPTION, LeftFields
+from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, OPTION, IgnoreRules
 from sluiceway.model.stacks import Stack
 
 DEFAULT_MANAGER = "kubectl"
@@ -25,7 +25,7 @@ class Target:
     field_manager: str | None = None
     concurrency: int | None = None
     inventory_metadata: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
-    left: LeftFields = NONE_LEFT
+    left: IgnoreRules = NO_IGNORE_RULES
 
     @classmethod
     def of(cls, stack: Stack) -> "Target":
@@ -41,7 +41,7 @@ class Target:
             field_manager=options.get("fieldManager"),
             concurrency=options.get("concurrency"),
             inventory_metadata={part: options[key] for part, key in _INVENTORY_OPTIONS.items() if key in options},
-            left=LeftFields(options.get(OPTION, ())),
+            left=IgnoreRules(options.get(OPTION, ())),
         )
 
     @property

@@ -1,7 +1,7 @@
 """kubectl's own diff, for a person: the same command with the job's own diff program."""
 
 from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.failures import failed
+from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.inventory import is_inventory
 from sluiceway.adapters.kubectl.live_set import read_live_outcome
 from sluiceway.adapters.kubectl.order.needs import expecting
@@ -10,7 +10,7 @@ from sluiceway.adapters.kubectl.parts import in_parts
 from sluiceway.adapters.kubectl.refused import of_diff
 from sluiceway.adapters.kubectl.saved_set import SavedSet, save_set
 from sluiceway.adapters.kubectl.session import Session, with_set
-from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.results import Failure, ToolDiff
 
 

@@ -4,9 +4,9 @@ import json
 from pathlib import Path
 
 from sluiceway.adapters.kubectl import commands
-from sluiceway.adapters.kubectl.failures import failed
+from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubernetes.objects import mapping, text
-from sluiceway.adapters.kubernetes.versions import dotted, read
+from sluiceway.adapters.kubernetes.tool_versions import dotted, read
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome, Runner
 

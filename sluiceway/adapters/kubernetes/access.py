@@ -4,7 +4,7 @@ kubectl and helm share the library that says it. ``<unusable>`` is how a tool be
 ``<unanswered>`` where a request failed.
 """
 
-from sluiceway.adapters.kubernetes.patterns import Pattern
+from sluiceway.adapters.kubernetes.errors.table import Pattern
 
 LOGIN_FAILED = r"getting credentials: exec: executable [^\n]{1,1000} failed with exit code -?\d+[^\n]*+\s*+\Z"
 """How stderr ends where a login program failed. Its own words stand before, and may look like the tool's error."""

@@ -5,8 +5,8 @@ from dataclasses import dataclass, field
 from functools import lru_cache
 from typing import Any
 
-from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, SERVER_FIELDS
 from sluiceway.adapters.kubernetes.managed_fields import KEY_DEFAULTS, read_element
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, SERVER_FIELDS
 from sluiceway.adapters.kubernetes.objects import Tree, items, mapping
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, Float, at_path

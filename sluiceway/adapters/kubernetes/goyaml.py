@@ -11,9 +11,44 @@ from typing import Any
 
 import yaml
 
-from sluiceway.adapters.kubernetes import goscalars, gosyntax
+from sluiceway.adapters.kubernetes import goscalars
 from sluiceway.adapters.kubernetes.goscalars import LETTERS, WORDS, Resolved
 from sluiceway.yaml_errors import Cause, cause_of
+
+_BACKSLASH, _NOTHING = "\ufdd0", "\ufdd1"
+"""Unicode keeps these for a program's own use."""
+
+_TAKEN = re.compile(r"[\ufdd0\ufdd1]|\\(?:u|U0000)(?i:fdd[01])")
+_PLACES = re.compile(r"\\[\\']|:(?=[,\]}])")
+_MASKS = {"\\\\": "\\\\", "\\'": f"{_BACKSLASH}'", ":": f":{_NOTHING}"}
+_REFUSALS = frozenset({"found unknown escape character", "found unexpected ':'"})
+
+
+def may_help(text: str, error: yaml.MarkedYAMLError) -> bool:
+    """Tell whether ``error`` may come of one of the two, in a text whose masks can be taken off again."""
+    return error.problem in _REFUSALS and not _TAKEN.search(text)
+
+
+def _masked(text: str) -> str:
+    """Return ``text`` with those places masked, line for line."""
+    return _PLACES.sub(lambda found: _MASKS[found[0]], text)
+
+
+def unmask(root: yaml.Node) -> None:
+    """Give each scalar of a masked text the value that Go reads."""
+    waiting, met = [root], set[int]()
+    while waiting:
+        node = waiting.pop()
+        if id(node) in met:
+            continue
+        met.add(id(node))
+        if isinstance(node, yaml.ScalarNode):
+            node.value = node.value.replace(_NOTHING, "").replace(_BACKSLASH, "" if node.style == '"' else "\\")
+        elif isinstance(node, yaml.MappingNode):
+            waiting.extend(child for pair in node.value for child in pair)
+        else:
+            waiting.extend(node.value)
+
 
 try:
     from yaml import CSafeLoader as _Loader
@@ -81,7 +116,7 @@ def second_document(text: str) -> int | None:
     """Return the line at which more than comments follows the first document; None also where that one is not YAML."""
     ended = False
     try:
-        for event in yaml.parse(gosyntax.masked(text), _Resolving):
+        for event in yaml.parse(_masked(text), _Resolving):
             if ended and isinstance(event, yaml.NodeEvent) and getattr(event, "value", True):
                 return _line(event)
             ended = ended or isinstance(event, yaml.DocumentEndEvent)
@@ -119,12 +154,12 @@ def _in_gos_syntax(text: str, *, alone: bool) -> tuple[str, yaml.Node | None]:
     try:
         return text, _root(text, alone=alone)
     except yaml.scanner.ScannerError as error:
-        if not gosyntax.may_help(text, error):
+        if not may_help(text, error):
             raise
-    masked = gosyntax.masked(text)
+    masked = _masked(text)
     node = _root(masked, alone=alone)
     if node is not None:
-        gosyntax.unmask(node)
+        unmask(node)
     return masked, node
 
 

@@ -4,9 +4,10 @@ import re
 from collections.abc import Mapping
 from itertools import takewhile
 
-from sluiceway.adapters.kubernetes.patterns import Match, listed
-from sluiceway.adapters.kubernetes.quoting import Quoted
+from sluiceway.adapters.kubernetes.errors.quoted_values import Quoted
+from sluiceway.adapters.kubernetes.errors.table import Match
 from sluiceway.adapters.kubernetes.refusals import INVALID
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.job_log.omissions import without
 
 _FIELD = (

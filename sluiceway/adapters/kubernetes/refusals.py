@@ -5,28 +5,18 @@ a webhook says, ``<invalid>`` up to "is invalid" (with the groups kind and objec
 policy refuses, ``<unmapped>`` before a kind that is not served, and ``<end>`` behind the whole.
 """
 
-from sluiceway.adapters.kubernetes.patterns import KEYS, ODD, Pattern
-
-NO_SUCH_KIND = "the cluster serves no kind {kind} in {version}"
-KIND_FIRST = (
-    "Correct its apiVersion, or put its CustomResourceDefinition into a stack of its own that is deployed before, and "
-    "name it in dependsOn."
+from sluiceway.adapters.kubernetes.errors.table import KEYS, ODD, Pattern
+from sluiceway.adapters.kubernetes.wording import (
+    EXPORTED,
+    FILLED_IN,
+    KIND_FIRST,
+    NAMESPACE_FIRST,
+    NO_SUCH_KIND,
+    ODD_KIND,
+    ODD_NAME,
+    ODD_NAMESPACE,
+    WEBHOOK_DOWN,
 )
-NAMESPACE_FIRST = (
-    "Add the Namespace to the manifests, or put it into a stack of its own that is deployed before (dependsOn)."
-)
-EXPORTED = (
-    "Take uid, resourceVersion and managedFields out of it: of an object that was read from a cluster they are its own."
-)
-FILLED_IN = (
-    "Where the manifest does not state that field, the server filled it in and keeps it. Take the change back, state "
-    "the field with all its present values (`kubectl get -o yaml`) and deploy once; then make the change and take the "
-    "field out."
-)
-WEBHOOK_DOWN = "See that what answers for it runs; why the call failed stands in the job log."
-ODD_KIND = "Look for a space, a slash too many or a character that can't be seen in its kind and apiVersion."
-ODD_NAME = "Correct metadata.name: most kinds take lower-case letters, digits, `-` and `.`."
-ODD_NAMESPACE = "Correct metadata.namespace: it takes lower-case letters, digits and `-`."
 
 INVALID = Pattern(
     None,

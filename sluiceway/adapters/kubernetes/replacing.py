@@ -1,6 +1,6 @@
 """How to get past a field that can't be changed in place, without losing what the object holds."""
 
-from sluiceway.adapters.kubernetes.patterns import Match
+from sluiceway.adapters.kubernetes.errors.table import Match
 
 _SAVE_FIRST = "Or save what it holds, which may be the only copy, then delete it by hand and deploy anew."
 _HOLDS_NO_DATA = "Or delete it by hand and deploy anew: what it runs or grants is gone until then."

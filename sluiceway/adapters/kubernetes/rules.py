@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from sluiceway.adapters.kubernetes.fold import SERVER_FIELDS
-from sluiceway.adapters.kubernetes.path_globs import PathGlob
+from sluiceway.adapters.kubernetes.ignore_differences import PathGlob
+from sluiceway.adapters.kubernetes.object_changes import SERVER_FIELDS
 from sluiceway.model.paths import write_path
 
 _IDENTITY = (("apiVersion",), ("kind",), ("metadata", "name"), ("metadata", "namespace"))

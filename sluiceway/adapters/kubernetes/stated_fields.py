@@ -9,10 +9,9 @@ from typing import Any
 
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.field_sets import NEVER_HELD, NOT_ATOMIC, hashable, item_keys
-from sluiceway.adapters.kubernetes.helm_marks import MANAGER
+from sluiceway.adapters.kubernetes.helm_ownership import MANAGER
 from sluiceway.adapters.kubernetes.managed_fields import KEY_DEFAULTS, Entry, entries_of
-from sluiceway.adapters.kubernetes.objects import TEXT_MAPS, LiveObject, Tree, items, mapping
-from sluiceway.adapters.kubernetes.scopes import is_built_in
+from sluiceway.adapters.kubernetes.objects import TEXT_MAPS, LiveObject, Tree, is_built_in, items, mapping
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, Float, at_path, same
 

@@ -13,8 +13,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from sluiceway.adapters.helm.errors import said
-from sluiceway.adapters.helm.errors.failures import failed
+from sluiceway.adapters.helm import stderr as said
+from sluiceway.adapters.helm.errors import failed
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import End, Outcome
 

@@ -21,7 +21,7 @@ from sluiceway.adapters.helm.plan import HelmPlan
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored.history import History
 from sluiceway.adapters.helm.stored.method import Method
-from sluiceway.adapters.kubernetes.helm_marks import OF_ANOTHER
+from sluiceway.adapters.kubernetes.helm_ownership import OF_ANOTHER
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.stated_fields import beside
 from sluiceway.model.changes import Change

@@ -17,7 +17,7 @@ from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored.history import History
 from sluiceway.adapters.helm.stored.recovery import record
 from sluiceway.adapters.helm.stored.release import Release
-from sluiceway.adapters.kubernetes import fold
+from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
@@ -242,7 +242,7 @@ def test_what_may_not_be_read_is_not_deleted_unseen(tmp_path: Path) -> None:
 def checked(root: Path, tree: Tree, there: Tree) -> HelmPlan | Failure:
     """Check a plan that creates the hook, when an object of its name has come."""
     (item,) = read(tree)
-    plan = HelmPlan((fold.create(item.object),), (item.address,), hooks=upgrade(tree))
+    plan = HelmPlan((object_changes.create(item.object),), (item.address,), hooks=upgrade(tree))
     now = Standing(History(), Live({Named.of(it.object): it.object for it in read(there)}))
     return last_look(Session.at(world(root, {}).place), plan, now)
 

@@ -8,9 +8,9 @@ from sluiceway.adapters.helm.left.leaving import Leaving, by_address, objection
 from sluiceway.adapters.helm.left.post_renderer import Task
 from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Item
-from sluiceway.adapters.kubernetes.left_fields import LeftFields
+from sluiceway.adapters.kubernetes.ignore_differences import IgnoreRules
 
-LEFT = LeftFields([{"kind": "ConfigMap", "name": "a", "paths": ["data.theirs"]}])
+LEFT = IgnoreRules([{"kind": "ConfigMap", "name": "a", "paths": ["data.theirs"]}])
 FILE = "annotations: {postrenderer.helm.sh/postrender-filename: web/templates/a.yaml}"
 
 

@@ -5,7 +5,7 @@ import pytest
 from hypothesis import given
 
 from sluiceway.adapters.kubectl.answers import read_objects, read_stream
-from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import Float
@@ -124,4 +124,4 @@ def test_a_stream_is_read_as_far_as_it_goes(rest: str) -> None:
     ],
 )
 def test_only_an_exit_with_0_is_an_answer(ended: End, code: int | None, *, well: bool) -> None:
-    assert answered(Outcome(ended, code)) is well
+    assert succeeded(Outcome(ended, code)) is well

@@ -11,8 +11,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from sluiceway.adapters.kubectl.failures import failed
-from sluiceway.adapters.kubernetes.ends import missing
+from sluiceway.adapters.kubectl.errors import failed
+from sluiceway.adapters.kubernetes.errors.exits import missing
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import End, Outcome
 

@@ -6,7 +6,7 @@ from typing import Any
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.kubectl.preview import preview
 from sluiceway.adapters.kubectl.session import Session
-from sluiceway.adapters.kubernetes.fold import LAST_APPLIED
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Outcome

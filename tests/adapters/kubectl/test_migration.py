@@ -14,9 +14,9 @@ import pytest
 from sluiceway.adapters.kubectl import migration
 from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.migration import Migration
-from sluiceway.adapters.kubernetes.fold import LAST_APPLIED, LAST_APPLIED_PATH, comparable
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED, LAST_APPLIED_PATH, comparable
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.trees import MISSING, changed_paths
 from tests.adapters.kubectl.made import OWN, applied, entry, held_by, live, manifest

@@ -8,7 +8,7 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.refused import of_apply, of_diff
 from sluiceway.adapters.kubectl.session import Session, with_set
-from sluiceway.adapters.kubernetes.fold import LAST_APPLIED
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome
 from tests.adapters.kubectl.made import Answered, applied, entry, held_by, live, manifest

@@ -6,7 +6,7 @@ import pytest
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.failures import failed
+from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.session import Session, with_set
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack

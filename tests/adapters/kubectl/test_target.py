@@ -2,7 +2,7 @@ import pytest
 
 from sluiceway.adapters.kubectl.options import KubectlOptions
 from sluiceway.adapters.kubectl.target import Target
-from sluiceway.adapters.kubernetes.left_fields import LeftFields
+from sluiceway.adapters.kubernetes.ignore_differences import IgnoreRules
 from sluiceway.model.stacks import Stack
 
 
@@ -33,7 +33,7 @@ def test_every_option_is_read_from_the_names_the_records_give_it() -> None:
     }
     assert options.keys() == {field.alias or name for name, field in KubectlOptions.model_fields.items()}
     assert target(**options) == Target(
-        "c", "n", True, True, True, True, "m", 4, {"labels": {"a": "1"}, "annotations": {"b": "2"}}, LeftFields(left)
+        "c", "n", True, True, True, True, "m", 4, {"labels": {"a": "1"}, "annotations": {"b": "2"}}, IgnoreRules(left)
     )
 
 

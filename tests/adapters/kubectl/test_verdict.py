@@ -12,7 +12,7 @@ from sluiceway.adapters.kubectl.ownership.verdict import Verdict, judge
 from sluiceway.adapters.kubectl.pairing import pair
 from sluiceway.adapters.kubectl.readings import Readings
 from sluiceway.adapters.kubectl.session import Session
-from sluiceway.adapters.kubernetes import fold
+from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.model.stacks import Stack
 from tests.adapters.kubectl.made import applied, entry, held_by, live, manifest, sides
 from tests.adapters.kubectl.test_holding import data
@@ -20,14 +20,14 @@ from tests.adapters.kubectl.test_readings import NOTHING, Answers
 
 KEY, OTHER = data("k"), data("other")
 MADE: dict[str, Any] = {"f:data": {".": {}, "f:k": {}}}
-ANNOTATION: dict[str, Any] = {"f:metadata": {"f:annotations": {f"f:{fold.LAST_APPLIED}": {}}}}
+ANNOTATION: dict[str, Any] = {"f:metadata": {"f:annotations": {f"f:{object_changes.LAST_APPLIED}": {}}}}
 EARLY, LATE = "2026-01-01T00:00:00Z", "2026-02-01T00:00:00Z"
 
 
 def judged(entries: list[dict[str, Any]], **options: Any) -> Verdict:
     now = live(metadata=held_by(*entries), data={"k": "1", "other": "1"})
     diff = replace(sides(now, data={"k": "2", "other": "1"}), unchecked=True)
-    change = fold.update(now, diff.either.tree, [("data", "k")], lambda _path: False)
+    change = object_changes.update(now, diff.either.tree, [("data", "k")], lambda _path: False)
     stack = Stack("app", "app", "kubectl", options=options)
     session = Session.at(Workplace(stack, Path("/repo"), Answers([], NOTHING), Path("/private")))
     return judge(session, [change], pair((manifest(data={"k": "2"}),), Readings((diff,), (now,)), "t"), None, None)

@@ -1,7 +1,7 @@
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.kubernetes.clusters import cluster_of
+from sluiceway.adapters.kubernetes.digests import cluster_of
 from tests.fakes import FakeRunner, stack
 
 

@@ -8,9 +8,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from sluiceway.adapters.kubernetes import fold
-from sluiceway.adapters.kubernetes.differences import Side, Walk
+from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.tree_diff import Side, Walk
 from sluiceway.model.changes import Change, Holder, ShownValue
 from sluiceway.model.field_lines import FieldLine, as_markdown, change_lines, drift_lines
 from sluiceway.model.shown import USUAL, ShowValues
@@ -24,7 +24,7 @@ PROXY = {"name": "proxy", "image": "envoy:1"}
 
 def change(before: Any, after: Any, *globs: str) -> Change:
     live = LiveObject(HEAD | before)
-    return fold.update(live, HEAD | after, fold.differing(live, HEAD | after), ShowValues(globs))
+    return object_changes.update(live, HEAD | after, object_changes.differing(live, HEAD | after), ShowValues(globs))
 
 
 def said(found: list[FieldLine]) -> list[str]:
@@ -99,13 +99,15 @@ def test_nothing_of_a_secret_is_named() -> None:
 
 
 def test_the_count_of_templates_is_no_second_line() -> None:
-    old, new = ({"metadata": {"name": "it", "annotations": {fold.TEMPLATE_COUNT_PATH[-1]: text}}} for text in "12")
+    old, new = (
+        {"metadata": {"name": "it", "annotations": {object_changes.TEMPLATE_COUNT_PATH[-1]: text}}} for text in "12"
+    )
     assert lines(old, new | {"size": 1}) == ["+ size"]
 
 
 def test_the_copy_of_an_object_is_no_second_line_and_never_shown() -> None:
-    old, new = ({"metadata": {"name": "it", "annotations": {fold.LAST_APPLIED: text}}} for text in "ab")
-    path = f'metadata.annotations["{fold.LAST_APPLIED}"]'
+    old, new = ({"metadata": {"name": "it", "annotations": {object_changes.LAST_APPLIED: text}}} for text in "ab")
+    path = f'metadata.annotations["{object_changes.LAST_APPLIED}"]'
     assert lines(old, new | {"size": 1}, path) == ["+ size"]
     assert lines(old, new, path) == [f"~ {path}"]
 
@@ -181,14 +183,14 @@ def test_drift_says_all_that_was_done_to_a_list_outside_the_code() -> None:
     live, code = {"args": ["b", "d", "mine"], "size": 1}, {"args": ["a", "b", "c", "d"], "size": 2}
     keys = change(live, code | {"size": 1}).changed_keys
     found = replace(change({}, {}), changed_keys=keys, holders=(Holder("vi", "Update", None, None, keys),))
-    drift = fold.edits_of(LiveObject(HEAD | live), HEAD | code, lambda _path: True).drift(found, "before")
+    drift = object_changes.edits_of(LiveObject(HEAD | live), HEAD | code, lambda _path: True).drift(found, "before")
     assert said(drift_lines(drift)) == ["by vi (Update)", "removed args[0]", "added args[2]", "removed args[2]"]
     assert "mine" not in repr(drift)
 
 
 def test_who_changed_a_field_of_an_item_that_the_code_drops_did_not_add_it() -> None:
     found = replace(change({}, {}), changed_keys=("env[1].value",))
-    drift = fold.edits_of(LiveObject(HEAD | env("A", "B")), HEAD | env("A")).drift(found, "before")
+    drift = object_changes.edits_of(LiveObject(HEAD | env("A", "B")), HEAD | env("A")).drift(found, "before")
     assert said(drift_lines(drift)) == ["changed env[B]"]
 
 

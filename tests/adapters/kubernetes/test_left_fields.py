@@ -6,9 +6,8 @@ from hypothesis import strategies as st
 from pydantic import ValidationError
 
 from sluiceway.adapters.kubectl.options import KubectlOptions
-from sluiceway.adapters.kubernetes.left_fields import LeftFields
+from sluiceway.adapters.kubernetes.ignore_differences import IgnoreRules, PathGlob
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.path_globs import PathGlob
 from sluiceway.model.paths import Path, write_path
 
 WEB = LiveObject({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web", "namespace": "shop"}})
@@ -37,14 +36,14 @@ def test_a_path_can_be_copied_from_a_row(first: str, rest: list[str | int]) -> N
     ],
 )
 def test_what_a_path_covers(written: str, path: Path, left: bool) -> None:
-    assert LeftFields([{"kind": "Deployment", "paths": [written]}]).of(WEB).cover(path) is left
+    assert IgnoreRules([{"kind": "Deployment", "paths": [written]}]).of(WEB).cover(path) is left
 
 
 @pytest.mark.parametrize("other", [{"kind": "Job"}, {"group": ""}, {"name": "we"}, {"namespace": "lab"}])
 def test_an_entry_about_other_objects_leaves_nothing_and_is_noted(other: dict[str, str]) -> None:
     entry = {"kind": "Deployment", "group": "apps", "name": "w*", "namespace": "shop", "paths": ["spec"]}
-    assert not LeftFields([entry | other]).of(WEB)
-    (note,) = LeftFields([entry, entry | other]).unmatched([WEB])
+    assert not IgnoreRules([entry | other]).of(WEB)
+    (note,) = IgnoreRules([entry, entry | other]).unmatched([WEB])
     assert note.startswith("ignoreDifferences[1] (kind ")
 
 

@@ -6,9 +6,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sluiceway.adapters.kubernetes.counterparts import Counterparts
 from sluiceway.adapters.kubernetes.managed_fields import (
     Children,
+    Counterparts,
     Element,
     Held,
     Node,

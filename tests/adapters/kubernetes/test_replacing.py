@@ -1,7 +1,7 @@
 import pytest
 
-from sluiceway.adapters.helm.errors import failures as helm
-from sluiceway.adapters.kubectl import failures as kubectl
+from sluiceway.adapters.helm import errors as helm
+from sluiceway.adapters.kubectl import errors as kubectl
 from tests.adapters.helm.answering import exited
 
 

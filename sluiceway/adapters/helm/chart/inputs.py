@@ -10,7 +10,7 @@ from pathlib import Path, PurePosixPath
 from sluiceway.adapters.helm.chart import charts, values
 from sluiceway.adapters.helm.chart.sources import LARGEST_MIB, Unread, within
 from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.kubernetes.sealing import canonical
+from sluiceway.adapters.kubernetes.digests import canonical
 
 _LARGEST = LARGEST_MIB * 1024 * 1024
 _PACKAGE, _GZIP = ".tgz", 31

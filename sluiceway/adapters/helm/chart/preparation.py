@@ -10,10 +10,10 @@ from sluiceway.adapters.helm import commands
 from sluiceway.adapters.helm.chart import charts, copies, dependencies
 from sluiceway.adapters.helm.chart.charts import Chart, Dependency
 from sluiceway.adapters.helm.chart.sources import within
-from sluiceway.adapters.helm.errors.failures import failed
+from sluiceway.adapters.helm.errors import failed
 from sluiceway.adapters.helm.target import Target
-from sluiceway.adapters.kubernetes.ends import answered, not_exited
-from sluiceway.adapters.kubernetes.patterns import NAME, Pattern, first_match
+from sluiceway.adapters.kubernetes.errors.exits import not_exited, succeeded
+from sluiceway.adapters.kubernetes.errors.table import NAME, Pattern, first_match
 from sluiceway.model.order import code_units
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
@@ -76,7 +76,7 @@ def _build(chart: Chart, root: Path, runner: Runner, private: Path, built: Mappi
     if needs.missing:
         originals = {str(made): str(root / path) for path, made in {**built, chart.path: copy}.items()}
         outcome = runner.run(commands.build_dependencies(copy, originals))
-        if not answered(outcome):
+        if not succeeded(outcome):
             return _failure(chart, outcome)
     copies.finish(copy, directory, needs.stale)
     return copy

@@ -11,7 +11,7 @@ from sluiceway.adapters.base import Proposal
 from sluiceway.adapters.helm.chart import charts, values_files
 from sluiceway.adapters.helm.chart.sources import Unread, within
 from sluiceway.adapters.helm.target import is_local
-from sluiceway.adapters.kubernetes.walking import directories
+from sluiceway.adapters.kubernetes.source_tree import directories
 from sluiceway.adapters.layout import environment_of, samples_above
 from sluiceway.model.stacks import Stack
 

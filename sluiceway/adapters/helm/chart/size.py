@@ -8,7 +8,7 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 
 from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.model.reasons import Reason
 
 _ROOM = 1024 * 1024 * 3 // 4
@@ -30,9 +30,9 @@ def refusal(session: Session) -> Reason | None:
     except (OSError, UnicodeError):
         return None
     outcome = session.place.runner.run(session.commands.unless_sql())
-    if not answered(outcome) or not outcome.stdout:
+    if not succeeded(outcome) or not outcome.stdout:
         return None
-    from sluiceway.adapters.helm.errors.causes import MAKE_SMALLER, TOO_LARGE  # noqa: PLC0415 - only what fails needs them
+    from sluiceway.adapters.helm.causes import MAKE_SMALLER, TOO_LARGE  # noqa: PLC0415 - only what fails needs them
 
     largest = max(files, key=files.__getitem__)
     what = f"{TOO_LARGE}; the largest is {largest}" if largest.isprintable() else TOO_LARGE

@@ -11,8 +11,8 @@ from sluiceway.adapters.helm.plan import HelmPlan
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored import recovery, release
 from sluiceway.adapters.helm.stored.history import History, read_history
-from sluiceway.adapters.kubernetes.conflicts import told
-from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.errors.conflicts import told
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.processes import Outcome
@@ -55,7 +55,7 @@ def _touched(session: Session, plan: HelmPlan) -> Iterator[Named]:
 
 def result(session: Session, plan: HelmPlan, before: Standing, outcome: Outcome) -> Deployed | Failure:
     """Return what the upgrade did that ended so."""
-    if answered(outcome):
+    if succeeded(outcome):
         found = _went_through(session, plan, before)
         return replace(found, notes=(*found.notes, *unknown_fields.notes(outcome.stderr)))
     reason = session.failed(outcome, "helm upgrade")

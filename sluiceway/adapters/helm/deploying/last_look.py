@@ -8,7 +8,7 @@ from sluiceway.adapters.helm.live.forecast import Forecast, forecast
 from sluiceway.adapters.helm.live.lookup import Named
 from sluiceway.adapters.helm.plan import HelmPlan
 from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import Reason

@@ -4,8 +4,8 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Any
 
-from sluiceway.adapters.helm.errors.said import State, state_of
 from sluiceway.adapters.helm.live.lookup import Live, Named
+from sluiceway.adapters.helm.stderr import State, state_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
 from sluiceway.model.order import by_code_unit
 from sluiceway.processes import Outcome

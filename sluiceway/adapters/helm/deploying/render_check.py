@@ -9,8 +9,8 @@ from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.plan import HelmPlan
 from sluiceway.adapters.helm.render import rendering
 from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.kubernetes.ends import answered
-from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import Failure
@@ -20,7 +20,7 @@ from sluiceway.model.trees import same
 def other_render(session: Session, plan: HelmPlan) -> Failure | None:
     """Render the chart once more; return why nothing can be deployed, or None when it is what the preview saw."""
     outcome = rendering.run(session, plan.way)
-    if not answered(outcome):
+    if not succeeded(outcome):
         return Failure(session.failed(outcome, "helm template"))
     session.conceal_secrets(outcome.stdout)
     try:

@@ -8,7 +8,7 @@ from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.stored.history import History
 from sluiceway.adapters.helm.stored.release import DEPLOYED, SUPERSEDED, UNINSTALLED
 from sluiceway.adapters.helm.target import Target
-from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.adapters.kubernetes.wording import listed
 
 
 def objection(history: History, stored: Sequence[Item], items: Sequence[Item], live: Live) -> str | None:

@@ -8,9 +8,9 @@ from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored import recovery, release
 from sluiceway.adapters.helm.stored.release import Release
 from sluiceway.adapters.helm.target import Target
-from sluiceway.adapters.kubernetes.helm_marks import annotations, by_hand, release_of
+from sluiceway.adapters.kubernetes.helm_ownership import annotations, by_hand, release_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping, text
-from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import MISSING, at_path
 

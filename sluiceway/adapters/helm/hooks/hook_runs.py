@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from sluiceway.adapters.helm.live.applying import Applying
 from sluiceway.adapters.helm.live.field_changes import setting, taken_over
 from sluiceway.adapters.helm.manifests import BEFORE, SUCCEEDED, Event, Item
-from sluiceway.adapters.kubernetes import fold
+from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping
 from sluiceway.model.changes import Change
 
@@ -76,11 +76,11 @@ class Run:
 
     def change(self, of_the_code: Change | None) -> Change | None:
         """Return what stands on the row for the object, given what the chart changes of the hook."""
-        made = fold.create(self.hook.object)
+        made = object_changes.create(self.hook.object)
         if self.there is None and not self.may_be_there:
             return made if self._stays and not self.is_plain and not self._expires else of_the_code
         if not self._stays:
-            return fold.delete(self.hook.object)
+            return object_changes.delete(self.hook.object)
         if self.left_over is None or self.hook.deleted(SUCCEEDED):
             return replace(of_the_code or made, op="replace", tracking=None)
         if of_the_code is not None and of_the_code.op == "update":

@@ -11,9 +11,9 @@ from sluiceway.adapters.helm.render.drawn import ANY
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored import recovery
 from sluiceway.adapters.helm.stored.release import Release
-from sluiceway.adapters.kubernetes.helm_marks import by_hand
+from sluiceway.adapters.kubernetes.helm_ownership import by_hand
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.reasons import Reason
 

@@ -12,8 +12,8 @@ from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.render import unchecked
 from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.kubernetes import definitions, goyaml
-from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes import crd, goyaml
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.processes import Outcome, Running
@@ -31,7 +31,7 @@ class Crds:
     @property
     def kinds(self) -> dict[tuple[str, str], LiveObject]:
         """The definitions, by group and kind."""
-        return definitions.by_kind(item.object for item in self.items)
+        return crd.by_kind(item.object for item in self.items)
 
     def ahead(self, way: Way) -> Way:
         """Return how a first install renders: with the kinds that it has made by then."""
@@ -43,7 +43,7 @@ class Crds:
         served = self.cluster.kinds
         for item in self.items:
             named = Named.of(item.object)
-            if not (live.get(named) if live.knows(named) else definitions.defined(item.object) in served):
+            if not (live.get(named) if live.knows(named) else crd.defined(item.object) in served):
                 yield item
 
 
@@ -64,7 +64,7 @@ def possible(session: Session) -> bool:
 def finish(session: Session, asked: Running | None, way: Way) -> Crds | Reason:
     """Read them, if there are any. ``helm show crds`` won't do for that: it has those of disabled subcharts too."""
     shown = asked.wait() if asked else None
-    if shown is not None and not answered(shown):
+    if shown is not None and not succeeded(shown):
         return session.failed(shown, "helm show crds")
     if shown is None or b"apiVersion" not in shown.stdout:  # of a registry, helm also prints what it pulled
         return Crds()
@@ -90,8 +90,8 @@ def _serving(cluster: Capabilities, brought: Iterable[LiveObject]) -> Capabiliti
     """Return the cluster as it is when those of the definitions are made whose kinds it lacks."""
     kinds, served = cluster.kinds, list(cluster.served)
     for definition in brought:
-        group, kind = definitions.defined(definition)
-        for version in () if (group, kind) in kinds else definitions.schemas(definition):
+        group, kind = crd.defined(definition)
+        for version in () if (group, kind) in kinds else crd.schemas(definition):
             served += (version, f"{version}/{kind}")
     return replace(cluster, served=tuple(served))
 

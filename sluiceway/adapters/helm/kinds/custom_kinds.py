@@ -12,10 +12,9 @@ from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Event, Item
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored.method import Method
-from sluiceway.adapters.kubernetes import definitions
-from sluiceway.adapters.kubernetes.objects import LiveObject, group_of
-from sluiceway.adapters.kubernetes.patterns import listed
-from sluiceway.adapters.kubernetes.scopes import is_built_in
+from sluiceway.adapters.kubernetes import crd
+from sluiceway.adapters.kubernetes.objects import LiveObject, group_of, is_built_in
+from sluiceway.adapters.kubernetes.wording import KIND_FIRST, NO_SUCH_KIND, listed
 from sluiceway.model.changes import Change
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.reasons import Reason
@@ -37,8 +36,8 @@ def wanted(compared: Iterable[Compared], brought: Crds) -> Iterator[Named]:
     yield from (Named.of(item.object) for item in brought.items)
     kinds = {it.either.group_kind for it in compared if it.op in ("create", "update")} - brought.kinds.keys()
     for group, kind in sorted(kinds):
-        names = () if is_built_in(group) else definitions.likely_names(group, kind)
-        yield from (Named(definitions.API_VERSION, definitions.KIND, "", name) for name in names)
+        names = () if is_built_in(group) else crd.likely_names(group, kind)
+        yield from (Named(crd.API_VERSION, crd.KIND, "", name) for name in names)
 
 
 def explained(session: Session, reason: Reason, way: Way) -> Reason:
@@ -50,7 +49,7 @@ def explained(session: Session, reason: Reason, way: Way) -> Reason:
 def _with_command(session: Session, reason: Reason, brought: Crds, way: Way) -> Reason:
     version, kind = reason.names.get("version", ""), reason.names.get("kind", "")
     definition = brought.kinds.get((group_of(version), kind))
-    if definition is None or version not in definitions.schemas(definition):
+    if definition is None or version not in crd.schemas(definition):
         return reason
     needed = [it for it in brought.items if it.address == definition.address]
     command = applying(session, [*needed, *brought.missing(Live())], way)
@@ -124,7 +123,7 @@ class CustomKinds:
 
     def _deleted(self) -> dict[tuple[str, str], LiveObject]:
         dropped = (it.either for it in self.compared if it.after is None and not it.either.hook)
-        return definitions.by_kind(item.object for item in dropped if not self._is_kept(item))
+        return crd.by_kind(item.object for item in dropped if not self._is_kept(item))
 
     def _is_kept(self, item: Item) -> bool:
         """Tell it as helm does: by the live object."""
@@ -148,26 +147,26 @@ class CustomKinds:
 
     def _unserved(self) -> Iterator[Reason]:
         """Yield what no render has told: helm does not look at the kinds of hooks, nor at any in a render to files."""
-        first = definitions.by_kind(item.object for item in self.made)
-        later = first | definitions.by_kind(item.object for item in self._put_out())
+        first = crd.by_kind(item.object for item in self.made)
+        later = first | crd.by_kind(item.object for item in self._put_out())
         for item in self._put_out():
             named, definition = Named.of(item.object), (later if item.hook else first).get(item.group_kind)
-            if named not in self.live.unserved or (definition and named.api_version in definitions.schemas(definition)):
+            if named not in self.live.unserved or (definition and named.api_version in crd.schemas(definition)):
                 continue
             if item.hook and item.group_kind not in self.brought.kinds:
                 continue  # an operator of the chart may make the kind before the hook runs
             yield _with_command(self.session, _no_such_kind(named), self.brought, self.way)
 
     def _misfits(self) -> Iterator[_Misfit]:
-        there = definitions.by_kind([*self.live.objects.values(), *(item.object for item in self.made)])
-        charts = self.brought.kinds | definitions.by_kind(item.object for item in self._put_out())
+        there = crd.by_kind([*self.live.objects.values(), *(item.object for item in self.made)])
+        charts = self.brought.kinds | crd.by_kind(item.object for item in self._put_out())
         changed = {it.address for it in self.compared if it.op != "same"}
         for item in self._put_out():
             if item.address in changed and item.group_kind in there:
-                found = definitions.misfits(item.object, there[item.group_kind])
+                found = crd.misfits(item.object, there[item.group_kind])
                 own = charts.get(item.group_kind)
-                has_version = own and item.object.api_version in definitions.schemas(own)
-                still = definitions.misfits(item.object, own) if own and has_version else found
+                has_version = own and item.object.api_version in crd.schemas(own)
+                still = crd.misfits(item.object, own) if own and has_version else found
                 newer, unknown = [at for at in found if at not in still], [at for at in found if still.get(at)]
                 yield _Misfit(item, newer, unknown)
 
@@ -201,7 +200,7 @@ class CustomKinds:
         other = [(item, "not there") for item in self.brought.missing(self.live) if self.event == "upgrade"]
         for item in self.brought.items:
             there = self.live.get(Named.of(item.object))
-            if there and (differences := definitions.differences(item.object, there)):
+            if there and (differences := crd.differences(item.object, there)):
                 other.append((item, listed(differences, 3)))
         if other:
             command = applying(self.session, (item for item, _ in other[:_MOST]), self.way)
@@ -216,7 +215,5 @@ class CustomKinds:
 
 
 def _no_such_kind(named: Named) -> Reason:
-    from sluiceway.adapters.kubernetes.refusals import KIND_FIRST, NO_SUCH_KIND  # noqa: PLC0415 - only for what fails
-
     names = {"kind": named.kind, "version": named.api_version}
     return Reason("preparation-failed", NO_SUCH_KIND.format_map(names), KIND_FIRST, detail="kind-unknown", names=names)

@@ -6,10 +6,9 @@ from typing import Any
 
 from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Item
-from sluiceway.adapters.kubernetes.helm_marks import MANAGER, is_applied
-from sluiceway.adapters.kubernetes.leaving import by_apply, by_patch, leaving
-from sluiceway.adapters.kubernetes.left_fields import LeftFields
-from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.adapters.kubernetes.helm_ownership import MANAGER, is_applied
+from sluiceway.adapters.kubernetes.ignore_differences import IgnoreRules, by_apply, by_patch, keep_ignored
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.trees import leaves, same
 
 
@@ -17,7 +16,7 @@ from sluiceway.model.trees import leaves, same
 class Leaving:
     """One run of helm that leaves fields as they are. ``before`` is what the release has, by address."""
 
-    left: LeftFields
+    left: IgnoreRules
     before: Mapping[str, Item]
     live: Live = field(repr=False)
     server_side: bool = False
@@ -31,7 +30,7 @@ class Leaving:
         fields, before = self.left.of(live), self.before.get(item.address) or self.before.get(live.address)
         was = before.tree if before else {}
         at_risk = by_apply(live, MANAGER) if self.server_side else by_patch(was, item.tree, fields)
-        return leaving(item.tree, live.tree, fields, at_risk)
+        return keep_ignored(item.tree, live.tree, fields, at_risk)
 
     def changes(self, item: Item) -> bool:
         """Tell whether that is not as the chart renders it."""
@@ -43,13 +42,13 @@ def by_address(items: Iterable[Item]) -> dict[str, Item]:
     return {item.address: item for item in items if not item.hook}
 
 
-def concerned(left: LeftFields, items: Iterable[Item]) -> list[Item]:
+def concerned(left: IgnoreRules, items: Iterable[Item]) -> list[Item]:
     """Return the objects of which fields are left."""
     return [item for item in items if not item.hook and left.of(item.object)]
 
 
 def objection(
-    left: LeftFields, stored: Sequence[Item], items: Iterable[Item], live: Live, *, helm_3: bool
+    left: IgnoreRules, stored: Sequence[Item], items: Iterable[Item], live: Live, *, helm_3: bool
 ) -> str | None:
     """Return why helm must not roll back to ``stored``: it puts that out as it stands, past any post-renderer.
 

@@ -14,7 +14,7 @@ from sluiceway.adapters.helm.live import lookup
 from sluiceway.adapters.helm.live.lookup import Named
 from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command
 
@@ -84,7 +84,7 @@ def write(plugin: Path, task: post_renderer.Task) -> None:
 def _link_others(session: Session, plugins: Path) -> Reason | None:
     """Put the job's own plugins beside ours: helm finds those that fetch charts only if it is given one directory."""
     outcome = session.place.runner.run(session.commands.plugins())
-    if not answered(outcome):
+    if not succeeded(outcome):
         return session.failed(outcome, "helm env")
     for directory in filter(None, os.fsdecode(outcome.stdout).rstrip("\n").split(os.pathsep)):
         for found in (session.place.directory / directory).glob("*/plugin.yaml"):

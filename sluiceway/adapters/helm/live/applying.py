@@ -13,11 +13,10 @@ from sluiceway.adapters.helm.manifests import Item, decoded_secret
 from sluiceway.adapters.helm.plugin.paths import covers
 from sluiceway.adapters.kubernetes import field_sets
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
-from sluiceway.adapters.kubernetes.helm_marks import MANAGER, MARKS
+from sluiceway.adapters.kubernetes.field_managers import deploys
+from sluiceway.adapters.kubernetes.helm_ownership import MANAGER, MARKS
 from sluiceway.adapters.kubernetes.managed_fields import Entry, Held, entries_of
-from sluiceway.adapters.kubernetes.managers import deploys
-from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
-from sluiceway.adapters.kubernetes.scopes import is_built_in
+from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in, mapping
 from sluiceway.adapters.kubernetes.stated_fields import Field, beside
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, at_path, leaves, same

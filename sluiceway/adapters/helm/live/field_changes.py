@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Any
 
 from sluiceway.adapters.helm.live.applying import Applying, others
-from sluiceway.adapters.kubernetes import fold
+from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.objects import items, mapping
 from sluiceway.adapters.kubernetes.stated_fields import Field
 from sluiceway.model.changes import Change, Holder
@@ -28,7 +28,7 @@ def setting(
     places = dict(_places(one, fields))
     nodes = {place: it.stated for place, it in places.items()} | {**(more or {})}
     after = _with(one.live.tree, nodes)
-    change = fold.update(one.live, after, [*nodes, *fold.differing(one.live, after)], shows)
+    change = object_changes.update(one.live, after, [*nodes, *object_changes.differing(one.live, after)], shows)
     key = {_key(one, place): _key(one, places[place].path if place in places else place) for place in nodes}
     edits = tuple(replace(it, keys=sorted_unique(key[at] for at in it.keys if at in key)) for it in change.edits)
     held: dict[Holder, set[str]] = defaultdict(set)
@@ -53,7 +53,7 @@ def taken_over(one: Applying, change: Change) -> Change:
 
 
 def _key(one: Applying, path: Path) -> str:
-    return fold.keys_of(one.live, [path])[0]
+    return object_changes.keys_of(one.live, [path])[0]
 
 
 def _places(one: Applying, fields: Iterable[Field]) -> Iterator[tuple[Path, Field]]:

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from sluiceway.adapters.helm.comparison import Compared
-from sluiceway.adapters.helm.errors.failures import TAKE_BACK
+from sluiceway.adapters.helm.errors import TAKE_BACK
 from sluiceway.adapters.helm.live import claims, ownership
 from sluiceway.adapters.helm.live.applying import REPLICAS, Applying
 from sluiceway.adapters.helm.live.field_changes import setting, taken_over
@@ -15,11 +15,11 @@ from sluiceway.adapters.helm.plugin.merge import changed
 from sluiceway.adapters.helm.render.drawn import MARK
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored.method import Method
-from sluiceway.adapters.kubernetes import fold
-from sluiceway.adapters.kubernetes.conflicts import names_of, told
+from sluiceway.adapters.kubernetes import object_changes
+from sluiceway.adapters.kubernetes.errors.conflicts import names_of, told
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
-from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.adapters.kubernetes.stated_fields import Field
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.trees import MISSING
@@ -92,7 +92,7 @@ def forecast(session: Session, compared: Sequence[Compared], live: Live, method:
             tuple(_of_objects(settled, live)),
             tuple(note for it in objects for note in _of_fields(it)),
             gone=tuple(
-                fold.create(it.after.object)
+                object_changes.create(it.after.object)
                 for it in plain
                 if it.before and it.after and live.lacks(Named.of(it.after.object))
             ),
@@ -173,21 +173,21 @@ def _of_fields(one: Applying) -> Iterator[str]:
         yield f"{address} is in the cluster as the chart has it now: somebody has made this change there already"
     if one.wiped:
         yield (
-            f"{listed(fold.keys_of(one.live, one.wiped))} of {address} was put there by others, and GOES: the chart "
-            "drops the map or list around it, or has a null there. An empty one in the chart keeps it"
+            f"{listed(object_changes.keys_of(one.live, one.wiped))} of {address} was put there by others, and GOES: "
+            "the chart drops the map or list around it, or has a null there. An empty one in the chart keeps it"
         )
     if one.before is None and one.shared:
         yield f"others go on holding {told([setting(one, one.shared)])}: its first change takes --repair-drift"
     if one.mixed_up:
         yield (
-            f"two items of {listed(fold.keys_of(one.live, one.mixed_up))} of {address} have, or had, one name or "
-            "port: helm patches this release client-side, takes them for one, and may lose either"
+            f"two items of {listed(object_changes.keys_of(one.live, one.mixed_up))} of {address} have, or had, "
+            "one name or port: helm patches this release client-side, takes them for one, and may lose either"
         )
     if one.before is None and one.differing and one.is_patched_blindly:
         yield f"helm takes a custom resource over as it is, and does not set {told([setting(one, one.differing)])}"
     elif (
         one.before is None
         and one.live.is_secret
-        and "data" in fold.keys_of(one.live, [*(it.path for it in one.written), *one.removed])
+        and "data" in object_changes.keys_of(one.live, [*(it.path for it in one.written), *one.removed])
     ):
         yield f"{address} is there already and holds other values than the chart: the deploy writes over them"

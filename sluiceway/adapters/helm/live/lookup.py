@@ -8,10 +8,10 @@ from typing import NamedTuple
 
 from sluiceway.adapters.helm import own_chart
 from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.digests import KEY_OBJECT
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from sluiceway.adapters.kubernetes.objects import LiveObject, address_of, group_of, place_of
-from sluiceway.adapters.kubernetes.sealing import KEY_OBJECT
 from sluiceway.adapters.kubernetes.secrets import values_of_secret
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.processes import Outcome
@@ -113,9 +113,9 @@ def read(session: Session, wanted: Iterable[Named]) -> Live | Reason:
         command = session.commands.live()
         outcome = session.place.runner.run(replace(command, tried=True))
         refused = _refused(outcome, left)
-        if outcome.ended == "exited" and not answered(outcome) and not refused:
+        if outcome.ended == "exited" and not succeeded(outcome) and not refused:
             outcome = session.place.runner.run(command)  # this time helm's words reach the job log
-        if answered(outcome):
+        if succeeded(outcome):
             return _found(session, outcome.stdout, denied)
         if not refused:
             return session.failed(outcome, _DOING)

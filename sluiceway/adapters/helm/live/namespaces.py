@@ -6,7 +6,7 @@ from sluiceway.adapters.helm.live import lookup
 from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.target import Target
-from sluiceway.adapters.kubernetes.sealing import KEY_OBJECT
+from sluiceway.adapters.kubernetes.digests import KEY_OBJECT
 
 
 def itself(target: Target) -> Named:

@@ -8,9 +8,16 @@ from sluiceway.adapters.helm.comparison import Compared
 from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import POLICY
 from sluiceway.adapters.helm.target import Target
-from sluiceway.adapters.kubernetes.helm_marks import LABEL, OF_ANOTHER, by_hand, hand_over, name_the_release, release_of
+from sluiceway.adapters.kubernetes.errors.table import NAME
+from sluiceway.adapters.kubernetes.helm_ownership import (
+    LABEL,
+    OF_ANOTHER,
+    by_hand,
+    hand_over,
+    name_the_release,
+    release_of,
+)
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.patterns import NAME
 from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import at_path
 from sluiceway.model.words import number

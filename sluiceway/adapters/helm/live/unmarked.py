@@ -11,8 +11,8 @@ from sluiceway.adapters.helm.live import lookup, ownership
 from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.render import unchecked
 from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.kubernetes.ends import answered
-from sluiceway.adapters.kubernetes.helm_marks import HAND_OVER, OF_ANOTHER, name_the_release, release_of
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
+from sluiceway.adapters.kubernetes.helm_ownership import HAND_OVER, OF_ANOTHER, name_the_release, release_of
 from sluiceway.model.reasons import Reason
 
 
@@ -25,7 +25,7 @@ def of_an_install(session: Session, reason: Reason, way: Way) -> Reason:
     if not isinstance(told, Capabilities):
         return reason
     outcome = session.place.runner.run(session.commands.unchecked(way, told=told))
-    if not answered(outcome):
+    if not succeeded(outcome):
         return reason
     session.conceal_secrets(outcome.stdout)
     try:

@@ -9,7 +9,7 @@ from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.plugin.naming import placed
 from sluiceway.adapters.helm.plugin.paths import covers, resolve
 from sluiceway.adapters.helm.plugin.structured import Entry
-from sluiceway.adapters.kubernetes import fold
+from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.managed_fields import with_entries
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change
@@ -94,24 +94,24 @@ def changed(
     """Return the change of an object in our reading. The managed fields of the one ``there`` name its list items."""
     live = item.either.object
     if item.op == "create":
-        return fold.create(live)
+        return object_changes.create(live)
     if item.op == "delete":
-        return fold.delete(live)
+        return object_changes.delete(live)
     if item.op == "forget":
         return Change(live.address, live.kind, live.place, "none", tracking="forget")
     before = with_entries(LiveObject(comparable(_present(item.before))), there and there.metadata.get("managedFields"))
-    return fold.update(before, comparable(_present(item.after)), paths, shows)
+    return object_changes.update(before, comparable(_present(item.after)), paths, shows)
 
 
 def only_printed(entry: Entry) -> Change:
     """Return the change of an object that only the plugin shows."""
     live = entry.object
     if entry.change == "ADD":
-        return fold.create(live)
+        return object_changes.create(live)
     if entry.change == "REMOVE":
-        return fold.delete(live)
+        return object_changes.delete(live)
     paths = [resolve(field.path, field.field, {}, {}) for field in entry.fields]
-    return fold.update(live, {}, paths, lambda _path: False)
+    return object_changes.update(live, {}, paths, lambda _path: False)
 
 
 def _present(item: Item | None) -> Item:

@@ -3,8 +3,7 @@
 import re
 from collections.abc import Collection
 
-from sluiceway.adapters.kubernetes.objects import LiveObject, group_of
-from sluiceway.adapters.kubernetes.scopes import is_of_the_cluster
+from sluiceway.adapters.kubernetes.objects import LiveObject, group_of, is_of_the_cluster
 
 _TEXT_NAME = re.compile(r"([^,]*), (.+), ([^\s,()]+) \(([^()]+)\)")
 _CORE_VERSION = re.compile(r"v[0-9]+(?:(?:alpha|beta)[0-9]+)?")

@@ -15,13 +15,12 @@ from sluiceway.adapters.helm.plugin.paths import covers, resolve
 from sluiceway.adapters.helm.plugin.structured import Entry
 from sluiceway.adapters.helm.readings import Readings
 from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.kubernetes import fold
+from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
-from sluiceway.adapters.kubernetes.edits import Edits
-from sluiceway.adapters.kubernetes.ends import answered
-from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, LeftFields
-from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
-from sluiceway.adapters.kubernetes.scopes import is_built_in
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
+from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoreRules
+from sluiceway.adapters.kubernetes.object_changes import Edits
+from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in, mapping
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.paths import Path, is_within, write_path
@@ -41,7 +40,7 @@ class Checked:
     live: Mapping[str, Entry]
     sides: Mapping[str, ObjectSides]
     stored: Sequence[Item] = field(repr=False)
-    left: LeftFields = NONE_LEFT
+    left: IgnoreRules = NO_IGNORE_RULES
     cluster: Live = field(default_factory=Live, repr=False)
 
 
@@ -83,14 +82,14 @@ def judge(checked: Checked, changes: Sequence[Change]) -> DriftFound | Failure:
 
 
 def _entries(session: Session, outcome: Outcome, doing: str) -> Mapping[str, Entry] | Reason:
-    if not answered(outcome):
+    if not succeeded(outcome):
         return session.failed(outcome, doing)
     entries = structured.read_structured(outcome.stdout, session.target.namespace)
     return entries if isinstance(entries, Reason) else {entry.address: entry for entry in entries}
 
 
 def _sides(session: Session, outcome: Outcome) -> Mapping[str, ObjectSides] | Reason:
-    if not answered(outcome):
+    if not succeeded(outcome):
         return session.failed(outcome, "helm diff upgrade --three-way-merge --output=diff")
     found = diff_output.read_diff_output(outcome.stdout, session.target.namespace)
     return found if isinstance(found, Reason) else {sides.address: sides for sides in found}
@@ -129,7 +128,7 @@ def _drifted(checked: Checked, address: str, of_the_code: Change | None) -> Chan
     if stored and all(item.hook for item in stored):
         return None  # a hook is made anew by every deploy, and may be gone in between
     if live is not None and live.change == "ADD":
-        return fold.delete(live.object) if stored else None  # else its name is one that this render drew
+        return object_changes.delete(live.object) if stored else None  # else its name is one that this render drew
     if live is not None and live.change == "REMOVE":
         return None
     seen = sides.object if sides is not None else live.object if live is not None else None
@@ -147,7 +146,11 @@ def _drifted(checked: Checked, address: str, of_the_code: Change | None) -> Chan
         and not _explained(path, seen, plain, sides, of_the_code)
     ]
     there = checked.cluster.get(Named.of(stored[-1].object)) if stored else None
-    return _with_lines(fold.update(seen, {}, paths, lambda _path: False), there or seen, sides) if paths else None
+    return (
+        _with_lines(object_changes.update(seen, {}, paths, lambda _path: False), there or seen, sides)
+        if paths
+        else None
+    )
 
 
 def _with_lines(change: Change, live: LiveObject, sides: ObjectSides | None) -> Change:

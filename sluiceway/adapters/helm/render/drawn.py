@@ -14,9 +14,9 @@ from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Event, Item, Key
 from sluiceway.adapters.helm.plugin.naming import placed
 from sluiceway.adapters.helm.plugin.structured import Entry
-from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, LeftFields
+from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoreRules
 from sluiceway.adapters.kubernetes.objects import SECRET_PARTS
-from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.reasons import Reason
@@ -73,7 +73,9 @@ class Drawn:
         """The addresses of the objects that have another name in each render."""
         return {address for (address, _), paths in self.paths.items() if NAME in paths}
 
-    def notes(self, event: Event, release: Sequence[Item], live: Live, left: LeftFields = NONE_LEFT) -> Iterator[str]:
+    def notes(
+        self, event: Event, release: Sequence[Item], live: Live, left: IgnoreRules = NO_IGNORE_RULES
+    ) -> Iterator[str]:
         """Say what a deploy draws, and what of it takes the place of a value that is in use."""
         stored = {item.key: item for item in release if not item.hook}
         new, anew = list[str](), list[str]()

@@ -10,7 +10,7 @@ from sluiceway.adapters.helm.kinds import crds
 from sluiceway.adapters.helm.kinds.crds import Crds
 from sluiceway.adapters.helm.render import unchecked
 from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome, Running
 
@@ -24,7 +24,7 @@ def as_deployed(session: Session, version: Outcome, *, upgrade: bool) -> tuple[O
     A chart may ask ``.Release.IsUpgrade`` and ``.Capabilities``: the values of another render are not what goes out.
     For a first install its ``crds`` are read too: helm renders when it has made them.
     """
-    if answered(version) and not version.stdout:  # an older recording, which holds the plain render
+    if succeeded(version) and not version.stdout:  # an older recording, which holds the plain render
         return *finish(session, start(session)), Crds()
     if warning := versions.warning(version):
         session.place.warn(warning)
@@ -56,7 +56,7 @@ def start(session: Session) -> Running:
 def finish(session: Session, rendering: Running) -> tuple[Outcome, Way]:
     """Return the plain render, and whether it had to be told the cluster's version."""
     outcome = rendering.wait()
-    if answered(outcome) or OTHER_KUBERNETES not in outcome.stderr:
+    if succeeded(outcome) or OTHER_KUBERNETES not in outcome.stderr:
         return outcome, PLAIN
     runner, commands = session.place.runner, session.commands
     way = Way(validate=versions.major_of(runner.run(commands.version())) == OWN_CAPABILITIES)

@@ -12,7 +12,7 @@ from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.render import drawn, rendering
 from sluiceway.adapters.helm.render.drawn import Drawn
 from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.processes import Outcome
 
@@ -61,7 +61,7 @@ class SecondRender:
         """Return what the chart draws."""
         outcome = self.wait() if self.wait else None
         doing = "helm upgrade --dry-run" if self.numbered else "helm template"
-        if outcome is not None and not answered(outcome):
+        if outcome is not None and not succeeded(outcome):
             return self.session.failed(outcome, doing)
         if outcome is None or not outcome.stdout:  # an older recording holds no second render
             return Drawn(self.first)

@@ -12,7 +12,7 @@ from sluiceway.adapters.helm import manifests, own_chart
 from sluiceway.adapters.helm.commands import Capabilities, Way
 from sluiceway.adapters.helm.render import foresight
 from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.processes import Outcome
 
@@ -34,7 +34,7 @@ def capabilities(session: Session, way: Way) -> Capabilities | Reason | None:
     chart, doing = session.place.private / "served", "helm template of the chart that reads the cluster's kinds"
     own_chart.write(chart, {"templates/served.yaml": _ASKS})
     outcome = session.place.runner.run(session.commands.served(chart, validate=way.validate))
-    if not answered(outcome):
+    if not succeeded(outcome):
         return session.failed(outcome, doing)
     found = _SERVED.search(manifests.decoded(outcome.stdout))
     if found is None:
@@ -61,9 +61,9 @@ def render(session: Session, way: Way, now: Capabilities, then: Capabilities) ->
     asking = _files(session, way)
     before, after = (it.wait() for it in running)
     if isinstance(asking, Outcome):
-        return after if answered(after) else _in_earnest(session, way, asking)
+        return after if succeeded(after) else _in_earnest(session, way, asking)
     printed = "".join(asking[name] for name in sorted(asking))
-    if answered(before) and answered(after) and before.stdout != after.stdout:
+    if succeeded(before) and succeeded(after) and before.stdout != after.stdout:
         printed = foresight.merged(printed, manifests.decoded(before.stdout), manifests.decoded(after.stdout))
     return Outcome("exited", 0, printed.encode(), after.stderr)
 
@@ -71,7 +71,7 @@ def render(session: Session, way: Way, now: Capabilities, then: Capabilities) ->
 def _in_earnest(session: Session, way: Way, failed: Outcome) -> Outcome:
     """Let the render fail once more: this time helm's words reach the job log."""
     outcome = session.place.runner.run(session.commands.render(way)) if failed.ended == "exited" else failed
-    return failed if answered(outcome) else outcome
+    return failed if succeeded(outcome) else outcome
 
 
 def _files(session: Session, way: Way, *flags: str, told: Capabilities | None = None) -> dict[str, str] | Outcome:
@@ -82,12 +82,12 @@ def _files(session: Session, way: Way, *flags: str, told: Capabilities | None = 
     written = sorted(file for file in output.rglob("*") if file.is_file())
     texts = [f"---\n{_MARK}{file.relative_to(output)}\n{manifests.decoded(file.read_bytes())}" for file in written]
     shutil.rmtree(output, ignore_errors=True)
-    if not answered(outcome):
+    if not succeeded(outcome):
         return outcome
     own_chart.write(chart, {f"crds/{number}.yaml": text for number, text in enumerate(texts)})
     outcome = runner.run(commands.crds_of(chart))
     shutil.rmtree(chart)
-    if not answered(outcome):
+    if not succeeded(outcome):
         return outcome
     parts = _FILE.split(manifests.decoded(outcome.stdout))
     return {name: text.removesuffix("\n") for name, text in zip(parts[1::2], parts[2::2], strict=True)}

@@ -9,7 +9,7 @@ from sluiceway.adapters.helm.chart.values import documents
 from sluiceway.adapters.helm.manifests import decoded_secret
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored.release import Release
-from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import write_path
 from sluiceway.model.trees import MISSING, at_path, leaves

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.helm.stored.release import DEPLOYED, FAILED, SUPERSEDED, UNINSTALLED, Release, is_missing
-from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.objects import mapping
 from sluiceway.model.reasons import Reason, unreadable
 
@@ -65,7 +65,7 @@ def read_history(session: Session) -> History | Reason:
     outcome = session.place.runner.run(session.commands.history())
     if is_missing(outcome):
         return History()
-    if not answered(outcome):
+    if not succeeded(outcome):
         return session.failed(outcome, "helm history")
     return parse(outcome.stdout) if outcome.stdout else History(told=False)
 

@@ -4,7 +4,7 @@ import json
 from dataclasses import dataclass
 
 from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.model.reasons import Reason, unreadable
 
 
@@ -28,7 +28,7 @@ class Method:
 
 def _asked(session: Session) -> bool | Reason:
     outcome = session.place.runner.run(session.commands.metadata())
-    if not answered(outcome):
+    if not succeeded(outcome):
         return session.failed(outcome, "helm get metadata")
     try:
         metadata = json.loads(outcome.stdout)

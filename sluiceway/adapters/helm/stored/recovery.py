@@ -9,7 +9,7 @@ from sluiceway.adapters.helm.stored import release
 from sluiceway.adapters.helm.stored.history import History
 from sluiceway.adapters.helm.stored.release import DEPLOYED, SUPERSEDED, UNINSTALLED, Release
 from sluiceway.adapters.helm.target import Target
-from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason
 
 _CAUSES = {

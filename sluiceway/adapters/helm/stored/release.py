@@ -9,7 +9,7 @@ from sluiceway.adapters.helm.commands import NOT_INSTALLED
 from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.session import Session
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.objects import Tree, mapping
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.processes import Outcome
@@ -62,7 +62,7 @@ def answer(session: Session, outcome: Outcome) -> Release | Reason | None:
     """Read helm's answer to that question."""
     if is_missing(outcome):
         return None
-    if not answered(outcome):
+    if not succeeded(outcome):
         return session.failed(outcome, "helm get all")
     session.conceal_secrets(outcome.stdout)
     found = read_release(outcome, session.target.namespace)

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Item
 from sluiceway.adapters.helm.target import Target
-from sluiceway.adapters.kubernetes.scopes import is_built_in
+from sluiceway.adapters.kubernetes.objects import is_built_in
 from sluiceway.model.reasons import Reason
 
 

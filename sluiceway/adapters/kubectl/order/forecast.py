@@ -10,10 +10,10 @@ from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.ownership.holding import migrates
 from sluiceway.adapters.kubectl.pairing import Pair
 from sluiceway.adapters.kubectl.target import DEFAULT_MANAGER
-from sluiceway.adapters.kubernetes import definitions
+from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.field_sets import compare, hashable
-from sluiceway.adapters.kubernetes.fold import LAST_APPLIED, LAST_APPLIED_PATH, comparable, was_applied
 from sluiceway.adapters.kubernetes.managed_fields import Held, UnreadableFields, entries_of
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED, LAST_APPLIED_PATH, comparable, was_applied
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, Float, same, without_paths
@@ -24,15 +24,15 @@ _METADATA = {"properties": {"finalizers": {_LIST_TYPE: "set"}, "ownerReferences"
 
 def applied(manifest: Manifest, live: LiveObject, definition: LiveObject | None, manager: str) -> LiveObject:
     """Return ``live`` after the apply. Raises :class:`~.managed_fields.UnreadableFields`."""
-    schema = definitions.schemas(definition)[manifest.api_version] if definition else {}
+    schema = crd.schemas(definition)[manifest.api_version] if definition else {}
     schema = {**schema, "properties": {**mapping(schema.get("properties")), "metadata": _METADATA}}
     stated = comparable(manifest.tree)
     stated["metadata"].pop("namespace", None)
-    if "status" in manifest.tree and definition and not definitions.has_own_status(definition, manifest.api_version):
+    if "status" in manifest.tree and definition and not crd.has_own_status(definition, manifest.api_version):
         stated["status"] = manifest.tree["status"]
     tree = _merged(without_paths(live.tree, set(_let_go(manifest, live, manager))), stated, schema)
     if definition:  # the server drops what the new schema does not declare
-        tree = without_paths(tree, set(definitions.undeclared(LiveObject(tree), definition)))
+        tree = without_paths(tree, set(crd.undeclared(LiveObject(tree), definition)))
     if "status" not in stated:
         tree = {key: node for key, node in {**tree, "status": live.tree.get("status")}.items() if node is not None}
     if was_applied(live) and manager == DEFAULT_MANAGER:  # the server writes it anew
@@ -42,7 +42,7 @@ def applied(manifest: Manifest, live: LiveObject, definition: LiveObject | None,
 
 def depends_on_schema(pair: Pair, old: LiveObject, new: LiveObject, manager: str) -> bool:
     """Tell whether an object that is there ends up otherwise under the new definition: a default, a dropped field."""
-    if pair.live is None or pair.manifest.api_version not in definitions.schemas(old):
+    if pair.live is None or pair.manifest.api_version not in crd.schemas(old):
         return False
     try:
         return not same(*(applied(pair.manifest, pair.live, each, manager).tree for each in (old, new)))

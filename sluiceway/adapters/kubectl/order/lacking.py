@@ -10,7 +10,7 @@ from sluiceway.adapters.kubectl.live_set import key_file, read_named
 from sluiceway.adapters.kubectl.order.needs import Needs, is_namespace
 from sluiceway.adapters.kubectl.rendered import write_private
 from sluiceway.adapters.kubectl.session import Session
-from sluiceway.adapters.kubernetes import definitions
+from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.results import Failure
 
@@ -46,7 +46,7 @@ class Lacking:
     @cached_property
     def kinds(self) -> set[str]:
         """The kinds whose definitions are lacking."""
-        return {kind for _, kind in definitions.by_kind(LiveObject(each.tree) for each in self.objects.values())}
+        return {kind for _, kind in crd.by_kind(LiveObject(each.tree) for each in self.objects.values())}
 
     def of(self, manifest: Manifest) -> dict[str, Manifest]:
         """Return what an object needs and the cluster lacks, by address."""
@@ -58,7 +58,7 @@ class Lacking:
         if stated is None:
             return manifest.api_version
         live = self.live.get(Needs.definition_address(stated))
-        served = definitions.schemas(live) if live else {}
+        served = crd.schemas(live) if live else {}
         return manifest.api_version if manifest.api_version in served else next(reversed(served), None)
 
     def readable(self, manifests: Iterable[Manifest]) -> list[Manifest]:
@@ -77,4 +77,4 @@ def _home(session: Session) -> str | None:
 def _differs(manifest: Manifest, live: LiveObject | None) -> bool:
     if live is None:
         return True
-    return manifest.kind == definitions.KIND and bool(definitions.differences(LiveObject(manifest.tree), live))
+    return manifest.kind == crd.KIND and bool(crd.differences(LiveObject(manifest.tree), live))

@@ -4,16 +4,15 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.failures import OTHER_NAMESPACE, WRONG_TYPE
+from sluiceway.adapters.kubectl.errors import OTHER_NAMESPACE, WRONG_TYPE
 from sluiceway.adapters.kubectl.live_set import read_named
 from sluiceway.adapters.kubectl.order.lacking import Lacking
 from sluiceway.adapters.kubectl.order.needs import is_namespace
 from sluiceway.adapters.kubectl.session import Session
-from sluiceway.adapters.kubernetes import definitions
+from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.managed_fields import entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.patterns import listed
-from sluiceway.adapters.kubernetes.refusals import NAMESPACE_FIRST
+from sluiceway.adapters.kubernetes.wording import NAMESPACE_FIRST, listed
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.reasons import Detail, Reason
 from sluiceway.model.results import Failure
@@ -21,19 +20,19 @@ from sluiceway.model.results import Failure
 
 def misfit(manifest: Manifest, live: LiveObject | None, definition: LiveObject) -> Reason | None:
     """Hold a manifest, and the object that is there, against the set's own definition of their kind."""
-    stated, version, stored = LiveObject(manifest.tree), manifest.api_version, definitions.stored_version(definition)
-    if field := _fields(definitions.undeclared(stated, definition)):
+    stated, version, stored = LiveObject(manifest.tree), manifest.api_version, crd.stored_version(definition)
+    if field := _fields(crd.undeclared(stated, definition)):
         what = f"has the field {field}, which its CustomResourceDefinition in this stack does not declare"
         return _wrong(manifest, what, "Take the field out, or correct its name.", field=field)
-    if field := _fields(definitions.mistyped(stated, definition, version)):
+    if field := _fields(crd.mistyped(stated, definition, version)):
         what = f"has another type in {field} than its CustomResourceDefinition in this stack declares"
         return _wrong(manifest, what, WRONG_TYPE, field=field)
-    if definitions.has_webhook(definition):
+    if crd.has_webhook(definition):
         return _stranded(manifest, live, definition) if live else None
-    if field := _fields(definitions.undeclared(stated, definition, stored)):
+    if field := _fields(crd.undeclared(stated, definition, stored)):
         what = f"would lose {field}: it is stored as {stored}, which does not declare that"
         return _wrong(manifest, what, f"Declare it there too, or give {version} storage: true.", field=field)
-    if live and (field := _fields(definitions.mistyped(live, definition, version))):
+    if live and (field := _fields(crd.mistyped(live, definition, version))):
         what = f"has {field} in the cluster with the old type, and can't be applied once its definition has the new one"
         return _wrong(
             manifest, what, "Deploy the object without that field first, or give the new one another name.", field=field
@@ -47,9 +46,7 @@ def _fields(paths: list[Path]) -> str:
 
 def _stranded(manifest: Manifest, live: LiveObject, definition: LiveObject) -> Reason | None:
     """Refuse to drop a version that an object's managed fields name: the server would fail each apply from then on."""
-    version = listed(
-        sorted({entry.api_version for entry in entries_of(live)} - definitions.versions(definition).keys())
-    )
+    version = listed(sorted({entry.api_version for entry in entries_of(live)} - crd.versions(definition).keys()))
     what = f"was last written as {version}, and can't be applied once its CustomResourceDefinition drops that version"
     step = "Keep the version listed, with served: false, until the object's managed fields no longer name it."
     return _wrong(manifest, what, step, version=version) if version else None

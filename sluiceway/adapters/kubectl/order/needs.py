@@ -5,9 +5,8 @@ from dataclasses import replace
 
 from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.session import Session
-from sluiceway.adapters.kubernetes import definitions
-from sluiceway.adapters.kubernetes.objects import LiveObject, address_of, mapping, text
-from sluiceway.adapters.kubernetes.scopes import is_of_the_cluster
+from sluiceway.adapters.kubernetes import crd
+from sluiceway.adapters.kubernetes.objects import LiveObject, address_of, is_of_the_cluster, mapping, text
 
 _RBAC = "rbac.authorization.k8s.io"
 
@@ -18,18 +17,18 @@ class Needs:
     def __init__(self, manifests: Iterable[Manifest], home: str | None) -> None:
         self.manifests = tuple(manifests)
         self._home = home
-        self._definitions = definitions.by_kind(LiveObject(manifest.tree) for manifest in self.manifests)
+        self._definitions = crd.by_kind(LiveObject(manifest.tree) for manifest in self.manifests)
         self._by_address = {self.address(manifest): manifest for manifest in self.manifests}
 
     def definition(self, manifest: Manifest) -> LiveObject | None:
         """Return the set's own CustomResourceDefinition of an object's kind, if it serves the object's version."""
         found = self._definitions.get((manifest.group, manifest.kind))
-        return found if found and manifest.api_version in definitions.schemas(found) else None
+        return found if found and manifest.api_version in crd.schemas(found) else None
 
     def namespace(self, manifest: Manifest) -> str | None:
         """Return the namespace that an object goes to; None for one of the cluster, whatever it writes."""
         own = self.definition(manifest)
-        has_none = definitions.is_of_the_cluster(own) if own else is_of_the_cluster(manifest.group, manifest.kind)
+        has_none = crd.is_of_the_cluster(own) if own else is_of_the_cluster(manifest.group, manifest.kind)
         return None if has_none else manifest.namespace or self._home
 
     def address(self, manifest: Manifest) -> str:
@@ -82,8 +81,8 @@ def expecting(session: Session, manifests: Iterable[Manifest]) -> Session:
     """Return a session that does not relay kubectl's complaints about what the set itself brings."""
     words = []
     for manifest in Needs(manifests, session.target.namespace).needed().values():
-        if manifest.kind == definitions.KIND:
-            _, kind = definitions.defined(LiveObject(manifest.tree))
+        if manifest.kind == crd.KIND:
+            _, kind = crd.defined(LiveObject(manifest.tree))
             words += [f'no matches for kind "{kind}"', "ensure CRDs are installed first", f" {manifest.name} "]
             words += [f"Kind={kind}): ", "  .spec."]
         else:

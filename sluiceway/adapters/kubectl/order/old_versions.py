@@ -11,7 +11,7 @@ from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.order.split import Split
 from sluiceway.adapters.kubectl.ownership.patching import patch_entries
 from sluiceway.adapters.kubectl.session import Session
-from sluiceway.adapters.kubernetes import definitions
+from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.managed_fields import entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items
 from sluiceway.model.reasons import Reason
@@ -22,9 +22,9 @@ def held_back(manifests: Iterable[Manifest], split: Split) -> list[Manifest]:
     needs, found = split.lacking.needs, []
     for manifest in manifests:
         diff, definition = split.unchecked[needs.address(manifest)], needs.definition(manifest)
-        if diff.live and definition and not definitions.has_webhook(definition):
-            old, known = {entry.api_version for entry in entries_of(diff.live)}, definitions.versions(definition)
-            if any(it not in known or definitions.undeclared(diff.either, definition, it) for it in old):
+        if diff.live and definition and not crd.has_webhook(definition):
+            old, known = {entry.api_version for entry in entries_of(diff.live)}, crd.versions(definition)
+            if any(it not in known or crd.undeclared(diff.either, definition, it) for it in old):
                 found.append(manifest)
     return found
 

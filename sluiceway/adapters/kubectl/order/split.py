@@ -14,11 +14,11 @@ from sluiceway.adapters.kubectl.pairing import Pair, pair
 from sluiceway.adapters.kubectl.pieces import Pieces
 from sluiceway.adapters.kubectl.readings import Readings
 from sluiceway.adapters.kubectl.session import Session
-from sluiceway.adapters.kubernetes import definitions
+from sluiceway.adapters.kubernetes import crd
+from sluiceway.adapters.kubernetes.digests import KEY_OBJECT
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
-from sluiceway.adapters.kubernetes.patterns import listed
-from sluiceway.adapters.kubernetes.sealing import KEY_OBJECT
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import Failure
@@ -71,7 +71,7 @@ class Split:
 
 def is_outdated(session: Session, manifests: tuple[Manifest, ...], readings: Readings) -> bool:
     """Tell whether a diff that went well judged an object by a schema that the same deploy changes for it."""
-    needs, live = Needs(manifests, session.target.namespace), definitions.by_kind(readings.live)
+    needs, live = Needs(manifests, session.target.namespace), crd.by_kind(readings.live)
     for each in pair(manifests, readings, session.target.namespace).pairs:
         old, new = live.get((each.manifest.group, each.manifest.kind)), needs.definition(each.manifest)
         if (

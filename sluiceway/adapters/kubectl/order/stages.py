@@ -13,9 +13,8 @@ from sluiceway.adapters.kubectl.plan import KubectlPlan
 from sluiceway.adapters.kubectl.readings import read_diff_outcome
 from sluiceway.adapters.kubectl.refused import of_diff
 from sluiceway.adapters.kubectl.session import Session
-from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, differing
-from sluiceway.adapters.kubernetes.patterns import listed
-from sluiceway.adapters.kubernetes.refusals import WEBHOOK_DOWN
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, differing
+from sluiceway.adapters.kubernetes.wording import WEBHOOK_DOWN, listed
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure

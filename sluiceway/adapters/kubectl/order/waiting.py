@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from sluiceway.adapters.kubectl.answers import applied_words
 from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.failures import each_error, failed
+from sluiceway.adapters.kubectl.errors import each_error, failed
 from sluiceway.adapters.kubectl.live_set import read_named
 from sluiceway.adapters.kubectl.order.forecast import depends_on_schema
 from sluiceway.adapters.kubectl.order.lacking import Lacking
@@ -15,7 +15,7 @@ from sluiceway.adapters.kubectl.pairing import Pair
 from sluiceway.adapters.kubectl.pieces import Pieces
 from sluiceway.adapters.kubectl.plan import word_of
 from sluiceway.adapters.kubectl.session import Session, with_set
-from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 
@@ -53,7 +53,7 @@ def _refused(session: Session, manifests: list[Manifest], lacking: Lacking) -> l
     """Try them: an apply goes on behind an error, and checks fields and types before it looks for the namespace."""
     command = session.forcing().commands.apply_dry()
     outcome = session.place.runner.run(command)
-    for error in () if answered(outcome) else each_error(outcome):
+    for error in () if succeeded(outcome) else each_error(outcome):
         reason = failed(error, _DOING)
         if not _is_for_lack(reason, lacking):
             session.place.runner.run(replace(command, tried=False))  # once more, for its words in the job log

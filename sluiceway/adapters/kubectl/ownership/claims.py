@@ -5,16 +5,16 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff
-from sluiceway.adapters.kubernetes import managers
-from sluiceway.adapters.kubernetes.counterparts import Counterparts
-from sluiceway.adapters.kubernetes.fold import FOLLOWERS, differing, keys_of
+from sluiceway.adapters.kubernetes import field_managers
 from sluiceway.adapters.kubernetes.managed_fields import (
+    Counterparts,
     Entry,
     Held,
     UnreadableFields,
     entries_of,
     with_entries,
 )
+from sluiceway.adapters.kubernetes.object_changes import FOLLOWERS, differing, keys_of
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Holder
 from sluiceway.model.order import by_code_unit, sorted_unique
@@ -118,14 +118,16 @@ class _Judge:
     def claim(self, held: Held) -> Claim:
         entry, own = held.entry, self.own.entry if self.own else None
         paths = self._changing(held)
-        person = managers.is_a_person(entry)
-        if (person and self.sides.taken_over) or managers.came_before(entry, own, self.live):
+        person = field_managers.is_a_person(entry)
+        if (person and self.sides.taken_over) or field_managers.came_before(entry, own, self.live):
             return Claim(entry, paths)
         alone = self._not_ours(paths)
         readable = all(it.api_version == self.live.api_version for it in (entry, own) if it)
         # The server itself lets kubectl override a client-side apply, also one of a controller.
         conflicts = (
-            not person if managers.is_client_side(entry) else entry in losing(self.diff) or is_unchecked(self.diff)
+            not person
+            if field_managers.is_client_side(entry)
+            else entry in losing(self.diff) or is_unchecked(self.diff)
         )
         contested = (alone if person else paths) if conflicts else ()
         return Claim(entry, paths, alone if readable else (), contested)

@@ -14,7 +14,7 @@ from typing import Any
 from sluiceway.adapters.kubectl.answers import applied_words
 from sluiceway.adapters.kubectl.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.failures import SAME_NODE_PORT, each_error, failed
+from sluiceway.adapters.kubectl.errors import SAME_NODE_PORT, each_error, failed
 from sluiceway.adapters.kubectl.live_set import read_named
 from sluiceway.adapters.kubectl.ownership.client_side import replacing
 from sluiceway.adapters.kubectl.pairing import Pair, pair
@@ -22,12 +22,12 @@ from sluiceway.adapters.kubectl.pieces import Pieces
 from sluiceway.adapters.kubectl.probes import are_valid_alone
 from sluiceway.adapters.kubectl.readings import Readings
 from sluiceway.adapters.kubectl.session import Session
+from sluiceway.adapters.kubernetes.field_managers import came_before, is_a_person, is_taken_over
 from sluiceway.adapters.kubernetes.field_sets import compare
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of
-from sluiceway.adapters.kubernetes.managers import came_before, is_a_person, is_taken_over
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.patterns import listed
 from sluiceway.adapters.kubernetes.stated_fields import Field, beside
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import Path, is_within, write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure

@@ -17,16 +17,16 @@ from sluiceway.adapters.kubectl.plan import KubectlPlan
 from sluiceway.adapters.kubectl.readings import diff_with_managed_fields
 from sluiceway.adapters.kubectl.session import Session
 from sluiceway.adapters.kubectl.target import DEFAULT_MANAGER
+from sluiceway.adapters.kubernetes.field_managers import deploys, is_client_side
 from sluiceway.adapters.kubernetes.field_sets import compare
-from sluiceway.adapters.kubernetes.fold import (
+from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of
+from sluiceway.adapters.kubernetes.object_changes import (
     FOLLOWERS,
     LAST_APPLIED,
     differing,
 )
-from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of
-from sluiceway.adapters.kubernetes.managers import deploys, is_client_side
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items
-from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure

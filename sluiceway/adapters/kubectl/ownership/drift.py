@@ -4,8 +4,8 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 
 from sluiceway.adapters.kubectl.inventory import Listed
 from sluiceway.adapters.kubectl.ownership.claims import Claim, Claims
-from sluiceway.adapters.kubernetes.conflicts import told
-from sluiceway.adapters.kubernetes.fold import edits_of
+from sluiceway.adapters.kubernetes.errors.conflicts import told
+from sluiceway.adapters.kubernetes.object_changes import edits_of
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.order import sorted_unique

@@ -7,8 +7,8 @@ from typing import Any
 
 from sluiceway.adapters.kubectl.target import DEFAULT_MANAGER
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
+from sluiceway.adapters.kubernetes.field_managers import deploys, is_client_side, is_taken_over
 from sluiceway.adapters.kubernetes.field_sets import compare
-from sluiceway.adapters.kubernetes.fold import was_applied
 from sluiceway.adapters.kubernetes.managed_fields import (
     Children,
     Entry,
@@ -17,9 +17,8 @@ from sluiceway.adapters.kubernetes.managed_fields import (
     read_element,
     with_string_data,
 )
-from sluiceway.adapters.kubernetes.managers import deploys, is_client_side, is_taken_over
-from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping
-from sluiceway.adapters.kubernetes.scopes import is_built_in
+from sluiceway.adapters.kubernetes.object_changes import was_applied
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, is_built_in, items, mapping
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, at_path
 

@@ -7,12 +7,12 @@ from sluiceway.adapters.kubectl.live_set import read_named
 from sluiceway.adapters.kubectl.ownership.claims import is_unchecked
 from sluiceway.adapters.kubectl.pairing import Pair, Pairing
 from sluiceway.adapters.kubectl.session import Session
+from sluiceway.adapters.kubernetes.field_managers import is_client_side
 from sluiceway.adapters.kubernetes.field_sets import compare
-from sluiceway.adapters.kubernetes.fold import differing
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of, with_string_data
-from sluiceway.adapters.kubernetes.managers import is_client_side
+from sluiceway.adapters.kubernetes.object_changes import differing
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.patterns import listed
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason

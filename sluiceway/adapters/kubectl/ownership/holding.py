@@ -13,11 +13,10 @@ from sluiceway.adapters.kubectl.documents import Manifest
 from sluiceway.adapters.kubectl.pairing import Pair
 from sluiceway.adapters.kubectl.string_data import stranded_keys
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
-from sluiceway.adapters.kubernetes.differences import Walk
+from sluiceway.adapters.kubernetes.field_managers import LIKE_A_CONTROLLER, is_client_side, is_taken_over
 from sluiceway.adapters.kubernetes.field_sets import compare
-from sluiceway.adapters.kubernetes.fold import keys_of
-from sluiceway.adapters.kubernetes.helm_marks import MARKS
-from sluiceway.adapters.kubernetes.left_fields import NONE_LEFT, Fields, LeftFields
+from sluiceway.adapters.kubernetes.helm_ownership import MARKS
+from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoredPaths, IgnoreRules
 from sluiceway.adapters.kubernetes.managed_fields import (
     MADE_UP,
     Entry,
@@ -26,10 +25,10 @@ from sluiceway.adapters.kubernetes.managed_fields import (
     with_entries,
     with_string_data,
 )
-from sluiceway.adapters.kubernetes.managers import LIKE_A_CONTROLLER, is_client_side, is_taken_over
-from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
-from sluiceway.adapters.kubernetes.patterns import listed
-from sluiceway.adapters.kubernetes.scopes import is_built_in
+from sluiceway.adapters.kubernetes.object_changes import keys_of
+from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in, mapping
+from sluiceway.adapters.kubernetes.tree_diff import Walk
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import at_path
@@ -71,7 +70,7 @@ def told(objects: dict[str, list[str]]) -> Iterator[str]:
         yield f"{'each of ' if len(addresses) > 1 else ''}{listed(sorted_unique(addresses), most=10)}: {said}"
 
 
-def holding(pairs: Iterable[Pair], manager: str, changing: set[str], ignored: LeftFields = NONE_LEFT) -> Holding:
+def holding(pairs: Iterable[Pair], manager: str, changing: set[str], ignored: IgnoreRules = NO_IGNORE_RULES) -> Holding:
     """Look at the managed fields of the live objects; of those that are ``changing`` only at what others keep."""
     result = Holding()
     for pair in pairs:
@@ -94,7 +93,7 @@ def holding(pairs: Iterable[Pair], manager: str, changing: set[str], ignored: Le
 
 
 def _unheld(
-    manifest: Manifest, live: LiveObject, own: Entry | None, others: list[Entry], theirs: Fields
+    manifest: Manifest, live: LiveObject, own: Entry | None, others: list[Entry], theirs: IgnoredPaths
 ) -> Iterator[str]:
     fields = [entry.fields for entry in others if entry.api_version == manifest.api_version]
     found = compare(
@@ -113,7 +112,7 @@ def _unheld(
 
 
 def _left(
-    manifest: Manifest, live: LiveObject, own: Entry | None, others: list[Entry], theirs: Fields
+    manifest: Manifest, live: LiveObject, own: Entry | None, others: list[Entry], theirs: IgnoredPaths
 ) -> Iterator[str]:
     if live.is_secret and own:
         yield from stranded_keys(manifest, live, own, others, theirs)

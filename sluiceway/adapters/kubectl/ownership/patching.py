@@ -4,11 +4,11 @@ import json
 from collections.abc import Callable, Iterable
 
 from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.failures import failed
+from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.live_set import names_file, read_named
 from sluiceway.adapters.kubectl.rendered import write_private
 from sluiceway.adapters.kubectl.session import Session
-from sluiceway.adapters.kubernetes.ends import answered
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
@@ -44,4 +44,4 @@ def _patch(session: Session, live: LiveObject, entries: list[Tree] | None) -> Re
     write_private(session.commands.alone, names_file([_named(live)]))
     write_private(session.commands.patch, json.dumps(patch).encode())
     outcome = session.place.runner.run(session.commands.patch_alone())
-    return None if answered(outcome) else failed(outcome, "kubectl patch")
+    return None if succeeded(outcome) else failed(outcome, "kubectl patch")

@@ -5,12 +5,13 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from sluiceway.adapters.kubectl.ownership.claims import Claims
-from sluiceway.adapters.kubernetes import managers
-from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, edits_of
-from sluiceway.adapters.kubernetes.helm_marks import release_of
+from sluiceway.adapters.kubernetes import field_managers
+from sluiceway.adapters.kubernetes.errors.table import NAME
+from sluiceway.adapters.kubernetes.helm_ownership import release_of
 from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, Entry, entries_of
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, edits_of
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.patterns import NAME, listed
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import write_path
@@ -20,7 +21,7 @@ from sluiceway.model.words import number
 def with_holders(change: Change, found: Claims) -> Change:
     """Return a change with who holds its fields, and as a takeover where it is one."""
     held = [(claim.entry, claim.paths) for claim in found.claims]
-    former = [it for it in _deployers(found.before) if found.taken_over or managers.is_client_side(it)]
+    former = [it for it in _deployers(found.before) if found.taken_over or field_managers.is_client_side(it)]
     bare = change.changed_keys == (write_path(LAST_APPLIED_PATH),)
     if found.taken_over or (bare and former):
         change = replace(change, op="none" if bare else change.op, tracking="import")
@@ -63,4 +64,4 @@ def _of_releases(objects: Iterable[LiveObject]) -> Iterator[str]:
 
 
 def _deployers(live: LiveObject) -> list[Entry]:
-    return [entry for entry in entries_of(live) if managers.deploys(entry) and entry.manager != MADE_UP]
+    return [entry for entry in entries_of(live) if field_managers.deploys(entry) and entry.manager != MADE_UP]

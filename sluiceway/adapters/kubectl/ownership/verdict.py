@@ -12,7 +12,8 @@ from sluiceway.adapters.kubectl.ownership.claims import Claims, claims_on, is_un
 from sluiceway.adapters.kubectl.ownership.holding import told
 from sluiceway.adapters.kubectl.pairing import Pairing
 from sluiceway.adapters.kubectl.session import Session
-from sluiceway.adapters.kubernetes import conflicts, managers
+from sluiceway.adapters.kubernetes import field_managers
+from sluiceway.adapters.kubernetes.errors import conflicts
 from sluiceway.adapters.kubernetes.managed_fields import entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change, sort_changes
@@ -51,7 +52,9 @@ def judge(
     for pair in pairing.pairs:
         if (live := pair.live) and live.address in row:
             diff = diffs.get(live.address)
-            new = live.address not in deployed and managers.is_taken_over(pair.manifest.tree, live, target.manager)
+            new = live.address not in deployed and field_managers.is_taken_over(
+                pair.manifest.tree, live, target.manager
+            )
             found[live.address] = claims_on(live, _sides(live, diff, hidden), diff, target.manager, taken_over=new)
     shown = sort_changes(
         [takeover.with_holders(it, found[it.address]) if it.address in found else it for it in changes]
@@ -105,7 +108,7 @@ def _respelled(pairing: Pairing, diffs: dict[str, ObjectDiff], found: dict[str, 
     for address in (pair.live.address for pair in pairing.pairs if pair.live):
         named = [claim.entry for claim in found[address].claims] if address in found else []
         for entry in losing(diffs.get(address)):
-            if entry not in named and not entry.applied_by(manager) and not managers.is_a_person(entry):
+            if entry not in named and not entry.applied_by(manager) and not field_managers.is_a_person(entry):
                 said = f"a deploy takes from {entry.manager} what the manifest only spells differently; the value stays"
                 objects.setdefault(said, []).append(address)
     return told(objects)

@@ -8,7 +8,7 @@ from sluiceway.adapters.kubectl.proposals.instructions import Instructions, inst
 from sluiceway.adapters.kubectl.proposals.overlays import Kustomizations
 from sluiceway.adapters.kubectl.proposals.plain import plain_sets
 from sluiceway.adapters.kubectl.proposals.skimming import Skimmer
-from sluiceway.adapters.kubernetes.walking import directories
+from sluiceway.adapters.kubernetes.source_tree import directories
 from sluiceway.adapters.layout import SAMPLES, and_above, is_go_source, samples_above
 
 __all__ = ["propose"]

@@ -7,7 +7,7 @@ from pathlib import PurePosixPath
 from sluiceway.adapters.base import Proposal
 from sluiceway.adapters.kubectl.proposals.instructions import Instructions
 from sluiceway.adapters.kubectl.proposals.sets import WORKLOADS, Form, Identity, ObjectSet
-from sluiceway.adapters.kubernetes.scopes import is_built_in
+from sluiceway.adapters.kubernetes.objects import is_built_in
 from sluiceway.adapters.layout import environment_of
 
 _OPTIONS = {"prune": True, "forceConflicts": True}

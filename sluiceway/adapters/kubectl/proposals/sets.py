@@ -5,12 +5,12 @@ from enum import IntEnum
 from functools import cached_property
 from typing import NamedTuple
 
-from sluiceway.adapters.kubernetes import definitions
-from sluiceway.adapters.kubernetes.scopes import is_built_in, is_of_the_cluster
+from sluiceway.adapters.kubernetes import crd
+from sluiceway.adapters.kubernetes.objects import is_built_in, is_of_the_cluster
 from sluiceway.adapters.layout import environment_of
 
 WORKLOADS = frozenset({"Deployment", "StatefulSet", "DaemonSet"})
-DEFINITION = definitions.KIND
+DEFINITION = crd.KIND
 
 
 class Identity(NamedTuple):

@@ -11,8 +11,7 @@ from sluiceway.adapters.kubectl import documents
 from sluiceway.adapters.kubectl.documents import Document, Manifest, RefusedManifest
 from sluiceway.adapters.kubectl.files import file_problem, manifest_names
 from sluiceway.adapters.kubectl.proposals.sets import DEFINITION, WORKLOADS, Form, Identity, ObjectSet
-from sluiceway.adapters.kubernetes.objects import mapping
-from sluiceway.adapters.kubernetes.scopes import is_built_in
+from sluiceway.adapters.kubernetes.objects import is_built_in, mapping
 
 NO_MANIFEST = "is no manifest"
 RETIRED = "has an API version that Kubernetes no longer serves"

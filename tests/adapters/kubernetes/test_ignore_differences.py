@@ -3,17 +3,15 @@ from typing import Any
 import pytest
 from yaml import safe_load as tree
 
-from sluiceway.adapters.kubernetes.fold import LAST_APPLIED
-from sluiceway.adapters.kubernetes.leaving import by_apply, by_patch, leaving
-from sluiceway.adapters.kubernetes.left_fields import Fields
+from sluiceway.adapters.kubernetes.ignore_differences import IgnoredPaths, PathGlob, by_apply, by_patch, keep_ignored
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.path_globs import PathGlob
 
 HOLDS: dict[str, Any] = {"f:s": {"f:r": {}}}
 
 
-def fields(path: str, *, secret: bool = False) -> Fields:
-    return Fields((PathGlob.read(path),), secret)
+def fields(path: str, *, secret: bool = False) -> IgnoredPaths:
+    return IgnoredPaths((PathGlob.read(path),), secret)
 
 
 @pytest.mark.parametrize(
@@ -33,12 +31,12 @@ def fields(path: str, *, secret: bool = False) -> Fields:
     ],
 )
 def test_a_field_at_risk_is_stated_as_it_is(path: str, code: str, live: str, stated: str) -> None:
-    assert leaving(tree(code), tree(live), fields(path)) == tree(stated)
+    assert keep_ignored(tree(code), tree(live), fields(path)) == tree(stated)
 
 
 @pytest.mark.parametrize("path", ["data.a", "stringData.a"])
 def test_a_key_of_a_secret_is_left_however_it_is_written(path: str) -> None:
-    stated = leaving(tree("stringData: {a: x, b: x}"), tree("data: {a: eQ==, b: eQ==}"), fields(path, secret=True))
+    stated = keep_ignored(tree("stringData: {a: x, b: x}"), tree("data: {a: eQ==, b: eQ==}"), fields(path, secret=True))
     assert stated == tree("{data: {a: eQ==}, stringData: {b: x}}")
 
 
@@ -56,7 +54,7 @@ def test_a_key_of_a_secret_is_left_however_it_is_written(path: str) -> None:
 )
 def test_an_apply_states_only_what_it_would_lose(entry: dict[str, Any], at_risk: bool) -> None:
     live = LiveObject({"metadata": {"managedFields": [entry]}, "s": {"r": 9}})
-    stated = leaving(tree("s: {r: 3, x: 1}"), live.tree, fields("s.r"), by_apply(live, "kubectl"))
+    stated = keep_ignored(tree("s: {r: 3, x: 1}"), live.tree, fields("s.r"), by_apply(live, "kubectl"))
     assert stated == tree("s: {r: 9, x: 1}" if at_risk else "s: {x: 1}")
 
 
@@ -70,4 +68,4 @@ def test_an_apply_states_only_what_it_would_lose(entry: dict[str, Any], at_risk:
 )
 def test_a_patch_states_only_what_it_would_lose(before: str, code: str, stated: str) -> None:
     left = fields("s.r")
-    assert leaving(tree(code), tree("s: {r: 9}"), left, by_patch(tree(before), tree(code), left)) == tree(stated)
+    assert keep_ignored(tree(code), tree("s: {r: 9}"), left, by_patch(tree(before), tree(code), left)) == tree(stated)

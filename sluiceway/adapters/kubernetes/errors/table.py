@@ -5,15 +5,15 @@ anywhere else in the text is never shown.
 """
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
+from sluiceway.adapters.kubernetes.wording import UNUSUAL
 from sluiceway.model.reasons import Detail
 
 NAME = r"[A-Za-z0-9][A-Za-z0-9.:_-]{0,252}"
 ODD = r'(?:[^"\\\n]|\\.){0,2000}+'
 """What stands between quotes in the place of a name, and is none. It is not shown: it can be a value gone astray."""
-UNUSUAL = "with an unusual name"
 KEYS = r'\[(?:[^\]"\n]|"(?:[^"\\\n]|\\.)*")*\]'
 """How a field path names an item of a list (``[name="web"]``). The key can be a value, and is never shown."""
 
@@ -54,12 +54,6 @@ def first_match(patterns: Iterable[Pattern], parts: Mapping[str, str], said: str
             names = {key: re.sub(KEYS, "[]", value) for key, value in found.groupdict().items() if value}
             return Match(pattern, names, said[found.end() :])
     return None
-
-
-def listed(names: Sequence[str], most: int = 5) -> str:
-    """Write names one after the other: at most ``most``, and how many more there are."""
-    more = f" and {len(names) - most} more" if len(names) > most else ""
-    return ", ".join(names[:most]) + more
 
 
 class Words(dict[str, str]):

@@ -4,7 +4,8 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from sluiceway.adapters.kubernetes.patterns import KEYS, NAME, listed
+from sluiceway.adapters.kubernetes.errors.table import KEYS, NAME
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change
 from sluiceway.model.field_lines import paths_of
 from sluiceway.model.order import sorted_unique

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from sluiceway.adapters.kubernetes.definitions import differences, likely_names, misfits
+from sluiceway.adapters.kubernetes.crd import differences, likely_names, misfits
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from tests.adapters.helm.kinds import custom, definition
 

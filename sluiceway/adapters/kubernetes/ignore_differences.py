@@ -4,24 +4,151 @@ Leaving a field out is best: whatever is written to it meanwhile stays too. But 
 before and states no more, and puts an atomic list in place as a whole. There the live value is stated.
 """
 
+import re
 from base64 import b64encode
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from fnmatch import fnmatchcase
+from functools import lru_cache
 from typing import Any
 
-from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH
-from sluiceway.adapters.kubernetes.left_fields import Fields
-from sluiceway.adapters.kubernetes.list_items import ITEM_KEYS
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of, nodes_of
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED, LAST_APPLIED_PATH
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, mapping
-from sluiceway.model.paths import Path
+from sluiceway.adapters.kubernetes.tree_diff import ITEM_KEYS
+from sluiceway.model.paths import Path, Segment
 from sluiceway.model.trees import MISSING, at_path
+
+_STEP = re.compile(r'\.(?P<plain>[\w*-]+)|\[(?P<index>[0-9]{1,9}|\*)\]|\["(?P<quoted>(?:\\"|[^"])*+)"\]')
+
+
+@dataclass(frozen=True, slots=True)
+class PathGlob:
+    """A path whose keys may hold ``*``; None stands for any index."""
+
+    steps: tuple[Segment | None, ...]
+
+    @staticmethod
+    @lru_cache(maxsize=1024)
+    def read(written: str) -> "PathGlob":
+        """Read ``webhooks[*].clientConfig.caBundle``. All items of a list are the list. Raises ``ValueError``."""
+        text = written if written.startswith('["') else f".{written}"
+        steps: list[Segment | None] = []
+        at = 0
+        while found := _STEP.match(text, at):
+            steps.append(_step(found))
+            at = found.end()
+        if at < len(text):
+            raise ValueError(
+                "expected a path as a row prints it, such as `spec.replicas`, `webhooks[*].clientConfig.caBundle` or "
+                '`metadata.annotations["example.com/key"]`'
+            )
+        while steps[-1] is None:
+            steps.pop()
+        return PathGlob(tuple(steps))
+
+    def covers(self, path: Path) -> bool:
+        """Tell whether ``path`` matches, or lies below what does."""
+        return len(path) >= len(self.steps) and self.touches(path)
+
+    def touches(self, path: Path) -> bool:
+        """Tell whether ``path`` matches as far as both go."""
+        return all(map(_step_matches, self.steps, path))
+
+
+def name_matches(glob: str, name: str) -> bool:
+    """Tell whether ``glob``, in which only ``*`` is special, matches the whole of ``name``."""
+    return fnmatchcase(name, glob.replace("[", "[[]").replace("?", "[?]"))
+
+
+def _step(found: re.Match[str]) -> Segment | None:
+    if found["index"]:
+        return None if found["index"] == "*" else int(found["index"])
+    return found["plain"] or found["quoted"].replace('\\"', '"')
+
+
+def _step_matches(step: Segment | None, segment: Segment) -> bool:
+    if isinstance(segment, int):
+        return step in (None, "*", segment)
+    return isinstance(step, str) and name_matches(step, segment)
+
+
+OPTION = "ignoreDifferences"
+
+_OF_THE_TOOLS = (LAST_APPLIED, "helm.sh/", "meta.helm.sh/", "postrenderer.helm.sh/", "sluiceway.dev/")
+"""How the annotations begin that steer a deploy. They stay the code's where all annotations are left."""
+
+
+@dataclass(frozen=True, slots=True)
+class IgnoredPaths:
+    """The fields that are left of one object; false where there are none."""
+
+    globs: tuple[PathGlob, ...]
+    secret: bool = False
+
+    def __bool__(self) -> bool:
+        return bool(self.globs)
+
+    def cover(self, path: Path) -> bool:
+        """Tell whether ``path`` is such a field, or lies below one."""
+        if path[:-1] == ("metadata", "annotations") and str(path[-1]).startswith(_OF_THE_TOOLS):
+            return False
+        return any(glob.covers(spelled) for spelled in self._spellings(path) for glob in self.globs)
+
+    def touch(self, path: Path) -> bool:
+        """Tell whether ``path`` is covered, or leads to what is."""
+        return any(glob.touches(spelled) for spelled in self._spellings(path) for glob in self.globs)
+
+    def _spellings(self, path: Path) -> Sequence[Path]:
+        if self.secret and path[:1] in (("data",), ("stringData",)):
+            return ("data", *path[1:]), ("stringData", *path[1:])
+        return (path,)
+
+
+@dataclass(frozen=True, slots=True)
+class IgnoreRules:
+    """The entries of the option, which the configuration checked; false where there are none."""
+
+    entries: Sequence[Mapping[str, Any]] = ()
+
+    def __bool__(self) -> bool:
+        return bool(self.entries)
+
+    def of(self, live: LiveObject) -> IgnoredPaths:
+        """Return the fields that are left of an object, which has the namespace that it is in."""
+        paths = (path for entry in self.entries if _matches(entry, live) for path in entry["paths"])
+        return IgnoredPaths(tuple(map(PathGlob.read, paths)), live.is_secret)
+
+    def may_name(self, kind: str, name: str) -> bool:
+        """Tell whether any entry may be about an object whose namespace is not known yet."""
+        return any(entry["kind"] == kind and name_matches(entry.get("name", "*"), name) for entry in self.entries)
+
+    def unmatched(self, objects: Iterable[LiveObject]) -> Iterator[str]:
+        """Yield a note for each entry that is about none of a stack's ``objects``: it protects nothing."""
+        objects = list(objects) if self else []
+        for number, entry in enumerate(self.entries):
+            if not any(_matches(entry, live) for live in objects):
+                said = ", ".join(f"{key} {entry[key] or '(core)'}" for key in entry if key != "paths")
+                yield f"{OPTION}[{number}] ({said}) matches no object of the stack, and leaves nothing to others"
+
+
+NO_IGNORE_RULES = IgnoreRules()
+
+
+def _matches(entry: Mapping[str, Any], live: LiveObject) -> bool:
+    return (
+        entry["kind"] == live.kind
+        and entry.get("group", live.group) == live.group
+        and entry.get("namespace", live.namespace) == live.namespace
+        and name_matches(entry.get("name", "*"), live.name)
+    )
+
 
 AtRisk = Callable[[Path], bool]
 """Tells whether the live node at a path would be lost if the deploy did not state it."""
 
 
-def leaving(code: Tree, live: Tree, fields: Fields, at_risk: AtRisk = lambda _path: True) -> dict[str, Any]:
+def keep_ignored(code: Tree, live: Tree, fields: IgnoredPaths, at_risk: AtRisk = lambda _path: True) -> dict[str, Any]:
     """Return ``code`` with ``fields`` as ``live`` has them where they are at risk, and else without them.
 
     An item that the code adds to a list is the code's as a whole, like an object that is created.
@@ -50,7 +177,7 @@ def by_apply(live: LiveObject, manager: str) -> AtRisk:
     return lambda path: not held or path in ours or (path not in held and not whole.isdisjoint(_above(path)))
 
 
-def by_patch(before: Tree, code: Tree, fields: Fields) -> AtRisk:
+def by_patch(before: Tree, code: Tree, fields: IgnoredPaths) -> AtRisk:
     """Return what a client-side patch puts at risk: what was stated ``before``, all in a map that goes, and lists."""
     if fields.secret:
         before, code = as_data(before, fields), as_data(code, fields)
@@ -66,7 +193,7 @@ def by_patch(before: Tree, code: Tree, fields: Fields) -> AtRisk:
     return at_risk
 
 
-def as_data(secret: Tree, fields: Fields) -> Tree:
+def as_data(secret: Tree, fields: IgnoredPaths) -> Tree:
     """Return a Secret with the keys of ``stringData`` that are left under ``data``, where the cluster has them."""
     texts = mapping(secret.get("stringData"))
     left = (key for key in texts if fields.cover(("data", key)))
@@ -86,7 +213,7 @@ def _above(path: Path) -> Iterator[Path]:
 class _Leaving:
     """A walk through both objects: ``at`` is the path in the code's, ``there`` the one in the live object."""
 
-    fields: Fields
+    fields: IgnoredPaths
     at_risk: AtRisk
 
     def node(self, code: Any, live: Any, at: Path, there: Path) -> Any:

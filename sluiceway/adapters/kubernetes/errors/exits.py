@@ -4,7 +4,7 @@ from sluiceway.model.reasons import Reason, timed_out, too_large
 from sluiceway.processes import STDOUT_LIMIT_MIB, Outcome
 
 
-def answered(outcome: Outcome) -> bool:
+def succeeded(outcome: Outcome) -> bool:
     """Tell whether a command ended well."""
     return outcome.ended == "exited" and outcome.exit_code == 0
 

@@ -1,11 +1,11 @@
-"""What makes helm fail, by fixed patterns over the cause that it names (:mod:`sluiceway.adapters.helm.errors.said`)."""
+"""What makes helm fail, by fixed patterns over the cause that it names (:mod:`sluiceway.adapters.helm.stderr`)."""
 
-from sluiceway.adapters.helm.errors.chart_causes import IN_THE_LOG, OF_THE_CHART, OF_THE_REFERENCE
-from sluiceway.adapters.helm.errors.failures import TAKE_BACK
-from sluiceway.adapters.helm.errors.said import FILE, STORED
+from sluiceway.adapters.helm.chart_causes import IN_THE_LOG, OF_THE_CHART, OF_THE_REFERENCE
+from sluiceway.adapters.helm.errors import TAKE_BACK
+from sluiceway.adapters.helm.stderr import FILE, STORED
 from sluiceway.adapters.kubernetes.access import ACCESS
-from sluiceway.adapters.kubernetes.helm_marks import OF_ANOTHER
-from sluiceway.adapters.kubernetes.patterns import NAME, ODD, Pattern
+from sluiceway.adapters.kubernetes.errors.table import NAME, ODD, Pattern
+from sluiceway.adapters.kubernetes.helm_ownership import OF_ANOTHER
 from sluiceway.adapters.kubernetes.refusals import REFUSALS, UNMAPPED_KIND
 
 _WAY_OUT = "Preview again: if the release is still so, the reason names the way out."

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 from typing import Literal
 
 from sluiceway.adapters.kubernetes.access import LOGIN_FAILED
-from sluiceway.adapters.kubernetes.patterns import NAME
+from sluiceway.adapters.kubernetes.errors.table import NAME
 
 State = Literal["rolled-back", "uninstalled", "rollback-failed", "uninstall-failed", "nothing-to-go-back-to"]
 """What became of a release whose deploy failed, where helm says it."""

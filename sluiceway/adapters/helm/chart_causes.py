@@ -1,7 +1,7 @@
 """What is wrong with a chart, its values, or the place that it comes from: patterns as in ``causes.py``."""
 
-from sluiceway.adapters.helm.errors.said import INCLUDES
-from sluiceway.adapters.kubernetes.patterns import Pattern
+from sluiceway.adapters.helm.stderr import INCLUDES
+from sluiceway.adapters.kubernetes.errors.table import Pattern
 
 IN_THE_LOG = "Helm's own words are in the job log."
 

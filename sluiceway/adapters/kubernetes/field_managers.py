@@ -3,10 +3,9 @@
 import re
 
 from sluiceway.adapters.kubernetes.field_sets import compare
-from sluiceway.adapters.kubernetes.fold import LAST_APPLIED_PATH, was_applied
 from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, Entry, entries_of
-from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, mapping
-from sluiceway.adapters.kubernetes.scopes import is_built_in
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, was_applied
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, is_built_in, mapping
 from sluiceway.model.trees import MISSING, at_path
 
 LIKE_A_CONTROLLER = re.compile(r"controller|operator|injector|scaler")

@@ -3,8 +3,8 @@ from typing import Any
 import pytest
 from hypothesis import given
 
-from sluiceway.adapters.kubernetes import fold
-from sluiceway.adapters.kubernetes.fold import SERVER_FIELDS, comparable, cut, differing, update
+from sluiceway.adapters.kubernetes import object_changes
+from sluiceway.adapters.kubernetes.object_changes import SERVER_FIELDS, comparable, cut, differing, update
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change, ShownValue
 from sluiceway.model.paths import Path
@@ -27,9 +27,9 @@ def after(before: LiveObject, **content: Any) -> dict[str, Any]:
 
 def test_a_create_and_a_delete_list_no_keys() -> None:
     found = live("Deployment", "web", "shop", version="apps/v1", spec={"replicas": 1})
-    assert fold.create(found) == Change("Deployment.apps/shop/web", "Deployment", "shop/web", "create")
-    assert fold.delete(found) == Change("Deployment.apps/shop/web", "Deployment", "shop/web", "delete")
-    assert fold.create(live("Namespace", "shop", None)).name == "shop"
+    assert object_changes.create(found) == Change("Deployment.apps/shop/web", "Deployment", "shop/web", "create")
+    assert object_changes.delete(found) == Change("Deployment.apps/shop/web", "Deployment", "shop/web", "delete")
+    assert object_changes.create(live("Namespace", "shop", None)).name == "shop"
 
 
 def test_an_update_lists_every_leaf_path_that_differs_sorted() -> None:

@@ -8,11 +8,12 @@ from itertools import pairwise
 from sluiceway.adapters.kubectl.misbuilt import MISBUILT
 from sluiceway.adapters.kubernetes import replacing
 from sluiceway.adapters.kubernetes.access import ACCESS, LOGIN_FAILED
-from sluiceway.adapters.kubernetes.conflicts import read
-from sluiceway.adapters.kubernetes.ends import missing, not_exited, unexplained
+from sluiceway.adapters.kubernetes.errors.conflicts import read
+from sluiceway.adapters.kubernetes.errors.exits import missing, not_exited, unexplained
+from sluiceway.adapters.kubernetes.errors.table import KEYS, NAME, ODD, Match, Pattern, Words, first_match
 from sluiceway.adapters.kubernetes.invalid import with_fields
-from sluiceway.adapters.kubernetes.patterns import KEYS, NAME, ODD, Match, Pattern, Words, first_match
-from sluiceway.adapters.kubernetes.refusals import KIND_FIRST, REFUSALS, UNMAPPED_KIND
+from sluiceway.adapters.kubernetes.refusals import REFUSALS, UNMAPPED_KIND
+from sluiceway.adapters.kubernetes.wording import KIND_FIRST
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
 

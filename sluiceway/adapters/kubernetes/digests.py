@@ -11,9 +11,18 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.sealing import Seals
 from sluiceway.model.trees import with_numbers
+
+
+def cluster_of(place: Workplace, context: str | None, server: str | None = None) -> str:
+    """Return what is equal for two stacks that surely go to one cluster. No ``context`` is the current one."""
+    files = place.environment.get("KUBECONFIG") or f"{place.environment.get('HOME', '')}/.kube/config"
+    told = [context or "", server or "", *(str(place.directory / file) for file in files.split(":") if file)]
+    return hashlib.sha256(ascii(told).encode()).hexdigest()  # the file of a shard must not hold them
+
 
 KEY_OBJECT = "kube-root-ca.crt"
 """The name of that ConfigMap."""

@@ -12,7 +12,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from sluiceway.adapters.kubernetes.quoting import Quoted
+from sluiceway.adapters.kubernetes.errors.quoted_values import Quoted
 from sluiceway.job_log.log import Concealed
 from sluiceway.job_log.omissions import ALL, REST
 from sluiceway.processes import Command

@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.sealing import NO_KEY, Stated, seal
+from sluiceway.adapters.kubernetes.digests import NO_KEY, Stated, seal
 
 KEY = "6f0c2a3e-1111-4222-8333-444455556666"
 

@@ -4,15 +4,17 @@ import re
 from collections.abc import Mapping
 
 from sluiceway.adapters.helm import floors
-from sluiceway.adapters.helm.errors import said as saying
-from sluiceway.adapters.helm.errors.said import Said, State
-from sluiceway.adapters.kubernetes import conflicts, replacing
-from sluiceway.adapters.kubernetes.ends import not_exited, unexplained
-from sluiceway.adapters.kubernetes.helm_marks import OF_ANOTHER, hand_over
+from sluiceway.adapters.helm import stderr as saying
+from sluiceway.adapters.helm.stderr import Said, State
+from sluiceway.adapters.kubernetes import replacing
+from sluiceway.adapters.kubernetes.errors import conflicts
+from sluiceway.adapters.kubernetes.errors.exits import not_exited, unexplained
+from sluiceway.adapters.kubernetes.errors.table import NAME, Match, Words, first_match
+from sluiceway.adapters.kubernetes.helm_ownership import OF_ANOTHER, hand_over
 from sluiceway.adapters.kubernetes.invalid import with_fields
 from sluiceway.adapters.kubernetes.objects import LiveObject, place_of
-from sluiceway.adapters.kubernetes.patterns import NAME, Match, Words, first_match, listed
-from sluiceway.adapters.kubernetes.versions import dotted
+from sluiceway.adapters.kubernetes.tool_versions import dotted
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Detail, Reason
 from sluiceway.processes import Outcome
 
@@ -72,7 +74,7 @@ def _no_plugin(outcome: Outcome, doing: str) -> Reason | None:
 
 
 def _reason(outcome: Outcome, doing: str, said: Said, release: str, namespace: str) -> Reason:
-    from sluiceway.adapters.helm.errors.causes import CAUSES, PARTS  # noqa: PLC0415 - only what fails needs them
+    from sluiceway.adapters.helm.causes import CAUSES, PARTS  # noqa: PLC0415 - only what fails needs them
 
     match = first_match(CAUSES, PARTS, said.cause)
     if match is None and said.state is None:

@@ -1,1 +1,0 @@
-"""From helm's words to a reason of ours."""
