@@ -18,8 +18,8 @@ from tempfile import TemporaryDirectory
 ROOT = Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(ROOT))
 
-from tests.dashboard.chance import Game  # noqa: E402 - the root has to be known first
 from tests.dashboard.github.standin import conforming  # noqa: E402 - the same
+from tests.dashboard.random_runs import Game  # noqa: E402 - the root has to be known first
 
 
 def played(seed: int, steps: int) -> tuple[list[str], Game]:

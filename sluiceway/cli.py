@@ -325,10 +325,10 @@ def scan(  # noqa: PLR0913 - each an option of the command line
     In a job of a push, only the stacks that the pushed files belong to.
     """
     from sluiceway.commands import conclusion  # noqa: PLC0415
-    from sluiceway.dashboard import running  # noqa: PLC0415
+    from sluiceway.dashboard import entry  # noqa: PLC0415
 
-    given = running.Asked(result, drift, shard, rows, tuple(merge or ()))
-    return conclusion.concluded(settings, lambda output: running.run_scan(settings, output, given))
+    given = entry.Asked(result, drift, shard, rows, tuple(merge or ()))
+    return conclusion.concluded(settings, lambda output: entry.run_scan(settings, output, given))
 
 
 @command("sluiceway resolve --result result.json", without=[*_QUIET_END, "concurrency"])
@@ -338,9 +338,9 @@ def resolve(settings: Settings, *, result: ResultFile = None) -> int:
     Only for those who may. All other boxes are cleared, and a comment says why. The output `matrix` is for apply jobs.
     """
     from sluiceway.commands import conclusion  # noqa: PLC0415
-    from sluiceway.dashboard import running  # noqa: PLC0415
+    from sluiceway.dashboard import entry  # noqa: PLC0415
 
-    return conclusion.concluded(settings, lambda output: running.run_resolve(settings, output, running.Asked(result)))
+    return conclusion.concluded(settings, lambda output: entry.run_resolve(settings, output, entry.Asked(result)))
 
 
 @command("sluiceway apply --deployment-id 123456", without=["replay", "concurrency"])
@@ -355,10 +355,10 @@ def apply(
     The stack is previewed afresh. If that is not what was ticked, it has moved: nothing is deployed.
     """
     from sluiceway.commands import conclusion  # noqa: PLC0415
-    from sluiceway.dashboard import running  # noqa: PLC0415
+    from sluiceway.dashboard import entry  # noqa: PLC0415
 
-    given = running.Asked(result)
-    return conclusion.concluded(settings, lambda output: running.run_apply(settings, output, deployment_id, given))
+    given = entry.Asked(result)
+    return conclusion.concluded(settings, lambda output: entry.run_apply(settings, output, deployment_id, given))
 
 
 @command("sluiceway settle", without=[*_QUIET_END, "concurrency"])
@@ -368,9 +368,9 @@ def settle(settings: Settings, *, result: ResultFile = None) -> int:
     The output `matrix` is for the apply jobs.
     """
     from sluiceway.commands import conclusion  # noqa: PLC0415
-    from sluiceway.dashboard import running  # noqa: PLC0415
+    from sluiceway.dashboard import entry  # noqa: PLC0415
 
-    return conclusion.concluded(settings, lambda output: running.run_settle(settings, output, running.Asked(result)))
+    return conclusion.concluded(settings, lambda output: entry.run_settle(settings, output, entry.Asked(result)))
 
 
 @command("sluiceway auto", without=["replay"])
@@ -380,9 +380,9 @@ def auto(settings: Settings, *, result: ResultFile = None) -> int:
     It scans, deploys what was ticked, or checks. It is what the action runs.
     """
     from sluiceway.commands import conclusion  # noqa: PLC0415
-    from sluiceway.dashboard import running  # noqa: PLC0415
+    from sluiceway.dashboard import entry  # noqa: PLC0415
 
-    return conclusion.concluded(settings, lambda output: running.run_auto(settings, output, running.Asked(result)))
+    return conclusion.concluded(settings, lambda output: entry.run_auto(settings, output, entry.Asked(result)))
 
 
 @command(

@@ -4,9 +4,9 @@ from dataclasses import dataclass
 
 from sluiceway.dashboard.body import Board, OpenReason
 from sluiceway.dashboard.claims import claimed
-from sluiceway.dashboard.desk import Desk
+from sluiceway.dashboard.errors import sure
 from sluiceway.dashboard.github import NotFound
-from sluiceway.dashboard.trouble import sure
+from sluiceway.dashboard.step import Desk
 from sluiceway.model.rows import Row
 
 

@@ -19,12 +19,12 @@ from sluiceway.dashboard.body import (
     with_recent,
 )
 from sluiceway.dashboard.body.names import said
-from sluiceway.dashboard.desk import Desk
-from sluiceway.dashboard.finding import find
+from sluiceway.dashboard.errors import Halt, sure
 from sluiceway.dashboard.github import Problem, State
+from sluiceway.dashboard.issue import find
 from sluiceway.dashboard.records import Standing, one_standing, own_statuses, rival, tell
 from sluiceway.dashboard.result import DeploymentDocument, Fate
-from sluiceway.dashboard.trouble import Halt, sure
+from sluiceway.dashboard.step import Desk
 from sluiceway.dashboard.writing import BEFORE_VALUES, post, signed, write
 from sluiceway.model.markdown import code
 from sluiceway.model.rows import Outcome, Row

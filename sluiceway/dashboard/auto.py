@@ -2,13 +2,13 @@
 
 from sluiceway.commands.settings import Exit
 from sluiceway.dashboard.apply import apply
-from sluiceway.dashboard.desk import Desk
+from sluiceway.dashboard.errors import Halt
 from sluiceway.dashboard.events import Work
 from sluiceway.dashboard.resolve import resolve
 from sluiceway.dashboard.result import Go
 from sluiceway.dashboard.scan import scan
 from sluiceway.dashboard.settle import settle
-from sluiceway.dashboard.trouble import Halt
+from sluiceway.dashboard.step import Desk
 
 
 def auto(desk: Desk, work: Work) -> int:

@@ -5,9 +5,9 @@ from collections.abc import Sequence
 from sluiceway.commands.reporting import report
 from sluiceway.dashboard.age import age
 from sluiceway.dashboard.body import Board, draw, parse, replaced
-from sluiceway.dashboard.desk import Desk
-from sluiceway.dashboard.finding import find
+from sluiceway.dashboard.issue import find
 from sluiceway.dashboard.scan import previews
+from sluiceway.dashboard.step import Desk
 from sluiceway.dashboard.writing import write
 from sluiceway.model.rows import Row
 from sluiceway.runs.dependencies import dependencies

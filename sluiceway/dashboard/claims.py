@@ -7,7 +7,7 @@ from pathlib import Path
 
 from sluiceway.adapters.base import ReadsElsewhere
 from sluiceway.adapters.registry import find_adapter
-from sluiceway.dashboard.desk import Desk
+from sluiceway.dashboard.step import Desk
 from sluiceway.model.globs import glob_matches
 from sluiceway.model.stacks import Stack
 

@@ -1,11 +1,11 @@
 """The dashboard issue itself: made, opened again, kept to one, labelled, titled, pinned. Only a scan does these."""
 
-from sluiceway.dashboard.board import Publishing
 from sluiceway.dashboard.body import Board, TooLarge, build, parse
-from sluiceway.dashboard.desk import Desk
-from sluiceway.dashboard.finding import Found, find, without_label
+from sluiceway.dashboard.errors import Halt, sure
 from sluiceway.dashboard.github import Denied, Invalid, Issue, Problem
-from sluiceway.dashboard.trouble import Halt, sure
+from sluiceway.dashboard.issue import Found, find, without_label
+from sluiceway.dashboard.publish import Publishing
+from sluiceway.dashboard.step import Desk
 from sluiceway.dashboard.writing import Written, counted, post, too_large, write
 
 COLOR, ABOUT = "0e6ba8", "The dashboard of Sluiceway"

@@ -8,10 +8,10 @@ from typing import Any
 from sluiceway.commands.github_run import Attempt, attempt_of
 from sluiceway.dashboard import body
 from sluiceway.dashboard.body import DashboardRow
-from sluiceway.dashboard.desk import Desk
+from sluiceway.dashboard.errors import sure
 from sluiceway.dashboard.github import Actor, Deployment, NotFound, Problem, Record, State, Status
 from sluiceway.dashboard.github.deployments import LONGEST_DESCRIPTION
-from sluiceway.dashboard.trouble import sure
+from sluiceway.dashboard.step import Desk
 
 TASK = "sluiceway:"
 VERSION = 1

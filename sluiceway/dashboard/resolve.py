@@ -3,16 +3,16 @@
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 
-from sluiceway.dashboard import history, judging
+from sluiceway.dashboard import approvals, edit_history
 from sluiceway.dashboard.age import age
+from sluiceway.dashboard.approvals import Granted, Refused, Waits
 from sluiceway.dashboard.body import KNOWN_STATES, Board, Tick, cleared, parse, replaced
-from sluiceway.dashboard.desk import Desk
-from sluiceway.dashboard.finding import the_open
+from sluiceway.dashboard.errors import sure
 from sluiceway.dashboard.github import Issue, State
-from sluiceway.dashboard.judging import Granted, Refused, Waits
+from sluiceway.dashboard.issue import the_open
 from sluiceway.dashboard.records import Standing, Ticket, all_standing, opened, rival, tell, working_row
 from sluiceway.dashboard.result import Go
-from sluiceway.dashboard.trouble import sure
+from sluiceway.dashboard.step import Desk
 from sluiceway.dashboard.writing import STALE, comment, signed, with_notes, write
 
 
@@ -51,9 +51,9 @@ def resolve(desk: Desk, most: int | None = None) -> Resolved:
     if issue is None:
         return Resolved()
     _say_which(desk, issue)
-    reading = history.read(desk, issue.number)
+    reading = edit_history.read(desk, issue.number)
     _recover(desk, issue, reading)
-    reading = history.read(desk, issue.number)
+    reading = edit_history.read(desk, issue.number)
     board = parse(reading.body)
     found = Resolved(stray=reading.ticks.stray, rescan=board.rescan)
     desk.result.rescan = board.rescan
@@ -79,18 +79,18 @@ def _timely(desk: Desk, board: Board, ticks: Sequence[Tick]) -> list[Tick]:
     return [tick for tick in ticks if own.tells(tick.stack)]
 
 
-def _recover(desk: Desk, issue: Issue, reading: history.Reading) -> None:
+def _recover(desk: Desk, issue: Issue, reading: edit_history.Reading) -> None:
     note = signed(desk, STALE)
     board = parse(reading.body)
-    if history.recovered(board, reading.edits, note) != board:
-        write(desk, issue.number, lambda now: history.recovered(now, reading.edits, note))
+    if edit_history.recovered(board, reading.edits, note) != board:
+        write(desk, issue.number, lambda now: edit_history.recovered(now, reading.edits, note))
 
 
 def _settle_ticks(  # noqa: PLR0913, PLR0917 - what was read, and what is to be made of it
     desk: Desk, issue: Issue, board: Board, ticks: Sequence[Tick], found: Resolved, most: int | None
 ) -> None:
     records = all_standing(desk)
-    judged = judging.judge(desk, ticks, records)
+    judged = approvals.judge(desk, ticks, records)
     found.refused.extend(judged.refused)
     under_way = {one.ticket.stack: one for one in records.values() if one.open}
     over = {one.id for one in records.values() if not one.open}
@@ -112,7 +112,7 @@ def _settle_ticks(  # noqa: PLR0913, PLR0917 - what was read, and what is to be 
 def _open(  # noqa: PLR0913, PLR0917 - a tick, and all that it meets
     desk: Desk, one: Granted, board: Board, under_way: dict[str, Standing], found: Resolved, over: Collection[int]
 ) -> None:
-    behind = judging.held_back(desk, one, board, under_way)
+    behind = approvals.held_back(desk, one, board, under_way)
     if isinstance(behind, Waits):
         found.waits.append(behind)
         desk.notice(f"{one.stack.id} stays ticked: it depends on {', '.join(behind.others)}, which must be deployed.")
@@ -121,7 +121,7 @@ def _open(  # noqa: PLR0913, PLR0917 - a tick, and all that it meets
     if by is None or by.editor is None:
         raise TypeError("a granted tick has an editor")
     attempt = desk.facts.needed()
-    ticket = Ticket(one.stack.id, one.tick.hash, by.editor, judging.when(one.tick), attempt, one.tick.drift, behind)
+    ticket = Ticket(one.stack.id, one.tick.hash, by.editor, approvals.when(one.tick), attempt, one.tick.drift, behind)
     made, other = _made(desk, ticket, over)
     if other is not None:
         tell(desk, made.id, State.ERROR, f"Another run took this tick (record {other.id}).")

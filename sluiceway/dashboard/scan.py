@@ -10,14 +10,14 @@ from sluiceway.commands.reporting import report
 from sluiceway.commands.session import Session
 from sluiceway.commands.settings import Exit, UsageProblem
 from sluiceway.dashboard import issues
-from sluiceway.dashboard.board import Publishing
 from sluiceway.dashboard.body import WORKING, Board, OpenReason, Part, Repeated, load, merged, parse
-from sluiceway.dashboard.desk import Desk
-from sluiceway.dashboard.finding import find
-from sluiceway.dashboard.meanwhile import Shards, Watched
+from sluiceway.dashboard.errors import Halt
+from sluiceway.dashboard.issue import find
+from sluiceway.dashboard.publish import Publishing
 from sluiceway.dashboard.records import Standing, all_standing
 from sluiceway.dashboard.scope import Scope, scope
-from sluiceway.dashboard.trouble import Halt
+from sluiceway.dashboard.sharding import Shards, Watched
+from sluiceway.dashboard.step import Desk
 from sluiceway.dashboard.writing import Written
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.results import Failure

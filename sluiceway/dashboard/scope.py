@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from sluiceway.dashboard.age import Age, age
 from sluiceway.dashboard.body import Board, missing
 from sluiceway.dashboard.claims import claimed
-from sluiceway.dashboard.desk import Desk
+from sluiceway.dashboard.errors import sure
 from sluiceway.dashboard.github import NotFound
-from sluiceway.dashboard.trouble import sure
+from sluiceway.dashboard.step import Desk
 from sluiceway.model.order import sorted_unique
 from sluiceway.reports.words import visible
 

@@ -18,13 +18,13 @@ from sluiceway.dashboard.body import (
     with_recent,
 )
 from sluiceway.dashboard.body.rows import WORKING
-from sluiceway.dashboard.desk import Desk
-from sluiceway.dashboard.finding import find
+from sluiceway.dashboard.errors import sure
 from sluiceway.dashboard.github import NotFound, State
+from sluiceway.dashboard.issue import find
 from sluiceway.dashboard.records import Standing, all_standing, one_standing, tell, working_row
 from sluiceway.dashboard.result import Go
+from sluiceway.dashboard.step import Desk
 from sluiceway.dashboard.tickers import Doorkeeper
-from sluiceway.dashboard.trouble import sure
 from sluiceway.dashboard.writing import write
 from sluiceway.model.rows import Row
 

@@ -4,9 +4,9 @@ from dataclasses import dataclass, field
 
 from sluiceway.config.settings import Tickers
 from sluiceway.dashboard.body import Edit
-from sluiceway.dashboard.desk import Desk
+from sluiceway.dashboard.errors import sure
 from sluiceway.dashboard.github import Kind, NotFound, Permission, Role
-from sluiceway.dashboard.trouble import sure
+from sluiceway.dashboard.step import Desk
 from sluiceway.model.stacks import Stack
 
 _ROLES = {"write": Role.WRITE, "maintain": Role.MAINTAIN, "admin": Role.ADMIN}

@@ -8,10 +8,10 @@ from itertools import accumulate
 
 from sluiceway.dashboard.body import AIM, Board, TooLarge, build, cleared, parse, rebased, same
 from sluiceway.dashboard.body.rows import WORKING
-from sluiceway.dashboard.desk import Desk
+from sluiceway.dashboard.errors import Halt, sure
 from sluiceway.dashboard.github import Denied, Edit, Outdated
 from sluiceway.dashboard.result import CountsDocument
-from sluiceway.dashboard.trouble import Halt, sure
+from sluiceway.dashboard.step import Desk
 from sluiceway.model.markdown import code, escaped
 from sluiceway.model.order import sorted_unique
 

@@ -8,9 +8,9 @@ from urllib.parse import urlencode
 import github
 
 from sluiceway.dashboard.github import GitHub, Missing
-from sluiceway.dashboard.github.caller import Caller
-from sluiceway.dashboard.github.exchange import Answer, NoAnswer, Request
-from sluiceway.dashboard.github.settings import read_settings
+from sluiceway.dashboard.github.api import Caller
+from sluiceway.dashboard.github.endpoint import read_settings
+from sluiceway.dashboard.github.http import Answer, NoAnswer, Request
 from tests.dashboard.github.standin import TOKEN, Fault, GitHubServer, StandInTime
 
 
@@ -28,7 +28,7 @@ class Fates:
 
 
 class Direct:
-    """A :class:`sluiceway.dashboard.github.exchange.Transport` that calls the stand-in."""
+    """A :class:`sluiceway.dashboard.github.http.Transport` that calls the stand-in."""
 
     def __init__(self, server: GitHubServer, fates: Fates) -> None:
         self._server = server

@@ -5,11 +5,11 @@ import pytest
 
 from sluiceway.commands.github_run import Facts, attempt_of, facts
 from sluiceway.commands.settings import Settings, UsageProblem
-from sluiceway.dashboard import running
+from sluiceway.dashboard import entry
 from sluiceway.dashboard.body import Board, Built, build
 from sluiceway.dashboard.body import Settings as BodySettings
+from sluiceway.dashboard.entry import Asked
 from sluiceway.dashboard.events import NotHere, Nothing, asked
-from sluiceway.dashboard.running import Asked
 from tests.dashboard.world import Command, World
 
 MAIN = "refs/heads/main"
@@ -81,7 +81,7 @@ def test_the_program_ends_as_the_event_asks(world: World) -> None:
     assert world.server.exchanges == []
 
 
-COMMANDS = [running.run_scan, running.run_resolve, running.run_settle, running.run_auto]
+COMMANDS = [entry.run_scan, entry.run_resolve, entry.run_settle, entry.run_auto]
 
 
 @pytest.mark.parametrize("command", COMMANDS)
@@ -111,7 +111,7 @@ def test_single_commands_are_refused_where_auto_is(
 
 def test_a_shard_is_refused_on_pull_request_target(world: World, tmp_path: Path) -> None:
     given = Asked(shard="1/1", rows=tmp_path / "rows.json")
-    came = world.command(running.run_scan, "pull_request_target", given=given)
+    came = world.command(entry.run_scan, "pull_request_target", given=given)
     assert (came.code, given.rows and given.rows.exists()) == (2, False)
 
 
@@ -134,7 +134,7 @@ def test_a_pull_request_that_takes_the_file_away_is_red(world: World) -> None:
 
 @pytest.mark.parametrize("lacking", ["INPUT_TOKEN", "GITHUB_REPOSITORY"])
 def test_what_lacks_is_said(world: World, lacking: str) -> None:
-    without = lambda settings, output, given, _place: running.run_resolve(settings, output, given)  # noqa: E731 - one use
+    without = lambda settings, output, given, _place: entry.run_resolve(settings, output, given)  # noqa: E731 - one use
     came = world.command(without, **{lacking: ""})
     assert (came.code, came.result["outcome"]) == (1, "failed")
     assert "::error::" in came.log

@@ -5,12 +5,12 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.dashboard import running
-from sluiceway.dashboard.running import Asked
+from sluiceway.dashboard import entry
+from sluiceway.dashboard.entry import Asked
 from tests.dashboard.direct import Died
 from tests.dashboard.github.standin import Person
 from tests.dashboard.github.standin.state import Status
-from tests.dashboard.test_age import at, began
+from tests.dashboard.test_old_checkouts import at, began
 from tests.dashboard.test_settle import die
 from tests.dashboard.test_story import applied
 from tests.dashboard.world import Command, Live, World
@@ -47,7 +47,7 @@ def overtaken(world: World, by: Callable[[], None]) -> None:
 
     adapter.previews = {**adapter.previews, "web": overtake}
     with at(world, old):
-        world.command(running.run_scan, "schedule")
+        world.command(entry.run_scan, "schedule")
 
 
 def test_a_stack_that_came_since_keeps_its_row_and_its_tick(world: World, ada: Person) -> None:
@@ -82,7 +82,7 @@ def test_the_tick_of_a_stack_that_came_since_is_left_to_its_own_run(world: World
     ada.tick(1, "**`fresh`**")
     as_before(world)
     with at(world, old):
-        assert world.command(running.run_auto, "schedule").code == 0
+        assert world.command(entry.run_auto, "schedule").code == 0
     assert (world.row("fresh").ticked, world.issue().comments) == (True, [])
 
 
@@ -102,16 +102,16 @@ def test_an_older_run_leaves_records_that_wait_for_what_it_cannot_tell_of(
     ada.tick(1, f"**`{last}`**")
     ada.tick(1, "**`db`**")
     own = world.run = world.server.state.start_run("issues")
-    (go,) = world.command(running.run_resolve).result["matrix"]
+    (go,) = world.command(entry.run_resolve).result["matrix"]
     assert world.command(applied(go["deployment"])).code == 0
     if is_new:
         as_before(world)
     with at(world, old):
-        assert world.command(running.run_auto, "schedule").code == 0
+        assert world.command(entry.run_auto, "schedule").code == 0
     assert (world.records(last), [put.stack for put in world.cluster.puts]) == (["queued"], ["db"])
     world.declare(**{last: "dependsOn: [db]"})
     world.run = own
-    assert [go["stack"] for go in world.command(running.run_settle).result["matrix"]] == [last]
+    assert [go["stack"] for go in world.command(entry.run_settle).result["matrix"]] == [last]
 
 
 def test_after_a_force_push_a_commit_of_the_branch_is_scanned_though_it_is_not_the_tip(world: World) -> None:
@@ -124,7 +124,7 @@ def test_after_a_force_push_a_commit_of_the_branch_is_scanned_though_it_is_not_t
     old = began(world, "schedule")
     world.push("net")
     with at(world, old):
-        assert world.command(running.run_scan, "schedule").code == 0
+        assert world.command(entry.run_scan, "schedule").code == 0
     assert world.states == {"db": "in-sync", "net": "in-sync", "web": "pending"}
 
 
@@ -136,7 +136,7 @@ def test_an_open_record_that_no_row_names_is_found_by_the_next_tick(world: World
     world.github = world.straight()
     world.server.faults.before("issues/update", die)
     with pytest.raises(Died), world.workflow("issues", "cancelled"):
-        world.command(running.run_resolve)
+        world.command(entry.run_resolve)
     world.declare(web="environment: other")
     world.push(files=["sluiceway.yaml"])
     world.job("push")
@@ -149,7 +149,7 @@ def test_an_open_record_that_no_row_names_is_found_by_the_next_tick(world: World
 
 
 @pytest.mark.parametrize(
-    ("command", "event"), [(running.run_settle, "schedule"), (running.run_scan, "schedule"), (running.run_scan, "push")]
+    ("command", "event"), [(entry.run_settle, "schedule"), (entry.run_scan, "schedule"), (entry.run_scan, "push")]
 )
 def test_a_deploy_that_ends_after_its_record_was_read_does_not_go_on_by_its_row(
     world: World, ada: Person, command: Command, event: str
@@ -158,7 +158,7 @@ def test_a_deploy_that_ends_after_its_record_was_read_does_not_go_on_by_its_row(
     world.job("schedule")
     ada.tick(1, "**`web`**")
     own = world.run = world.server.state.start_run("issues")
-    (go,) = world.command(running.run_resolve).result["matrix"]
+    (go,) = world.command(entry.run_resolve).result["matrix"]
     if event == "push":
         world.push("db")
     other = world.run = world.server.state.start_run(event)
@@ -193,12 +193,12 @@ def test_a_success_that_turned_inactive_during_the_shards_is_an_old_one(
     else:
         world.cluster.stacks["web"].out = 0  # somebody went back by hand
     world.run = world.server.state.start_run("schedule")
-    world.command(running.run_scan, given=shard)
+    world.command(entry.run_scan, given=shard)
     now = world.server.state.clock.advance(minutes=2)
     (record,) = world.server.state.deployments
     record.statuses.append(Status(world.server.state.next_id(), "inactive", "", "", "", world.server.state.bot, now))
     world.server.state.clock.advance(minutes=1)
-    world.command(running.run_scan, given=Asked(merge=[str(shard.rows)]))
+    world.command(entry.run_scan, given=Asked(merge=[str(shard.rows)]))
     assert (world.row("web").state, world.row("web").hash) == ("pending", world.cluster.hash("web"))
 
 
@@ -209,13 +209,13 @@ def test_what_a_run_that_died_deployed_during_the_shards_is_not_as_they_saw_it(
     world.job("schedule")
     ada.tick(1, "**`web`**")
     dead = world.run = world.server.state.start_run("issues")
-    (go,) = world.command(running.run_resolve).result["matrix"]
+    (go,) = world.command(entry.run_resolve).result["matrix"]
     run = world.server.state.start_run("schedule")
 
     def shards(_stack: str) -> None:
         world.server.state.clock.advance(minutes=1)
         world.run = run
-        assert world.command(running.run_scan, given=shard).code == 0
+        assert world.command(entry.run_scan, given=shard).code == 0
         world.run = dead
 
     world.cluster.before_deploy, world.cluster.after_deploy = shards, die
@@ -223,5 +223,5 @@ def test_what_a_run_that_died_deployed_during_the_shards_is_not_as_they_saw_it(
         world.command(applied(go["deployment"]))
     world.server.state.end_run(dead, "cancelled")
     world.run = run
-    world.command(running.run_scan, given=Asked(merge=[str(shard.rows)]))
+    world.command(entry.run_scan, given=Asked(merge=[str(shard.rows)]))
     assert (world.records("web"), world.row("web").state, world.row("web").hash) == (["error"], "preview-failed", None)

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.dashboard import auto, records, running
+from sluiceway.dashboard import auto, entry, records
 from tests.dashboard.github.standin import Fault, GitHubServer, Person
 from tests.dashboard.github.standin.state import Run, Status
 from tests.dashboard.test_story import applied
@@ -21,7 +21,7 @@ def waiting(world: World, ada: Person) -> int:
     ada.tick(1, "**`web`**")
     ada.tick(1, "**`db`**")
     world.run = world.server.state.start_run("issues")
-    (go,) = world.command(running.run_resolve).result["matrix"]
+    (go,) = world.command(entry.run_resolve).result["matrix"]
     assert world.command(applied(go["deployment"])).code == 0
     (found,) = [one.id for one in world.server.state.deployments if one.task == "sluiceway:web"]
     return found
@@ -30,7 +30,7 @@ def waiting(world: World, ada: Person) -> int:
 def settled(world: World, run: Run) -> list[int]:
     """Run settle in a run and return which records it started."""
     outer, world.run = world.run, run
-    came = world.command(running.run_settle)
+    came = world.command(entry.run_settle)
     world.run = outer
     return [go["deployment"] for go in came.result["matrix"]]
 
@@ -81,10 +81,10 @@ def test_a_record_that_waits_is_found_however_many_came_after_it(
     for _ in range(5):
         world.push("net")
         with world.workflow("push"):
-            world.command(running.run_scan, "push")
+            world.command(entry.run_scan, "push")
         ada.tick(1, "**`net`**")
         with world.workflow("issues"):
-            (go,) = world.command(running.run_resolve).result["matrix"]
+            (go,) = world.command(entry.run_resolve).result["matrix"]
             world.command(applied(go["deployment"]))
     assert settled(world, own) == [waiting]
 
@@ -131,9 +131,9 @@ def _requests(place: Path, count: int) -> list[str]:
         for name in (*names, "last"):
             ada.tick(1, f"**`{name}`**")
         with other.workflow("issues"):
-            for go in other.command(running.run_resolve).result["matrix"]:
+            for go in other.command(entry.run_resolve).result["matrix"]:
                 assert other.command(applied(go["deployment"])).code == 0
-            (go,) = other.command(running.run_settle).result["matrix"]
+            (go,) = other.command(entry.run_settle).result["matrix"]
             before = len(server.exchanges)
             assert other.command(applied(go["deployment"])).code == 0
             asked = (exchange.operation for exchange in server.exchanges[before:])
@@ -167,7 +167,7 @@ def test_a_status_that_somebody_else_gave_a_record_lets_nobody_go_on(world: Worl
     ada.tick(1, "**`web`**")
     ada.tick(1, "**`db`**")
     with world.workflow("issues"):
-        (go,) = world.command(running.run_resolve).result["matrix"]
+        (go,) = world.command(entry.run_resolve).result["matrix"]
         _told(world, ada, go["deployment"], state)
         assert settled(world, world.run) == []
         assert world.command(applied(go["deployment"])).code == 0

@@ -4,11 +4,11 @@ import pytest
 
 from sluiceway.commands.output import Output
 from sluiceway.commands.settings import Settings
-from sluiceway.dashboard import running
-from sluiceway.dashboard.desk import Place, open_desk
+from sluiceway.dashboard import entry
+from sluiceway.dashboard.entry import Asked
 from sluiceway.dashboard.github import Deployment, GitHub, Problem
 from sluiceway.dashboard.result import Result
-from sluiceway.dashboard.running import Asked
+from sluiceway.dashboard.step import Place, open_desk
 from sluiceway.dashboard.writing import comment
 from tests.dashboard.direct import Died, Fates, direct
 from tests.dashboard.github.standin import Fault, GitHubServer, Person
@@ -108,7 +108,7 @@ def test_two_runs_that_resolve_one_tick_open_one_record(world: World, ada: Perso
     # Right before the first run opens its record, another one resolves the same tick.
     world.server.faults.before("repos/create-deployment", lambda: resolved_by_another(world))
     with world.workflow("issues"):
-        world.command(running.run_resolve)
+        world.command(entry.run_resolve)
     states = sorted(world.records("web"))
     assert states == ["error", "queued"]
 
@@ -116,7 +116,7 @@ def test_two_runs_that_resolve_one_tick_open_one_record(world: World, ada: Perso
 def resolved_by_another(world: World) -> None:
     outer = world.run
     world.run = world.server.state.start_run("issues")
-    world.command(running.run_resolve)
+    world.command(entry.run_resolve)
     world.run = outer
 
 
@@ -194,15 +194,15 @@ def test_a_tick_of_somebody_who_changed_their_name_since_is_the_same_tick(world:
 def test_a_run_opens_no_more_records_than_github_takes_jobs(
     world: World, ada: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(running, "LARGEST_MATRIX", 1)
+    monkeypatch.setattr(entry, "LARGEST_MATRIX", 1)
     ada.tick(1, "**`web`**")
     ada.tick(1, "**`db`**")
     with world.workflow("issues"):
-        first = world.command(running.run_resolve)
+        first = world.command(entry.run_resolve)
     assert [go["stack"] for go in first.result["matrix"]] == ["db"]
     assert (world.row("web").ticked, "1 tick more: a matrix has room for 1." in first.log) == (True, True)
     with world.workflow("issues"):
-        second = world.command(running.run_resolve)
+        second = world.command(entry.run_resolve)
     assert [go["stack"] for go in second.result["matrix"]] == ["web"]
 
 
@@ -211,10 +211,10 @@ def test_who_lost_the_right_before_the_turn_came_deploys_nothing(world: World, a
     ada.tick(1, "**`web`**")
     ada.tick(1, "**`db`**")
     with world.workflow("issues"):
-        came = world.command(running.run_resolve)
+        came = world.command(entry.run_resolve)
         assert world.command(applied(came.result["matrix"][0]["deployment"])).code == 0
         world.server.person("ada", "read")
-        came = world.command(running.run_settle)
+        came = world.command(entry.run_settle)
     assert (came.result["matrix"], world.records("web"), len(world.cluster.puts)) == ([], ["error"], 1)
     assert "ada has no write access to this repository. Nothing was deployed." in came.log
 
@@ -222,7 +222,7 @@ def test_who_lost_the_right_before_the_turn_came_deploys_nothing(world: World, a
 def test_of_two_jobs_of_one_attempt_one_deploys_and_its_result_stays(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     with world.workflow("issues"):
-        (go,) = world.command(running.run_resolve).result["matrix"]
+        (go,) = world.command(entry.run_resolve).result["matrix"]
         world.github = world.straight()
         world.server.faults.before("repos/create-deployment-status", lambda: world.command(applied(go["deployment"])))
         came = world.command(applied(go["deployment"]))
@@ -232,7 +232,7 @@ def test_of_two_jobs_of_one_attempt_one_deploys_and_its_result_stays(world: Worl
 def test_a_claim_that_got_no_answer_is_not_taken_for_that_of_another_job(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     with world.workflow("issues"):
-        (go,) = world.command(running.run_resolve).result["matrix"]
+        (go,) = world.command(entry.run_resolve).result["matrix"]
         world.github = world.straight()
 
         def other() -> None:
@@ -266,11 +266,11 @@ def test_a_rescan_is_asked_for_by_its_box(world: World, ada: Person) -> None:
 def test_a_record_that_somebody_else_made_is_not_deployed(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     with world.workflow("issues"):
-        world.command(running.run_resolve)
+        world.command(entry.run_resolve)
         record = world.server.state.deployments[-1]
         record.creator = ada.account
         came = world.command(
-            lambda settings, output, given, place: running.run_apply(settings, output, record.id, given, place)
+            lambda settings, output, given, place: entry.run_apply(settings, output, record.id, given, place)
         )
     assert (came.code, world.cluster.puts) == (1, [])
     assert "no deployment record" in came.log

@@ -4,9 +4,9 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.dashboard import running
+from sluiceway.dashboard import entry
+from sluiceway.dashboard.entry import Asked
 from sluiceway.dashboard.github import Denied, GitHub
-from sluiceway.dashboard.running import Asked
 from sluiceway.dashboard.writing import GONE
 from sluiceway.model.results import Failure
 from tests.dashboard.github.standin import Fault, GitHubServer, Person
@@ -103,7 +103,7 @@ def test_shards_give_the_same_body_as_one_scan_byte_for_byte(server: GitHubServe
             world.cluster.stacks[name].code = index % 3
         with world.workflow("schedule"):
             if count == 1:
-                assert world.command(running.run_scan).code == 0
+                assert world.command(entry.run_scan).code == 0
             else:
                 assert _sharded(world, place, count) == 0
         bodies.append(world.dashboard.body)
@@ -116,18 +116,18 @@ def _sharded(world: World, place: Path, count: int) -> int:
     files = [place / f"rows-{number}.json" for number in range(1, count + 1)]
     for number, file in enumerate(files, 1):
         given = Asked(shard=f"{number}/{count}", rows=file)
-        assert world.command(running.run_scan, given=given, INPUT_TOKEN="", GITHUB_TOKEN="").code == 0
-    return world.command(running.run_scan, given=Asked(merge=[str(file) for file in files])).code
+        assert world.command(entry.run_scan, given=given, INPUT_TOKEN="", GITHUB_TOKEN="").code == 0
+    return world.command(entry.run_scan, given=Asked(merge=[str(file) for file in files])).code
 
 
 def test_a_shard_that_is_missing_leaves_rows_that_say_so(world: World, tmp_path: Path) -> None:
     with world.workflow("schedule"):
         given = Asked(shard="1/2", rows=tmp_path / "rows.json")
-        assert world.command(running.run_scan, given=given).code == 0
-        came = world.command(running.run_scan, given=Asked(merge=[str(tmp_path / "rows.json")]))
+        assert world.command(entry.run_scan, given=given).code == 0
+        came = world.command(entry.run_scan, given=Asked(merge=[str(tmp_path / "rows.json")]))
         assert came.code == 1
         assert world.states == {"db": "in-sync", "net": "preview-failed", "web": "in-sync"}
-        twice = world.command(running.run_scan, given=Asked(merge=[str(tmp_path / "rows.json")] * 2))
+        twice = world.command(entry.run_scan, given=Asked(merge=[str(tmp_path / "rows.json")] * 2))
     assert (twice.code, "in more than one of these files" in twice.log) == (2, True)
 
 
@@ -140,12 +140,12 @@ def test_what_was_deployed_after_a_shard_looked_at_it_is_not_as_the_shard_saw_it
     world.job("schedule")
     world.server.state.clock.advance(minutes=5)
     outer = world.run = world.server.state.start_run("schedule")
-    assert world.command(running.run_scan, given=Asked(shard="1/1", rows=tmp_path / "rows.json")).code == 0
+    assert world.command(entry.run_scan, given=Asked(shard="1/1", rows=tmp_path / "rows.json")).code == 0
     world.server.state.clock.advance(minutes=minutes)
     ada.tick(1, "**`web`**")
     assert world.woken().code == 0
     world.run = outer
-    world.command(running.run_scan, given=Asked(merge=[str(tmp_path / "rows.json")]))
+    world.command(entry.run_scan, given=Asked(merge=[str(tmp_path / "rows.json")]))
     assert world.states == {"db": "pending", "net": "in-sync", "web": state}
     assert ("ended while the shards of the scan were at work" in world.row("web").text()) == (minutes == 0)
 
@@ -159,31 +159,31 @@ def test_what_was_deployed_just_before_a_shard_saw_it_in_sync_is_in_sync(
     ada.tick(1, "**`web`**")
     assert world.woken().code == 0
     with world.workflow("schedule"):
-        assert world.command(running.run_scan, given=Asked(shard="1/1", rows=tmp_path / "rows.json")).code == 0
-        world.command(running.run_scan, given=Asked(merge=[str(tmp_path / "rows.json")]))
+        assert world.command(entry.run_scan, given=Asked(shard="1/1", rows=tmp_path / "rows.json")).code == 0
+        world.command(entry.run_scan, given=Asked(merge=[str(tmp_path / "rows.json")]))
     assert world.states == {"db": "in-sync", "net": "in-sync", "web": "in-sync"}
 
 
 def test_shards_that_are_put_together_again_write_nothing_over_a_later_scan(world: World, tmp_path: Path) -> None:
     world.push("web")
     with world.workflow("schedule"):
-        assert world.command(running.run_scan, given=Asked(shard="1/1", rows=tmp_path / "rows.json")).code == 0
+        assert world.command(entry.run_scan, given=Asked(shard="1/1", rows=tmp_path / "rows.json")).code == 0
     world.server.state.clock.advance(minutes=5)
     world.cluster.stacks["web"].out = world.cluster.stacks["web"].code
     world.job("schedule")
     with world.workflow("schedule"):
-        came = world.command(running.run_scan, given=Asked(merge=[str(tmp_path / "rows.json")]))
+        came = world.command(entry.run_scan, given=Asked(merge=[str(tmp_path / "rows.json")]))
     assert (came.code, world.states["web"]) == (0, "in-sync")
     assert "A later scan of all stacks was written already." in came.log
 
 
 def test_a_shard_of_another_commit_says_nothing_of_this_one(world: World, tmp_path: Path) -> None:
     given = Asked(shard="1/1", rows=tmp_path / "rows.json")
-    assert world.command(running.run_scan, given=given).code == 0
+    assert world.command(entry.run_scan, given=given).code == 0
     old = world.run.sha
     world.push("web")
     with world.workflow("schedule"):
-        came = world.command(running.run_scan, given=Asked(merge=[str(given.rows)]))
+        came = world.command(entry.run_scan, given=Asked(merge=[str(given.rows)]))
     assert (came.code, world.server.state.issues) == (2, [])
     assert f"rows.json is of commit {old[:7]}, and this run of {world.tip[:7]}" in came.log
 
@@ -191,9 +191,9 @@ def test_a_shard_of_another_commit_says_nothing_of_this_one(world: World, tmp_pa
 def test_words_of_a_shard_that_can_not_be(world: World, tmp_path: Path) -> None:
     for shard in ("0/3", "4/3", "1", "x/y"):
         given = Asked(shard=shard, rows=tmp_path / "rows.json")
-        assert world.command(running.run_scan, given=given).code == 2
+        assert world.command(entry.run_scan, given=given).code == 2
     (tmp_path / "other.json").write_text(json.dumps({"version": 1}))
-    came = world.command(running.run_scan, given=Asked(merge=[str(tmp_path / "other.json")]))
+    came = world.command(entry.run_scan, given=Asked(merge=[str(tmp_path / "other.json")]))
     assert (came.code, "is no file that `scan --shard` wrote" in came.log) == (2, True)
 
 
@@ -288,7 +288,7 @@ def test_a_tick_whose_row_has_no_box_any_more_is_answered_by_a_comment(
     else:
         ada.tick(1, "**`web`**")
     with world.workflow("push"):
-        came = world.command(running.run_scan)
+        came = world.command(entry.run_scan)
     assert (came.code, world.row("web").state, world.cluster.puts) == (0, "in-sync", [])
     (comment,) = world.issue().comments
     assert f"Ticks that were cleared ([run {world.run.id}](" in comment.body
@@ -314,7 +314,7 @@ def test_a_comment_that_fails_is_red_and_leaves_nothing_else_undone(world: World
     world.issue().title = "Something"
     world.server.faults.plan(Fault.SERVER_ERROR, "issues/create-comment", times=100)
     with world.workflow("push"):
-        came = world.command(running.run_scan)
+        came = world.command(entry.run_scan)
     assert (came.code, world.issue().title, world.states["web"]) == (1, "Sluiceway", "in-sync")
     assert "Ticks were cleared of web, and no comment says so." in came.log
 
@@ -349,7 +349,7 @@ def test_a_tick_is_not_lost_with_an_answer_and_what_is_written_after_it(world: W
     world.server.faults.plan(Fault.LOST, "issues/update")
     world.server.faults.before("issues/get", lambda: world.server.faults.before("issues/get", edit_once(world, edit)))
     with world.workflow("push"):
-        world.command(running.run_scan)
+        world.command(entry.run_scan)
     assert world.states["web"] == "in-sync"
     assert [comment.body.endswith(f"- `web`: {GONE}") for comment in world.issue().comments] == [True]
 

@@ -2,7 +2,7 @@
 
 import json
 
-from sluiceway.dashboard import running
+from sluiceway.dashboard import entry
 from tests.dashboard.github.standin import Person
 from tests.dashboard.world import Command, Live, World
 
@@ -105,7 +105,7 @@ def test_a_run_that_died_is_settled_and_running_a_job_again_deploys_nothing(worl
     ada.tick(1, "**`db`**")
     ada.tick(1, "**`web`**")
     with world.workflow("issues", "cancelled"):
-        came = world.command(running.run_resolve)
+        came = world.command(entry.run_resolve)
         assert [one["stack"] for one in json.loads(came.outputs["matrix"])["include"]] == ["db", "web"]
         (db, web) = (one["deployment"] for one in came.result["matrix"])
         assert world.states == {"db": "deploying", "net": "in-sync", "web": "deploying"}
@@ -125,4 +125,4 @@ def test_a_run_that_died_is_settled_and_running_a_job_again_deploys_nothing(worl
 
 
 def applied(number: int) -> Command:
-    return lambda settings, output, given, place: running.run_apply(settings, output, number, given, place)
+    return lambda settings, output, given, place: entry.run_apply(settings, output, number, given, place)

@@ -15,8 +15,8 @@ import typer
 
 from sluiceway.cli import app
 from sluiceway.commands.init.command import ACTION
-from sluiceway.dashboard import running
-from sluiceway.dashboard.running import Asked
+from sluiceway.dashboard import entry
+from sluiceway.dashboard.entry import Asked
 from tests.dashboard.github.standin import TOKEN, GitHubServer, Person, conforming
 from tests.dashboard.world import Cluster, Command, World
 from tests.workflow import Done, Ran, Started, WorkflowRun, read_workflow
@@ -110,10 +110,10 @@ def typed(text: str) -> tuple[Command, Asked]:
     rows = Path(given["rows"]) if given.get("rows") else None
     asked = Asked(None, given.get("drift"), given.get("shard"), rows, given.get("merge") or ())
     if name == "apply":
-        return lambda settings, output, one, place: running.run_apply(
+        return lambda settings, output, one, place: entry.run_apply(
             settings, output, given["deployment_id"], one, place
         ), asked
-    return getattr(running, f"run_{name}"), asked
+    return getattr(entry, f"run_{name}"), asked
 
 
 @pytest.fixture(params=FLOWS)
@@ -211,11 +211,11 @@ def dead_record(repository: Repository, ada: Person, stack: str) -> Callable[[],
     world = repository.world
     world.push(stack)
     with world.workflow("schedule"):
-        world.command(running.run_scan)
+        world.command(entry.run_scan)
     ada.tick(1, f"**`{stack}`**")
     own = world.server.state.start_run("issues")
     before, world.run = world.run, own
-    world.command(running.run_resolve)
+    world.command(entry.run_resolve)
     world.run = before
     assert world.states[stack] == "deploying"
     return lambda: world.server.state.end_run(own, "cancelled")

@@ -13,11 +13,11 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.commands.conclusion import concluded
 from sluiceway.commands.output import Output
 from sluiceway.commands.settings import Settings
-from sluiceway.dashboard import running
+from sluiceway.dashboard import entry
 from sluiceway.dashboard.body import Board, DashboardRow, parse
-from sluiceway.dashboard.desk import Place
+from sluiceway.dashboard.entry import Asked
 from sluiceway.dashboard.github import GitHub, Missing, connect
-from sluiceway.dashboard.running import Asked
+from sluiceway.dashboard.step import Place
 from sluiceway.model.changes import Change, Diff, Holder
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.results import Deployed, DriftFound, Failure
@@ -185,7 +185,7 @@ class World:
     def job(self, event: str, payload: dict[str, Any] | None = None, **more: str) -> Came:
         """Run ``auto`` for an event, in a run of its own."""
         with self.workflow(event):
-            return self.command(running.run_auto, event, payload, **more)
+            return self.command(entry.run_auto, event, payload, **more)
 
     @contextmanager
     def workflow(self, event: str, conclusion: str = "success") -> Iterator[Run]:

@@ -4,9 +4,8 @@
 library (decision 0104) is loaded by ``connect`` alone.
 """
 
-from sluiceway.dashboard.github.port import GitHub, connect
-from sluiceway.dashboard.github.problems import Denied, Invalid, Missing, NotFound, Outdated, Problem, Unreachable
-from sluiceway.dashboard.github.values import (
+from sluiceway.dashboard.github.client import GitHub, connect
+from sluiceway.dashboard.github.models import (
     GHOST,
     Actor,
     Comment,
@@ -25,6 +24,7 @@ from sluiceway.dashboard.github.values import (
     State,
     Status,
 )
+from sluiceway.dashboard.github.problems import Denied, Invalid, Missing, NotFound, Outdated, Problem, Unreachable
 
 __all__ = [
     "GHOST",

@@ -4,12 +4,12 @@ from collections.abc import Mapping
 from typing import Any
 
 from sluiceway.dashboard.github import reading
-from sluiceway.dashboard.github.exchange import Answer
+from sluiceway.dashboard.github.http import Answer
+from sluiceway.dashboard.github.models import Deployment, Record, State, Status
 from sluiceway.dashboard.github.problems import Problem
 from sluiceway.dashboard.github.queries import RECORDS
 from sluiceway.dashboard.github.reading import Tree, read, several
 from sluiceway.dashboard.github.repository import Below
-from sluiceway.dashboard.github.values import Deployment, Record, State, Status
 
 LONGEST_DESCRIPTION = 140
 """GitHub refuses a longer one of a status."""

@@ -7,12 +7,12 @@ from typing import Any
 from urllib.parse import quote
 
 from sluiceway.dashboard.github import reading
-from sluiceway.dashboard.github.exchange import Answer
+from sluiceway.dashboard.github.http import Answer
+from sluiceway.dashboard.github.models import Comment, History, Issue
 from sluiceway.dashboard.github.problems import Invalid, NotFound, Outdated, Problem
 from sluiceway.dashboard.github.queries import HISTORY, LAST_COMMENTS, PIN, PINNED
 from sluiceway.dashboard.github.reading import Tree, read, several
 from sluiceway.dashboard.github.repository import Below
-from sluiceway.dashboard.github.values import Comment, History, Issue
 
 LOOKED_THROUGH = 20
 """How many of the newest issues, or of an issue's comments, are looked through for one whose answer was lost."""

@@ -7,7 +7,7 @@ from email.utils import parsedate_to_datetime
 from http import HTTPStatus
 from typing import Any
 
-from sluiceway.dashboard.github.exchange import Answer, NoAnswer, Request
+from sluiceway.dashboard.github.http import Answer, NoAnswer, Request
 from sluiceway.dashboard.github.problems import Denied, Invalid, NotFound, Problem
 from sluiceway.dashboard.github.waiting import Time
 

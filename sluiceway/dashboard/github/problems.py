@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from sluiceway.dashboard.github.values import Issue
+from sluiceway.dashboard.github.models import Issue
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,8 +5,7 @@ from collections.abc import Callable, Mapping
 from datetime import datetime
 from typing import Any, TypeVar
 
-from sluiceway.dashboard.github.problems import Problem, Unreachable
-from sluiceway.dashboard.github.values import (
+from sluiceway.dashboard.github.models import (
     GHOST,
     Actor,
     Comment,
@@ -24,6 +23,7 @@ from sluiceway.dashboard.github.values import (
     State,
     Status,
 )
+from sluiceway.dashboard.github.problems import Problem, Unreachable
 
 T = TypeVar("T")
 V = TypeVar("V")

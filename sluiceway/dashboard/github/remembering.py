@@ -10,7 +10,7 @@ from http import HTTPStatus
 from typing import Any
 from urllib.parse import urlencode
 
-from sluiceway.dashboard.github.exchange import Answer, NoAnswer, Request, Transport
+from sluiceway.dashboard.github.http import Answer, NoAnswer, Request, Transport
 
 MOST = 500
 """How many answers are kept, and..."""

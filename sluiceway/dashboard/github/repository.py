@@ -5,12 +5,12 @@ from typing import Any
 from urllib.parse import quote
 
 from sluiceway.dashboard.github import reading
-from sluiceway.dashboard.github.caller import Caller, Made
-from sluiceway.dashboard.github.exchange import Request
+from sluiceway.dashboard.github.api import Caller, Made
+from sluiceway.dashboard.github.http import Request
+from sluiceway.dashboard.github.models import Actor, Comparison, Job, Permission, Repository, Run
 from sluiceway.dashboard.github.problems import Invalid, NotFound, Problem
 from sluiceway.dashboard.github.queries import VIEWER
 from sluiceway.dashboard.github.reading import Tree, read, several
-from sluiceway.dashboard.github.values import Actor, Comparison, Job, Permission, Repository, Run
 
 
 class Below:

@@ -12,8 +12,8 @@ import github
 import requests
 from urllib3.exceptions import ConnectTimeoutError, MaxRetryError, NewConnectionError
 
-from sluiceway.dashboard.github.exchange import Answer, NoAnswer, Request
-from sluiceway.dashboard.github.settings import Settings
+from sluiceway.dashboard.github.endpoint import Settings
+from sluiceway.dashboard.github.http import Answer, NoAnswer, Request
 
 SECONDS = 30
 """How long to wait for a connection, and then for each part of an answer."""

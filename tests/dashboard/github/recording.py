@@ -17,7 +17,7 @@ import yaml
 from vcr.request import Request
 
 from sluiceway.dashboard.github import Missing
-from sluiceway.dashboard.github.settings import read_settings
+from sluiceway.dashboard.github.endpoint import read_settings
 from tests.dashboard.github.descriptions.extract import PACKAGES
 from tests.dashboard.github.standin import GitHubServer
 

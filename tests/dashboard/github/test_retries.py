@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from sluiceway.dashboard.github import Comment, Denied, GitHub, Issue, Problem, State, Unreachable, transport
-from sluiceway.dashboard.github.caller import PATIENCE, TRIES
+from sluiceway.dashboard.github.api import PATIENCE, TRIES
 from tests.dashboard.github.conftest import connected
 from tests.dashboard.github.standin import Fault, GitHubServer, StandInTime
 

@@ -6,10 +6,10 @@ from itertools import pairwise
 
 from sluiceway.dashboard.body import Board, DashboardRow, Edit, Ticks, parse, ticks
 from sluiceway.dashboard.body.ticks import is_answered
-from sluiceway.dashboard.desk import Desk
+from sluiceway.dashboard.errors import Halt, sure
 from sluiceway.dashboard.github import Edit as Version
 from sluiceway.dashboard.github import History, Kind
-from sluiceway.dashboard.trouble import Halt, sure
+from sluiceway.dashboard.step import Desk
 from sluiceway.dashboard.writing import with_notes
 
 FIRST, MOST = 50, 400

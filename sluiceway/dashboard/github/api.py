@@ -8,7 +8,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 from urllib.parse import parse_qsl, urlsplit
 
-from sluiceway.dashboard.github.exchange import Answer, Request, Transport
+from sluiceway.dashboard.github.http import Answer, Request, Transport
 from sluiceway.dashboard.github.judging import Again, Judge
 from sluiceway.dashboard.github.problems import Problem, Unreachable
 from sluiceway.dashboard.github.reading import read

@@ -16,9 +16,9 @@ from sluiceway.commands.session import Session, session
 from sluiceway.commands.settings import Settings
 from sluiceway.config import Config
 from sluiceway.dashboard import body
+from sluiceway.dashboard.errors import Halt, sure
 from sluiceway.dashboard.github import Actor, GitHub, Kind, connect
 from sluiceway.dashboard.result import Result
-from sluiceway.dashboard.trouble import Halt, sure
 from sluiceway.model.stacks import Stack
 from sluiceway.reports.words import visible
 from sluiceway.runs.job import Job
@@ -54,7 +54,7 @@ class Desk:
 
     @cached_property
     def bot(self) -> Actor:
-        """Who we are on GitHub. Raises :class:`~sluiceway.dashboard.trouble.Halt`, also for a person.
+        """Who we are on GitHub. Raises :class:`~sluiceway.dashboard.errors.Halt`, also for a person.
 
         What a person writes by a token can't be told from what they tick.
         """

@@ -18,13 +18,13 @@ from sluiceway.dashboard import auto as doing
 from sluiceway.dashboard import scan as scanning
 from sluiceway.dashboard.apply import apply
 from sluiceway.dashboard.body import Part, dump
-from sluiceway.dashboard.desk import Desk, Place, need_file, now, open_desk
+from sluiceway.dashboard.errors import Halt
 from sluiceway.dashboard.events import NotHere, Nothing, asked, refused_event, refused_here
 from sluiceway.dashboard.resolve import resolve
 from sluiceway.dashboard.result import Command, Result, write_result
 from sluiceway.dashboard.scan import Shard
 from sluiceway.dashboard.settle import settle
-from sluiceway.dashboard.trouble import Halt
+from sluiceway.dashboard.step import Desk, Place, need_file, now, open_desk
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.words import number
 from sluiceway.reports.words import visible

@@ -3,12 +3,12 @@
 from collections.abc import Mapping
 
 import sluiceway
-from sluiceway.dashboard.github.caller import Caller
+from sluiceway.dashboard.github.api import Caller
 from sluiceway.dashboard.github.deployments import DeploymentsPort
+from sluiceway.dashboard.github.endpoint import PACING, Settings, read_settings
 from sluiceway.dashboard.github.issues import IssuesPort
 from sluiceway.dashboard.github.problems import Missing
 from sluiceway.dashboard.github.repository import RepositoryPort
-from sluiceway.dashboard.github.settings import PACING, Settings, read_settings
 from sluiceway.dashboard.github.waiting import SystemTime, Time
 
 INSTALL = "What talks to GitHub needs more than was installed: pip install 'sluiceway[github]'."

@@ -7,7 +7,7 @@ import sys
 import pytest
 
 from sluiceway.dashboard.github import GitHub, Missing, connect
-from sluiceway.dashboard.github.settings import Settings, Token, read_settings
+from sluiceway.dashboard.github.endpoint import Settings, Token, read_settings
 
 JOB = {"INPUT_TOKEN": "ghs_input", "GITHUB_TOKEN": "ghs_job", "GITHUB_REPOSITORY": "octo/shop"}
 

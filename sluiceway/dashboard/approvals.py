@@ -4,8 +4,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from sluiceway.dashboard.body import Board, Tick
-from sluiceway.dashboard.desk import Desk
 from sluiceway.dashboard.records import Standing
+from sluiceway.dashboard.step import Desk
 from sluiceway.dashboard.tickers import Doorkeeper
 from sluiceway.model.stacks import Stack
 from sluiceway.reports.words import visible

@@ -7,11 +7,11 @@ from typing import Any
 import pytest
 
 from sluiceway.dashboard.github import Deployment, GitHub, Permission, Problem, Record, Role, Unreachable
-from sluiceway.dashboard.github.caller import Caller
-from sluiceway.dashboard.github.exchange import Answer, NoAnswer, Request
+from sluiceway.dashboard.github.api import Caller
+from sluiceway.dashboard.github.endpoint import Settings, Token
+from sluiceway.dashboard.github.http import Answer, NoAnswer, Request
+from sluiceway.dashboard.github.models import GHOST, Actor, Kind
 from sluiceway.dashboard.github.reading import actor, deployment, permission, read, record
-from sluiceway.dashboard.github.settings import Settings, Token
-from sluiceway.dashboard.github.values import GHOST, Actor, Kind
 from tests.dashboard.github.standin import StandInTime
 from tests.dashboard.github.standin.state import Clock
 

@@ -4,8 +4,8 @@ from collections.abc import Iterable
 
 import pytest
 
-from sluiceway.dashboard.github.caller import Caller
-from sluiceway.dashboard.github.exchange import Answer, NoAnswer, Request
+from sluiceway.dashboard.github.api import Caller
+from sluiceway.dashboard.github.http import Answer, NoAnswer, Request
 from sluiceway.dashboard.github.problems import Denied, NotFound, Problem, Unreachable
 from tests.dashboard.github.standin import StandInTime
 from tests.dashboard.github.standin.state import Clock

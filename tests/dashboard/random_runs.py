@@ -10,13 +10,13 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from pathlib import Path
 
-from sluiceway.dashboard import running
+from sluiceway.dashboard import entry
 from sluiceway.dashboard.body import parse
-from sluiceway.dashboard.running import Asked
-from tests.dashboard.account import Account, Ticked
+from sluiceway.dashboard.entry import Asked
 from tests.dashboard.direct import Died, Fates, direct
 from tests.dashboard.github.standin import GitHubServer, Person
 from tests.dashboard.github.standin.state import Issue, Run, Status
+from tests.dashboard.invariants import Account, Ticked
 from tests.dashboard.world import Came, Cluster, Command, World
 
 STACKS = ("a", "b", "c", "d")
@@ -247,7 +247,7 @@ class Game:
         payload = self.world.edited(issue.number) if issue and event == "issues" else None
         self.past.append((self.world.run, event))
         with self._fated():
-            self._command(running.run_auto, event, payload)
+            self._command(entry.run_auto, event, payload)
 
     def _begin_late(self) -> None:
         """A run begins and waits: by the time it is its turn, its commit may be an old one."""
@@ -281,7 +281,7 @@ class Game:
         """Run resolve, apply and settle as jobs of one run that a tick woke, some of them not at all or twice."""
         self._tick()
         with self._workflow("issues"):
-            for number in self._planned(running.run_resolve):
+            for number in self._planned(entry.run_resolve):
                 times = self.dice.choice([0, 1, 1, 1, 2])
                 self.cut |= set() if times else {self.world.run.id}
                 for again in range(times):
@@ -292,7 +292,7 @@ class Game:
                 if self.dice.random() < 0.2:  # what the first attempt left undone, none does
                     self.world.run.attempt += 1
                     self.cut.add(self.world.run.id)
-            for number in self._planned(running.run_settle):
+            for number in self._planned(entry.run_settle):
                 with self._fated():
                     self._command(_applied(number))
 
@@ -301,14 +301,14 @@ class Game:
         with self._workflow("schedule"):
             files, touched = [self.root / f"rows-{number}.json" for number in (1, 2)], self.touched
             for number, file in enumerate(files, 1):
-                self._command(running.run_scan, "schedule", given=Asked(shard=f"{number}/2", rows=file))
+                self._command(entry.run_scan, "schedule", given=Asked(shard=f"{number}/2", rows=file))
                 for _ in range(self.dice.randint(0, 2)):
                     self.dice.choice([self._tick, self._push_only, self._overtake])()
             if self.dice.random() < 0.2:
                 self.world.run.attempt += 1
             with self._fated():
                 self._command(
-                    running.run_scan, "schedule", given=Asked(merge=[str(file) for file in files]), touched=touched
+                    entry.run_scan, "schedule", given=Asked(merge=[str(file) for file in files]), touched=touched
                 )
 
     def _planned(self, command: Command) -> list[int]:
@@ -419,7 +419,7 @@ class Game:
         assert fates.count == 0
         for _ in range(3):
             with self._workflow("schedule"):
-                self._command(running.run_auto, "schedule")
+                self._command(entry.run_auto, "schedule")
 
     def _lies(self) -> Iterator[str]:
         """Yield the rows that show what neither the commit that was scanned nor a later one would do.
@@ -482,6 +482,6 @@ def _unticked(body: str) -> list[str]:
 def _applied(number: int) -> Command:
     def apply(*given: object) -> int:
         settings, output, asked, place = given
-        return running.run_apply(settings, output, number, asked, place)  # type: ignore[arg-type]
+        return entry.run_apply(settings, output, number, asked, place)  # type: ignore[arg-type]
 
     return apply

@@ -7,11 +7,11 @@ from datetime import datetime
 from sluiceway.dashboard.age import Age, age
 from sluiceway.dashboard.body import Board, DashboardRow, FailedDeploy, Root, draw, scanned
 from sluiceway.dashboard.body.rows import WORKING
-from sluiceway.dashboard.desk import Desk
 from sluiceway.dashboard.github import State
-from sluiceway.dashboard.meanwhile import Meanwhile
 from sluiceway.dashboard.records import Standing, all_standing, one_standing, working_row
 from sluiceway.dashboard.settle import end_dead, open_by_stack, with_shown
+from sluiceway.dashboard.sharding import Meanwhile
+from sluiceway.dashboard.step import Desk
 from sluiceway.dashboard.writing import BEFORE_VALUES, signed, stale_noted, with_notes
 from sluiceway.model.rows import Row
 from sluiceway.runs.deploy import is_from_before_values

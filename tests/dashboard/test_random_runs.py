@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.dashboard.chance import Game
+from tests.dashboard.random_runs import Game
 
 
 @pytest.mark.parametrize("seed", range(9001, 9009))

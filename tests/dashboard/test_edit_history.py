@@ -2,7 +2,7 @@
 
 import pytest
 
-from sluiceway.dashboard import running
+from sluiceway.dashboard import entry
 from sluiceway.dashboard.body.building import LIMIT
 from sluiceway.dashboard.body.markers import Marker
 from sluiceway.dashboard.body.rows import row_text, units
@@ -175,11 +175,11 @@ def test_a_tick_whose_record_was_opened_by_a_run_that_died_gets_no_other_one(wor
     world.github = world.straight()
     world.server.faults.before("repos/create-deployment-status", die)
     with pytest.raises(Died), world.workflow("issues", "cancelled"):
-        world.command(running.run_resolve)
+        world.command(entry.run_resolve)
     assert world.row("web").ticked
     with world.workflow("schedule"):
-        world.command(running.run_settle)
-        came = world.command(running.run_resolve)
+        world.command(entry.run_settle)
+        came = world.command(entry.run_resolve)
     assert (came.code, world.cluster.puts, world.records("web")) == (0, [], ["error"])
     assert "This tick was taken before" in world.row("web").text()
     world.job("schedule")  # a scan draws the row without the note
@@ -198,7 +198,7 @@ def test_a_tick_that_was_refused_twice_in_the_same_words_does_not_come_back(
     for _ in range(2):
         ada.tick(1, "**`web`**")
         world.run = run
-        assert world.command(running.run_auto, "issues", world.edited()).code == 0
+        assert world.command(entry.run_auto, "issues", world.edited()).code == 0
         run.attempt += is_rerun
     world.server.state.end_run(run)
     assert world.row("web").ticked is False

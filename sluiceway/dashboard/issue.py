@@ -8,9 +8,9 @@ from pathlib import Path
 
 from sluiceway.config.file import NAMES
 from sluiceway.dashboard.body import is_dashboard, parse
-from sluiceway.dashboard.desk import Desk
+from sluiceway.dashboard.errors import Halt, sure
 from sluiceway.dashboard.github import Issue
-from sluiceway.dashboard.trouble import Halt, sure
+from sluiceway.dashboard.step import Desk
 from sluiceway.reports.words import visible
 
 _LATER = re.compile(r"[2-9]|[1-9][0-9]{1,8}")

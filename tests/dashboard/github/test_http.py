@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from sluiceway.dashboard.github import Comment, GitHub, Issue, remembering
-from sluiceway.dashboard.github.exchange import Answer, NoAnswer, Request
+from sluiceway.dashboard.github.http import Answer, NoAnswer, Request
 from sluiceway.dashboard.github.remembering import Remembering
 from tests.dashboard.github.conftest import connected
 from tests.dashboard.github.standin import Fault, GitHubServer, StandInTime
