@@ -25,9 +25,11 @@ from sluiceway.adapters.helm.plugin import diff_output as helm_diff
 from sluiceway.adapters.helm.plugin import structured
 from sluiceway.adapters.helm.plugin.paths import resolve
 from sluiceway.adapters.helm.stored import release
-from sluiceway.adapters.kubectl import answers, diff_output, documents, inventory, rendered
 from sluiceway.adapters.kubectl import errors as kubectl_failures
+from sluiceway.adapters.kubectl.cluster import diff_output, json_output
+from sluiceway.adapters.kubectl.manifests import documents, rendering
 from sluiceway.adapters.kubectl.proposals import propose
+from sluiceway.adapters.kubectl.pruning import inventory
 from sluiceway.adapters.kubernetes import goyaml, managed_fields, object_changes
 from sluiceway.adapters.kubernetes.ignore_differences import PathGlob
 from sluiceway.adapters.kubernetes.managed_fields import Counterparts
@@ -126,13 +128,13 @@ def _kubectl_diff(data: bytes) -> Iterator[str]:
 
 
 def _kubectl_objects(data: bytes) -> Iterator[str]:
-    yield from _texts(answers.read_objects(data, "kubectl get"))
-    for live in answers.read_stream(data):
+    yield from _texts(json_output.read_objects(data, "kubectl get"))
+    for live in json_output.read_stream(data):
         object_changes.differing(live, _turned(live.tree))
 
 
 def _managed_fields(data: bytes) -> Iterator[str]:
-    for live in answers.read_stream(data):
+    for live in json_output.read_stream(data):
         other = {**live.tree, "spec": _turned(live.tree.get("spec"))}
         try:
             for entry in managed_fields.entries_of(live):
@@ -169,12 +171,12 @@ def _inventory(data: bytes) -> Iterator[str]:
 
 def _manifests(data: bytes) -> Iterator[str]:
     try:
-        found = rendered.from_kustomize(data, "app.yaml")
+        found = rendering.from_kustomize(data, "app.yaml")
     except documents.RefusedManifest as error:
         yield from _texts(error)
         return
     inventory.objects_text([inventory.Listed.of(manifest) for manifest in found.manifests]).encode()
-    again = rendered.from_kustomize(found.content, "the set")
+    again = rendering.from_kustomize(found.content, "the set")
     trees = [[manifest.tree for manifest in each.manifests] for each in (found, again)]
     assert trees[0] == trees[1], "a set is read otherwise than its file"  # noqa: S101
 
@@ -305,7 +307,7 @@ def _objects_seeds() -> Iterator[bytes]:
     """Yield single objects of kubectl's answers: those with managed fields that are short enough."""
     met = set()
     for printed in _printed("kubectl", "get")():
-        for live in answers.read_stream(printed):
+        for live in json_output.read_stream(printed):
             written = json.dumps(live.tree, default=str, separators=(",", ":")).encode()
             if "managedFields" in live.metadata and len(written) <= LONGEST_SEED:
                 met.add(written)
@@ -315,7 +317,7 @@ def _objects_seeds() -> Iterator[bytes]:
 def _inventory_seeds() -> Iterator[bytes]:
     met = set()
     for printed in _printed("kubectl", "get")():
-        for live in answers.read_stream(printed):
+        for live in json_output.read_stream(printed):
             objects = live.tree.get("data", {}).get("objects") if live.name.startswith("sluiceway-") else None
             met |= {objects.encode()} if isinstance(objects, str) else set()
     yield from sorted(met)

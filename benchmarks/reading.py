@@ -13,7 +13,7 @@ from pathlib import Path
 import yaml
 from timing import best
 
-from sluiceway.adapters.kubectl.diff_output import read_diff, read_hunks
+from sluiceway.adapters.kubectl.cluster.diff_output import read_diff, read_hunks
 from sluiceway.adapters.kubernetes import object_changes
 
 OBJECT = """apiVersion: apps/v1

@@ -25,8 +25,8 @@ from random import Random
 from typing import Any
 
 from recorder import tools
-from sluiceway.adapters.kubectl import rendered
-from sluiceway.adapters.kubectl.documents import RefusedManifest
+from sluiceway.adapters.kubectl.manifests import rendering
+from sluiceway.adapters.kubectl.manifests.documents import RefusedManifest
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from sluiceway.model.trees import Float, same
 from tests.adapters.kubectl import yaml_table as table
@@ -239,12 +239,12 @@ def ours(directory: Path, first: str = "") -> list[Tree] | str:
     """
     (directory / "0.yaml").write_text(first, encoding="utf-8")
     try:
-        return _trees(rendered.from_files(directory, directory, recursive=False))
+        return _trees(rendering.from_files(directory, directory, recursive=False))
     except RefusedManifest as refusal:
         return refusal.problem.partition(", and kubectl")[0].partition(": kubectl")[0]
 
 
-def _trees(found: rendered.Rendered) -> list[Tree]:
+def _trees(found: rendering.Rendered) -> list[Tree]:
     """Return the objects, each with the namespace that its identity has: kubectl prints none where it is empty."""
     trees = []
     for manifest in found.manifests:
@@ -307,7 +307,7 @@ def compare(room: Path, kubectl: Kubectl, files: int) -> list[str]:
         if isinstance(later, str):
             differences.append(f"{name}: read alone, refused further on in a set: {later}")
         whole.rename(room / ("set" if isinstance(later, list) else "all") / f"{name}.yaml")
-    joined = rendered.from_files(room / "set", room / "set", recursive=False)
+    joined = rendering.from_files(room / "set", room / "set", recursive=False)
     (room / "set.yaml").write_bytes(joined.content)
     if not alike(_trees(joined), kubectl.reads(room / "set.yaml")[0]):
         differences.append("the joined set")

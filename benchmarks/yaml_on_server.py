@@ -26,9 +26,9 @@ from yaml_as_kubectl import FIRST, LIMIT, SHOWN, Tree, Writer, alike, ours
 from recorder import tools
 from recorder.clusters.api import wait_until
 from recorder.clusters.local import LocalCluster
-from sluiceway.adapters.kubectl import rendered
+from sluiceway.adapters.kubectl.cluster.diff_output import read_diff
 from sluiceway.adapters.kubectl.commands import DIFF_PROGRAM
-from sluiceway.adapters.kubectl.diff_output import read_diff
+from sluiceway.adapters.kubectl.manifests import rendering
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from sluiceway.model.trees import Float, with_numbers
 
@@ -108,7 +108,7 @@ def name(tree: Tree) -> str:
     return str(tree["metadata"]["name"])
 
 
-def written(kubectl: Kubectl, room: Path, seed: str, files: int) -> rendered.Rendered:
+def written(kubectl: Kubectl, room: Path, seed: str, files: int) -> rendering.Rendered:
     """Return the set of those generated files that Sluiceway and kubectl take."""
     (room / "one").mkdir(parents=True)
     (room / "set").mkdir()
@@ -119,7 +119,7 @@ def written(kubectl: Kubectl, room: Path, seed: str, files: int) -> rendered.Ren
         whole.rename(room / "set" / whole.name) if taken else whole.unlink()
     for refused in kubectl.alone.reads(room / "set")[1]:
         (room / "set" / f"{refused}.yaml").unlink()
-    found = rendered.from_files(room / "set", room / "set", recursive=False)
+    found = rendering.from_files(room / "set", room / "set", recursive=False)
     (room / "set.yaml").write_bytes(found.content)
     return found
 

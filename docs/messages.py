@@ -37,7 +37,7 @@ PROBLEMS = (
     "adapters/helm/chart/files.py",
     "adapters/helm/rules.py",
     "adapters/helm/chart/sources.py",
-    "adapters/kubectl/files.py",
+    "adapters/kubectl/manifests/paths.py",
     "adapters/options.py",
     "config/checking.py",
     "config/complaints.py",

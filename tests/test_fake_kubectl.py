@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl import inventory
+from sluiceway.adapters.kubectl.pruning import inventory
 from sluiceway.cli import run
 
 CANARY = "c4n4ry-v4lue"

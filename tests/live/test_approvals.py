@@ -48,12 +48,12 @@ def test_an_approved_delete_spares_another_object_of_that_name(repo: Repo) -> No
 
 _BLIND = """
 import dataclasses, runpy
-from sluiceway.adapters.kubectl import rendered
-real = rendered.from_files
+from sluiceway.adapters.kubectl.manifests import rendering
+real = rendering.from_files
 def blind(*arguments, **more):
     found = real(*arguments, **more)
     return dataclasses.replace(found, manifests=found.manifests[1:])
-rendered.from_files = blind
+rendering.from_files = blind
 runpy.run_module("sluiceway", run_name="__main__", alter_sys=True)
 """
 """The same program with a reader that overlooks the first manifest."""

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 import yaml
 
-from sluiceway.adapters.kubectl.probes import probe_of
+from sluiceway.adapters.kubectl.client_side.probes import probe_of
 from tests.adapters.kubectl.test_migration import of_tree
 from tests.live.repo import Repo, config_map, deployment, documents
 

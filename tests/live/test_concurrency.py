@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.kubectl.live_set import MANY
+from sluiceway.adapters.kubectl.cluster.live_objects import MANY
 from tests.live.proxy import Answer as Instead
 from tests.live.proxy import Asked, Proxy
 from tests.live.repo import Repo, config_map, documents

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl.live_set import MANY
+from sluiceway.adapters.kubectl.cluster.live_objects import MANY
 from tests.live.repo import Repo, config_map, documents, secret
 
 pytestmark = pytest.mark.live

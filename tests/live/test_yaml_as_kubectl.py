@@ -12,8 +12,9 @@ import pytest
 
 from recorder import tools
 from recorder.tools import MissingToolError
-from sluiceway.adapters.kubectl import parts, rendered
-from sluiceway.adapters.kubectl.documents import RefusedManifest
+from sluiceway.adapters.kubectl import parts
+from sluiceway.adapters.kubectl.manifests import rendering
+from sluiceway.adapters.kubectl.manifests.documents import RefusedManifest
 from sluiceway.adapters.kubernetes import gojson, goyaml
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from tests.adapters.kubectl import saved
@@ -155,11 +156,11 @@ def test_kubectl_reads_our_trees_from_the_set_and_from_its_parts(kubectl: Kubect
     files = [file.data for file in saved.files(1, 400)]
     for data in saved.damaged(1, 1500):
         with suppress(RefusedManifest):
-            if all(manifest.readable for manifest in rendered.from_kustomize(data, "a.yaml").manifests):
+            if all(manifest.readable for manifest in rendering.from_kustomize(data, "a.yaml").manifests):
                 files.append(data)
     # A byte order mark in a text, at each place of the parser's buffer.
     files += [f"{HEAD.replace('asked', f'm{n:03}')}- {'x' * n}\ufeffy\nlast: 1\n".encode() for n in range(1, 520)]
-    joined = rendered.from_files(laid(tmp_path / "files", files), tmp_path, recursive=False)
+    joined = rendering.from_files(laid(tmp_path / "files", files), tmp_path, recursive=False)
     ours = saved.spelled(manifest.tree for manifest in joined.manifests)
 
     assert kubectl.reads(laid(tmp_path / "set", [joined.content])) == ours

@@ -5,7 +5,8 @@ from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import FileProblem, Plan, Preview, Proposal, Workplace
-from sluiceway.adapters.kubectl import files, versions
+from sluiceway.adapters.kubectl import versions
+from sluiceway.adapters.kubectl.manifests import paths
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
 from sluiceway.model.stacks import Stack
@@ -28,11 +29,11 @@ class KubectlAdapter:
 
     def check_files(self, stack: Stack, root: Path) -> list[FileProblem]:
         """Return what is wrong with the stack's files."""
-        return files.check(stack, root)
+        return paths.check(stack, root)
 
     def check_path(self, stack: Stack, root: Path) -> list[FileProblem]:
         """Return what is wrong with a stack that is one file, or whose path is not there."""
-        return files.check_path(stack, root)
+        return paths.check_path(stack, root)
 
     def check_version(self, runner: Runner, root: Path) -> Reason | None:
         """Return why kubectl can't serve, or None."""
@@ -44,8 +45,8 @@ class KubectlAdapter:
 
     def preview(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:
         """Return what a deploy would change."""
-        from sluiceway.adapters.kubectl.preview import preview
-        from sluiceway.adapters.kubectl.session import Session
+        from sluiceway.adapters.kubectl.cluster.client import Session
+        from sluiceway.adapters.kubectl.preview.row import preview
 
         return preview(Session.at(place), keep=keep)
 
@@ -55,16 +56,16 @@ class KubectlAdapter:
 
     def tool_diff(self, place: Workplace) -> ToolDiff | Failure:
         """Show kubectl's own diff of the set, with the job's own diff program."""
-        from sluiceway.adapters.kubectl.session import Session
-        from sluiceway.adapters.kubectl.tool_diff import tool_diff
+        from sluiceway.adapters.kubectl.cluster.client import Session
+        from sluiceway.adapters.kubectl.preview.tool_diff import tool_diff
 
         return tool_diff(Session.at(place))
 
     def deploy(self, place: Workplace, plan: Plan, *, repair_drift: bool = False) -> Deployed | Failure:  # noqa: ARG002
         """Put out exactly ``plan``. Its commands have the force that a repair needs."""
+        from sluiceway.adapters.kubectl.cluster.client import Session
         from sluiceway.adapters.kubectl.deploy import deploy
         from sluiceway.adapters.kubectl.plan import KubectlPlan
-        from sluiceway.adapters.kubectl.session import Session
 
         if not isinstance(plan, KubectlPlan):
             raise TypeError("a plan of another adapter")

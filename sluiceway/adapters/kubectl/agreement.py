@@ -7,12 +7,12 @@ two readings differ there is no row.
 from collections import Counter
 from collections.abc import Iterable, Sequence
 
-from sluiceway.adapters.kubectl.documents import Manifest
+from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.cluster.readings import Readings
 from sluiceway.adapters.kubectl.errors import failed
-from sluiceway.adapters.kubectl.inventory import is_inventory
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.plan import word_of
-from sluiceway.adapters.kubectl.readings import Readings
-from sluiceway.adapters.kubectl.session import Session
+from sluiceway.adapters.kubectl.pruning.inventory import is_inventory
 from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason

@@ -4,10 +4,10 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from sluiceway.adapters.kubectl.diff_output import ObjectDiff
-from sluiceway.adapters.kubectl.inventory import is_inventory
-from sluiceway.adapters.kubectl.readings import Readings
-from sluiceway.adapters.kubectl.session import Session
+from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
+from sluiceway.adapters.kubectl.cluster.readings import Readings
+from sluiceway.adapters.kubectl.pruning.inventory import is_inventory
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.managed_fields import with_entries
 from sluiceway.adapters.kubernetes.objects import LiveObject
@@ -16,7 +16,7 @@ from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import write_path
 
 if TYPE_CHECKING:
-    from sluiceway.adapters.kubectl.hidden import Hidden
+    from sluiceway.adapters.kubectl.client_side.removals import Hidden
 
 
 def changes_of(session: Session, readings: Readings, hidden: "Hidden | None", name: str) -> list[Change]:

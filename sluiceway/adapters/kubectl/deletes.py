@@ -2,13 +2,14 @@
 
 from dataclasses import replace
 
-from sluiceway.adapters.kubectl import agreement, in_use
-from sluiceway.adapters.kubectl.candidates import Stocktaking
-from sluiceway.adapters.kubectl.live_set import Shares
+from sluiceway.adapters.kubectl import agreement
+from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.cluster.live_objects import Shares
+from sluiceway.adapters.kubectl.manifests.rendering import Rendered
 from sluiceway.adapters.kubectl.pairing import Pairing
-from sluiceway.adapters.kubectl.pruning import Candidate, Judgement
-from sluiceway.adapters.kubectl.rendered import Rendered
-from sluiceway.adapters.kubectl.session import Session
+from sluiceway.adapters.kubectl.pruning import in_use
+from sluiceway.adapters.kubectl.pruning.candidates import Stocktaking
+from sluiceway.adapters.kubectl.pruning.rules import Candidate, Judgement
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.results import Failure
 

@@ -4,23 +4,23 @@ import re
 from collections import Counter
 from dataclasses import dataclass, replace
 
-from sluiceway.adapters.kubectl import pruning
-from sluiceway.adapters.kubectl.answers import applied_words, read_objects
-from sluiceway.adapters.kubectl.candidates import Inventory, read_inventories
+from sluiceway.adapters.kubectl.client_side.replacements import move_entries
+from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.cluster.json_output import applied_words, read_objects
 from sluiceway.adapters.kubectl.errors import failed
-from sluiceway.adapters.kubectl.inventory import Listed, objects_text
 from sluiceway.adapters.kubectl.kinds import look_again_for, read_alone
 from sluiceway.adapters.kubectl.leaving import write_set
-from sluiceway.adapters.kubectl.order.stages import stages
-from sluiceway.adapters.kubectl.ownership.client_side import move_entries
-from sluiceway.adapters.kubectl.ownership.guard import written_since
+from sluiceway.adapters.kubectl.manifests.rendering import write_private
+from sluiceway.adapters.kubectl.ownership.forced_apply import written_since
 from sluiceway.adapters.kubectl.ownership.handover import hand_over
 from sluiceway.adapters.kubectl.plan import Applied, KubectlPlan, word_of
-from sluiceway.adapters.kubectl.pruning import Candidate, Surroundings
-from sluiceway.adapters.kubectl.refused import of_apply
-from sluiceway.adapters.kubectl.rendered import write_private
-from sluiceway.adapters.kubectl.session import Session
-from sluiceway.adapters.kubectl.takeovers import Look, look_again, made_anew
+from sluiceway.adapters.kubectl.pruning import rules
+from sluiceway.adapters.kubectl.pruning.candidates import Inventory, read_inventories
+from sluiceway.adapters.kubectl.pruning.deletion import Look, look_again, made_anew
+from sluiceway.adapters.kubectl.pruning.inventory import Listed, objects_text
+from sluiceway.adapters.kubectl.pruning.rules import Candidate, Surroundings
+from sluiceway.adapters.kubectl.refusals import of_apply
+from sluiceway.adapters.kubectl.stages.applies import stages
 from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.errors.table import NAME
 from sluiceway.adapters.kubernetes.objects import LiveObject
@@ -195,7 +195,7 @@ def _prune(session: Session, plan: KubectlPlan, done: tuple[str, ...]) -> Deploy
     if any(candidate.live.api_version != live.api_version for candidate, live in checked.live):
         # The set just applied took the version away at which the preview found it.
         served = (replace(candidate, live=live) for candidate, live in checked.live)
-        write_private(plan.commands.prune, pruning.delete_file(served))
+        write_private(plan.commands.prune, rules.delete_file(served))
     outcome = session.place.runner.run(plan.commands.delete(namespaced=plan.namespaced))
     after = _live_candidates(session, plan)
     if isinstance(after, Reason):
@@ -294,18 +294,18 @@ def _still_ours(session: Session, plan: KubectlPlan, done: tuple[str, ...]) -> _
         return _nothing_deleted(_other_inventory(own), done)
     around = Surroundings(plan.manifests, session.target.manager, own.home, own.name, holders)
     for candidate, live in check.live:
-        why = pruning.changed_since(candidate, live, session.target.manager) or _kept_now(candidate, live, around)
+        why = rules.changed_since(candidate, live, session.target.manager) or _kept_now(candidate, live, around)
         if why is not None:
             return _nothing_deleted(_judged_anew(live, why), done)
     return check
 
 
 def _kept_now(candidate: Candidate, live: LiveObject, around: Surroundings) -> str | None:
-    if pruning.still_in_set(live, around):
+    if rules.still_in_set(live, around):
         return "the set that was just applied holds it"
     if live.deletion_time:
         return None
-    return pruning.kept_because(Candidate(candidate.listed, live), around)
+    return rules.kept_because(Candidate(candidate.listed, live), around)
 
 
 def _nothing_deleted(reason: Reason, done: tuple[str, ...]) -> Failure:

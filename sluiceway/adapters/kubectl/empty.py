@@ -3,8 +3,8 @@
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.kubectl.files import kustomization_in, manifest_files
-from sluiceway.adapters.kubectl.rendered import Rendered
+from sluiceway.adapters.kubectl.manifests.paths import kustomization_in, manifest_files
+from sluiceway.adapters.kubectl.manifests.rendering import Rendered
 from sluiceway.adapters.kubectl.target import Target
 from sluiceway.git_checkout import is_sparse, lacks_submodule
 from sluiceway.model.reasons import Reason

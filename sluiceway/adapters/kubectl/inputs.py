@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from sluiceway.adapters.kubectl.files import kustomization_in, outside
+from sluiceway.adapters.kubectl.manifests.paths import kustomization_in, outside
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import Tree, mapping
 from sluiceway.model.stacks import Stack

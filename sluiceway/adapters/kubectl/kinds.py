@@ -9,13 +9,13 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
-from sluiceway.adapters.kubectl import pruning
-from sluiceway.adapters.kubectl.answers import read_kinds, read_objects, read_versions
+from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.cluster.json_output import read_kinds, read_objects, read_versions
 from sluiceway.adapters.kubectl.commands import NOT_SERVED
 from sluiceway.adapters.kubectl.errors import failed
-from sluiceway.adapters.kubectl.inventory import Listed
-from sluiceway.adapters.kubectl.pruning import Candidate
-from sluiceway.adapters.kubectl.session import Session
+from sluiceway.adapters.kubectl.pruning import rules
+from sluiceway.adapters.kubectl.pruning.inventory import Listed
+from sluiceway.adapters.kubectl.pruning.rules import Candidate
 from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.objects import is_built_in
 from sluiceway.model.reasons import Reason
@@ -72,7 +72,7 @@ def read_alone(session: Session, group: list[Listed]) -> Live | Failure:
         objects = read_objects(outcome.stdout, "a live object of the inventory")
         if isinstance(objects, Reason):
             return Failure(objects)
-        result = replace(result, live=(*result.live, *pruning.matched([item], objects)))
+        result = replace(result, live=(*result.live, *rules.matched([item], objects)))
     return result
 
 

@@ -11,9 +11,9 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from sluiceway import yaml_errors
-from sluiceway.adapters.kubectl import documents
-from sluiceway.adapters.kubectl.documents import Document, RefusedManifest
-from sluiceway.adapters.kubectl.rendered import SIZE_LIMIT
+from sluiceway.adapters.kubectl.manifests import documents
+from sluiceway.adapters.kubectl.manifests.documents import Document, RefusedManifest
+from sluiceway.adapters.kubectl.manifests.rendering import SIZE_LIMIT
 from sluiceway.adapters.kubernetes import goyaml
 
 _ODD_BREAKS = "\r\x85\u2028\u2029"

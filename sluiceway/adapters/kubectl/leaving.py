@@ -2,15 +2,15 @@
 
 from dataclasses import dataclass, field, replace
 
-from sluiceway.adapters.kubectl import documents
-from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.live_set import read_named
-from sluiceway.adapters.kubectl.order.lacking import Lacking
-from sluiceway.adapters.kubectl.order.needs import expecting
+from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.cluster.live_objects import read_named
+from sluiceway.adapters.kubectl.cluster.readings import Readings
+from sluiceway.adapters.kubectl.manifests import documents
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.manifests.rendering import SIZE_LIMIT, write_private
 from sluiceway.adapters.kubectl.pairing import Pair, pair
-from sluiceway.adapters.kubectl.readings import Readings
-from sluiceway.adapters.kubectl.rendered import SIZE_LIMIT, write_private
-from sluiceway.adapters.kubectl.session import Session
+from sluiceway.adapters.kubectl.stages.lacking import Lacking
+from sluiceway.adapters.kubectl.stages.needs import expecting
 from sluiceway.adapters.kubernetes import gojson
 from sluiceway.adapters.kubernetes.ignore_differences import by_apply, keep_ignored
 from sluiceway.model.results import Failure

@@ -2,8 +2,8 @@
 
 from dataclasses import dataclass
 
-from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.readings import Readings
+from sluiceway.adapters.kubectl.cluster.readings import Readings
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.objects import LiveObject, address_of
 
 

@@ -6,9 +6,9 @@ Decision 0099. The parts hold the set's documents as they stand in it; together 
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from sluiceway.adapters.kubectl import documents
 from sluiceway.adapters.kubectl.commands import Commands
-from sluiceway.adapters.kubectl.rendered import write_private
+from sluiceway.adapters.kubectl.manifests import documents
+from sluiceway.adapters.kubectl.manifests.rendering import write_private
 
 _BREAK = documents.SEPARATOR + "\n"
 

@@ -3,11 +3,11 @@
 from collections.abc import Iterable
 from dataclasses import replace
 
-from sluiceway.adapters.kubectl import documents
+from sluiceway.adapters.kubectl.cluster.client import Session
 from sluiceway.adapters.kubectl.commands import PART
-from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.rendered import write_private
-from sluiceway.adapters.kubectl.session import Session
+from sluiceway.adapters.kubectl.manifests import documents
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.manifests.rendering import write_private
 
 
 class Pieces:

@@ -5,13 +5,13 @@ from types import TracebackType
 from typing import TYPE_CHECKING, Self
 
 from sluiceway.adapters.kubectl.commands import Commands
-from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.rendered import still_holds
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.manifests.rendering import still_holds
 
 if TYPE_CHECKING:
-    from sluiceway.adapters.kubectl.order.split import Split
-    from sluiceway.adapters.kubectl.ownership.guard import Watched
-    from sluiceway.adapters.kubectl.pruning import Candidate
+    from sluiceway.adapters.kubectl.ownership.forced_apply import Watched
+    from sluiceway.adapters.kubectl.pruning.rules import Candidate
+    from sluiceway.adapters.kubectl.stages.split import Split
 
 
 def word_of(group: str, kind: str, name: str) -> str:

@@ -3,14 +3,14 @@
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
-from sluiceway.adapters.kubectl import inventory
+from sluiceway.adapters.kubectl.cluster.client import Session
 from sluiceway.adapters.kubectl.leaving import Written, write_set
-from sluiceway.adapters.kubectl.rendered import Rendered, digest
-from sluiceway.adapters.kubectl.session import Session
+from sluiceway.adapters.kubectl.manifests.rendering import Rendered, digest
+from sluiceway.adapters.kubectl.pruning import inventory
 from sluiceway.model.results import Failure
 
 if TYPE_CHECKING:
-    from sluiceway.adapters.kubectl.candidates import Stocktaking
+    from sluiceway.adapters.kubectl.pruning.candidates import Stocktaking
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,7 +61,7 @@ def save_set(session: Session) -> SavedSet | Failure:
 
 
 def _stock(session: Session, rendered: Rendered) -> "Stocktaking | Failure":
-    from sluiceway.adapters.kubectl.candidates import take_stock  # noqa: PLC0415 - only a stack that prunes needs it
+    from sluiceway.adapters.kubectl.pruning.candidates import take_stock  # noqa: PLC0415 - only a stack that prunes needs it
 
     return take_stock(session, rendered)
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from sluiceway.adapters.kubectl.documents import Manifest
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.ignore_differences import IgnoredPaths
 from sluiceway.adapters.kubernetes.managed_fields import Entry, with_string_data
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping

@@ -17,7 +17,7 @@ FLOOR = (1, 34, 0)
 def check(runner: Runner, root: Path) -> Reason | None:
     """Return why kubectl can't serve, or None: it can't be started, prints no version, or is too old."""
     running = runner.start(commands.version(root))
-    import sluiceway.adapters.kubectl.preview  # noqa: F401, PLC0415 - loaded while kubectl starts, needed right after
+    import sluiceway.adapters.kubectl.preview.row  # noqa: F401, PLC0415 - loaded while kubectl starts, needed right after
 
     return _judge(running.wait())
 

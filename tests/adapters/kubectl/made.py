@@ -3,8 +3,8 @@
 from dataclasses import dataclass
 from typing import Any
 
-from sluiceway.adapters.kubectl.diff_output import ObjectDiff
-from sluiceway.adapters.kubectl.documents import Manifest
+from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.processes import Outcome
 

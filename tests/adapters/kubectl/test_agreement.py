@@ -1,9 +1,9 @@
 import pytest
 
 from sluiceway.adapters.kubectl.agreement import in_answers
-from sluiceway.adapters.kubectl.diff_output import ObjectDiff
-from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.readings import Readings
+from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
+from sluiceway.adapters.kubectl.cluster.readings import Readings
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from tests.adapters.kubectl.made import live, manifest
 

@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.kubectl.inventory import Listed
+from sluiceway.adapters.kubectl.cluster.client import Session
 from sluiceway.adapters.kubectl.kinds import Live, look_again_for, read_alone
-from sluiceway.adapters.kubectl.session import Session
+from sluiceway.adapters.kubectl.pruning.inventory import Listed
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome, Running

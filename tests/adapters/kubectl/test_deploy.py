@@ -4,11 +4,11 @@ from pathlib import Path
 import pytest
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.kubectl.cluster.client import Session
 from sluiceway.adapters.kubectl.deploy import deploy
-from sluiceway.adapters.kubectl.inventory import Listed
 from sluiceway.adapters.kubectl.plan import Applied, KubectlPlan
-from sluiceway.adapters.kubectl.pruning import Candidate
-from sluiceway.adapters.kubectl.session import Session
+from sluiceway.adapters.kubectl.pruning.inventory import Listed
+from sluiceway.adapters.kubectl.pruning.rules import Candidate
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome, Running

@@ -7,9 +7,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from sluiceway.adapters.kubectl import diff_output
+from sluiceway.adapters.kubectl.cluster import diff_output
+from sluiceway.adapters.kubectl.cluster.diff_output import Hunk, ObjectDiff, UnreadableDiff, read_diff
 from sluiceway.adapters.kubectl.commands import DIFF_PROGRAM
-from sluiceway.adapters.kubectl.diff_output import Hunk, ObjectDiff, UnreadableDiff, read_diff
 from sluiceway.model.trees import same
 from tests.adapters.kubectl.strategies import HOSTILE_TEXTS, dump, object_pairs
 

@@ -1,7 +1,7 @@
 import pytest
 
-from sluiceway.adapters.kubectl import documents
-from sluiceway.adapters.kubectl.documents import Manifest, Reading, RefusedManifest
+from sluiceway.adapters.kubectl.manifests import documents
+from sluiceway.adapters.kubectl.manifests.documents import Manifest, Reading, RefusedManifest
 
 CANARY = "c4n4ry-v4lue"
 

@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sluiceway.adapters.kubectl import files
-from sluiceway.adapters.kubectl.files import file_problem, kustomization_in, manifest_names
+from sluiceway.adapters.kubectl.manifests import paths as files
+from sluiceway.adapters.kubectl.manifests.paths import file_problem, kustomization_in, manifest_names
 from sluiceway.model.stacks import Stack
 
 

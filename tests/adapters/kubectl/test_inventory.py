@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sluiceway.adapters.kubectl.inventory import (
+from sluiceway.adapters.kubectl.pruning.inventory import (
     Listed,
     UnreadableInventory,
     document,

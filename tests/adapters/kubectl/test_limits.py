@@ -1,6 +1,6 @@
 """What is too large for the API server is refused before it is asked."""
 
-from sluiceway.adapters.kubectl.inventory import CONFIG_MAP_LIMIT, fits
+from sluiceway.adapters.kubectl.pruning.inventory import CONFIG_MAP_LIMIT, fits
 
 
 def test_an_inventory_fits_by_its_bytes() -> None:

@@ -11,9 +11,9 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl import migration
-from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.migration import Migration
+from sluiceway.adapters.kubectl.client_side import migration
+from sluiceway.adapters.kubectl.client_side.migration import Migration
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED, LAST_APPLIED_PATH, comparable

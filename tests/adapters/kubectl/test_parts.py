@@ -5,8 +5,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sluiceway.adapters.kubectl import documents
 from sluiceway.adapters.kubectl.commands import Commands
+from sluiceway.adapters.kubectl.manifests import documents
 from sluiceway.adapters.kubectl.parts import in_parts, split
 from sluiceway.adapters.kubectl.target import Target
 

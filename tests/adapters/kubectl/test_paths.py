@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.kubectl.rendered import Rendered
-from sluiceway.adapters.kubectl.session import Session
+from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.manifests.rendering import Rendered
 from sluiceway.config.discovery import Discovered, discover
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Problem

@@ -2,7 +2,7 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl.probes import probe_of
+from sluiceway.adapters.kubectl.client_side.probes import probe_of
 from sluiceway.model.trees import Float
 from tests.adapters.kubectl.made import manifest
 

@@ -4,10 +4,10 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from sluiceway.adapters.kubectl import pruning
-from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.inventory import Listed
-from sluiceway.adapters.kubectl.pruning import Candidate, Held, Surroundings
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.pruning import rules
+from sluiceway.adapters.kubectl.pruning.inventory import Listed
+from sluiceway.adapters.kubectl.pruning.rules import Candidate, Held, Surroundings
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from tests.adapters.kubectl.made import OWN, applied, entry, held_by, live, manifest
@@ -32,7 +32,7 @@ def around(*manifests: Manifest, home: str | None = "home", holders: tuple[Held,
 
 
 def why(found: LiveObject, where: Surroundings | None = None) -> str:
-    return pruning.kept_because(candidate(found), where or around()) or ""
+    return rules.kept_because(candidate(found), where or around()) or ""
 
 
 # what is no longer in the manifests
@@ -44,9 +44,9 @@ def test_what_the_manifests_still_hold_is_not_missing() -> None:
         Listed("apps/v1beta1", "D", "t", "b"),
         Listed("v1", "ConfigMap", "t", "a"),
     ]
-    assert pruning.missing_from(listed, []) == listed
+    assert rules.missing_from(listed, []) == listed
     held = [manifest(), manifest("D", "b", "t", version="apps/v1")]
-    assert pruning.missing_from(listed, held) == listed[2:]
+    assert rules.missing_from(listed, held) == listed[2:]
 
 
 @pytest.mark.parametrize(
@@ -60,14 +60,14 @@ def test_what_the_manifests_still_hold_is_not_missing() -> None:
 )
 def test_a_look_alike_in_the_manifests_is_another_object(other: Manifest) -> None:
     listed = [Listed("v1", "ConfigMap", None, "a")]
-    assert pruning.missing_from(listed, [other]) == listed
+    assert rules.missing_from(listed, [other]) == listed
 
 
 # what goes
 
 
 def test_what_the_stack_applied_and_nobody_else_needs_goes() -> None:
-    judged = pruning.judge([candidate(ours())], around(manifest(name="other")))
+    judged = rules.judge([candidate(ours())], around(manifest(name="other")))
     assert [item.live.address for item in judged.deletes] == ["ConfigMap/t/a"]
     assert (judged.kept, judged.renamed, judged.notes) == ((), (), ())
 
@@ -84,7 +84,7 @@ def test_what_the_stack_applied_and_nobody_else_needs_goes() -> None:
     ],
 )
 def test_what_takes_more_with_it_goes_with_a_warning(found: LiveObject, warning: str) -> None:
-    judged = pruning.judge([candidate(found)], around())
+    judged = rules.judge([candidate(found)], around())
     assert len(judged.deletes) == 1
     assert warning in " ".join(judged.notes)
 
@@ -122,7 +122,7 @@ def test_what_takes_more_with_it_goes_with_a_warning(found: LiveObject, warning:
 )
 def test_what_is_kept_and_why(found: LiveObject, reason: str) -> None:
     assert reason in why(found)
-    judged = pruning.judge([candidate(found)], around())
+    judged = rules.judge([candidate(found)], around())
     assert (judged.deletes, len(judged.kept)) == ((), 1)
     assert judged.notes == (f"{found.address} is no longer in the manifests and is kept: {why(found)}",)
 
@@ -216,7 +216,7 @@ def test_an_object_of_the_cluster_is_held_whatever_namespace_is_written() -> Non
 def test_an_object_that_the_set_still_holds_is_never_a_delete(
     found: LiveObject, spelled: Manifest, home: str | None
 ) -> None:
-    judged = pruning.judge([candidate(found)], around(spelled, home=home))
+    judged = rules.judge([candidate(found)], around(spelled, home=home))
     assert (judged.deletes, judged.kept, judged.notes) == ((), (), ())
     assert len(judged.renamed) == 1
 
@@ -226,8 +226,8 @@ def test_an_object_that_the_set_still_holds_is_never_a_delete(
     [(manifest(), "home"), (manifest(namespace="other"), "t"), (manifest("Secret"), "t"), (manifest(name="b"), "t")],
 )
 def test_an_object_elsewhere_is_not_the_same(spelled: Manifest, home: str) -> None:
-    assert not pruning.still_in_set(ours(), around(spelled, home=home))
-    assert len(pruning.judge([candidate(ours())], around(spelled, home=home)).deletes) == 1
+    assert not rules.still_in_set(ours(), around(spelled, home=home))
+    assert len(rules.judge([candidate(ours())], around(spelled, home=home)).deletes) == 1
 
 
 kinds = st.sampled_from(
@@ -265,7 +265,7 @@ sets = st.lists(
 def test_only_what_the_own_manager_applied_and_the_set_does_not_hold_is_ever_a_delete(
     found: list[Candidate], held: list[Manifest], home: str | None
 ) -> None:
-    judged = pruning.judge(found, around(*held, home=home))
+    judged = rules.judge(found, around(*held, home=home))
     assert sorted(map(id, (*judged.deletes, *judged.kept, *judged.renamed))) == sorted(map(id, found))
     for item in judged.deletes:
         entries = item.live.metadata["managedFields"]
@@ -286,25 +286,25 @@ def test_only_what_the_own_manager_applied_and_the_set_does_not_hold_is_ever_a_d
 
 def test_the_file_that_is_read_names_each_object_as_it_was_listed() -> None:
     listed = [Listed("apps/v1beta1", "Deployment", "t", "web"), Listed("v1", "ConfigMap", None, "a")]
-    assert pruning.candidate_file(listed).decode() == (
+    assert rules.candidate_file(listed).decode() == (
         'apiVersion: "apps/v1beta1"\nkind: "Deployment"\nmetadata:\n  name: "web"\n  namespace: "t"\n'
         "---\n"
         'apiVersion: "v1"\nkind: "ConfigMap"\nmetadata:\n  name: "a"\n'
     )
-    assert pruning.candidate_file([]) == b""
+    assert rules.candidate_file([]) == b""
 
 
 def test_the_file_that_is_deleted_with_names_each_object_as_the_cluster_did_and_nothing_it_holds() -> None:
     found = ours("Deployment", "web", "t", version="apps/v1", metadata={"labels": {"a": CANARY}}, spec={"x": CANARY})
     planned = Candidate(Listed("apps/v1beta1", "Deployment", None, "web"), found)
-    assert pruning.delete_file([planned]).decode() == (
+    assert rules.delete_file([planned]).decode() == (
         'apiVersion: "apps/v1"\nkind: "Deployment"\nmetadata:\n  name: "web"\n  namespace: "t"\n'
     )
 
 
 def test_what_others_live_in_or_are_a_kind_of_is_deleted_last() -> None:
     order = ["Namespace", "CustomResourceDefinition", "ConfigMap", "Secret"]
-    content = pruning.delete_file(candidate(ours(kind)) for kind in order).decode()
+    content = rules.delete_file(candidate(ours(kind)) for kind in order).decode()
     found = [goyaml.load(part)["kind"] for part in content.split("---\n")]
     assert found == ["ConfigMap", "Secret", "CustomResourceDefinition", "Namespace"]
 
@@ -314,7 +314,7 @@ hostile = st.text(st.sampled_from('ab"\\\n:-{}#&*\x00\x85\u2028é😀'), min_siz
 
 @given(st.lists(st.builds(Listed, hostile, hostile, st.none() | hostile, hostile), min_size=1, max_size=3))
 def test_names_of_any_kind_stay_one_word_each(listed: list[Listed]) -> None:
-    parts = pruning.candidate_file(listed).decode().split("\n---\n")
+    parts = rules.candidate_file(listed).decode().split("\n---\n")
     assert len(parts) == len(listed)
     for part, item in zip(parts, listed, strict=True):
         place = {} if item.namespace is None else {"namespace": item.namespace}
@@ -336,7 +336,7 @@ def test_an_answer_is_paired_with_what_was_asked_and_the_rest_is_gone() -> None:
         Listed("v1", "ConfigMap", "t", "gone"),
     ]
     answers = [live("W", "c", None, version="e.com/v2"), live(name="b", namespace="home"), live()]
-    found = pruning.matched(asked, answers)
+    found = rules.matched(asked, answers)
     assert [(item.listed.name, item.live.address) for item in found] == [
         ("a", "ConfigMap/t/a"),
         ("b", "ConfigMap/home/b"),
@@ -350,12 +350,12 @@ def test_an_answer_is_paired_with_what_was_asked_and_the_rest_is_gone() -> None:
     [live(namespace="other"), live(name="b"), live("Secret"), live(version="e.com/v1")],
 )
 def test_an_answer_to_something_else_is_never_a_candidate(answer: LiveObject) -> None:
-    assert pruning.matched([Listed("v1", "ConfigMap", "t", "a")], [answer]) == []
+    assert rules.matched([Listed("v1", "ConfigMap", "t", "a")], [answer]) == []
 
 
 def test_one_answer_is_paired_once() -> None:
     asked = [Listed("v1", "ConfigMap", None, "a"), Listed("v1beta1", "ConfigMap", None, "a")]
-    assert len(pruning.matched(asked, [live()])) == 1
+    assert len(rules.matched(asked, [live()])) == 1
 
 
 # changed since it was judged
@@ -367,12 +367,12 @@ def test_an_object_that_was_made_anew_or_applied_again_is_not_the_one_that_was_j
 
     own, other = applied(time="1"), entry("other", {}, time="1")
     planned = candidate(at("u", own, other))
-    assert pruning.changed_since(planned, at("u", own), OWN) is None
-    assert pruning.changed_since(planned, at("u", own, entry("other", {"f:a": {}}, time="2")), OWN) is None
-    assert "made anew" in str(pruning.changed_since(planned, at("v", own, other), OWN))
+    assert rules.changed_since(planned, at("u", own), OWN) is None
+    assert rules.changed_since(planned, at("u", own, entry("other", {"f:a": {}}, time="2")), OWN) is None
+    assert "made anew" in str(rules.changed_since(planned, at("v", own, other), OWN))
     for again in (applied(time="2"), applied({"f:x": {}}, time="1"), entry(OWN, {})):
-        assert "applied it again" in str(pruning.changed_since(planned, at("u", again, other), OWN))
-    assert "applied it again" in str(pruning.changed_since(planned, at("u"), OWN))
+        assert "applied it again" in str(rules.changed_since(planned, at("u", again, other), OWN))
+    assert "applied it again" in str(rules.changed_since(planned, at("u"), OWN))
 
 
 @pytest.mark.parametrize(
@@ -390,4 +390,4 @@ def test_an_object_that_was_made_anew_or_applied_again_is_not_the_one_that_was_j
 def test_what_is_generated_is_told_by_its_name(kind: str, name: str, generated: bool) -> None:
     gone = Candidate(Listed("v1", kind, None, name), live(kind, name))
 
-    assert bool(pruning.generated_among([gone], [manifest(name="conf-00aa00aa")])) is generated
+    assert bool(rules.generated_among([gone], [manifest(name="conf-00aa00aa")])) is generated

@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.kubectl import readings
-from sluiceway.adapters.kubectl.readings import RETAKES, Readings, Taken
-from sluiceway.adapters.kubectl.session import Session
+from sluiceway.adapters.kubectl.cluster import readings
+from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.cluster.readings import RETAKES, Readings, Taken
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome, Running

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from typing import Any
 
-from sluiceway.adapters.kubectl.diff_output import ObjectDiff
+from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
 from sluiceway.adapters.kubernetes import field_managers
 from sluiceway.adapters.kubernetes.managed_fields import (
     Counterparts,

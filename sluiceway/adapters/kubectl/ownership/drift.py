@@ -2,8 +2,8 @@
 
 from collections.abc import Callable, Collection, Iterable, Sequence
 
-from sluiceway.adapters.kubectl.inventory import Listed
 from sluiceway.adapters.kubectl.ownership.claims import Claim, Claims
+from sluiceway.adapters.kubectl.pruning.inventory import Listed
 from sluiceway.adapters.kubernetes.errors.conflicts import told
 from sluiceway.adapters.kubernetes.object_changes import edits_of
 from sluiceway.adapters.kubernetes.objects import LiveObject

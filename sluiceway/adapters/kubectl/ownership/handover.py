@@ -1,9 +1,9 @@
 """The last step of a takeover: a patch of the managed fields, after which the stack alone holds what it states."""
 
-from sluiceway.adapters.kubectl.documents import Manifest
-from sluiceway.adapters.kubectl.ownership.former import unshared
+from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.ownership.former_deployers import unshared
 from sluiceway.adapters.kubectl.ownership.patching import patch_entries
-from sluiceway.adapters.kubectl.session import Session
 
 
 def hand_over(session: Session, manifests: tuple[Manifest, ...]) -> tuple[str, ...]:

@@ -3,11 +3,11 @@
 import json
 from collections.abc import Callable, Iterable
 
-from sluiceway.adapters.kubectl.documents import Manifest
+from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.cluster.live_objects import names_file, read_named
 from sluiceway.adapters.kubectl.errors import failed
-from sluiceway.adapters.kubectl.live_set import names_file, read_named
-from sluiceway.adapters.kubectl.rendered import write_private
-from sluiceway.adapters.kubectl.session import Session
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.manifests.rendering import write_private
 from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree
 from sluiceway.model.reasons import Reason

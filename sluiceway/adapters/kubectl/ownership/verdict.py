@@ -5,13 +5,13 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
-from sluiceway.adapters.kubectl.diff_output import ObjectDiff
-from sluiceway.adapters.kubectl.inventory import is_inventory
+from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.ownership import drift, takeover
 from sluiceway.adapters.kubectl.ownership.claims import Claims, claims_on, is_unchecked, losing
-from sluiceway.adapters.kubectl.ownership.holding import told
+from sluiceway.adapters.kubectl.ownership.leftovers import told
 from sluiceway.adapters.kubectl.pairing import Pairing
-from sluiceway.adapters.kubectl.session import Session
+from sluiceway.adapters.kubectl.pruning.inventory import is_inventory
 from sluiceway.adapters.kubernetes import field_managers
 from sluiceway.adapters.kubernetes.errors import conflicts
 from sluiceway.adapters.kubernetes.managed_fields import entries_of
@@ -21,8 +21,8 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound
 
 if TYPE_CHECKING:
-    from sluiceway.adapters.kubectl.candidates import Inventory
-    from sluiceway.adapters.kubectl.hidden import Hidden
+    from sluiceway.adapters.kubectl.client_side.removals import Hidden
+    from sluiceway.adapters.kubectl.pruning.candidates import Inventory
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,10 +4,10 @@ from pathlib import Path
 
 from sluiceway.adapters.base import Proposal
 from sluiceway.adapters.kubectl.proposals.choosing import choose
-from sluiceway.adapters.kubectl.proposals.instructions import Instructions, instructions
 from sluiceway.adapters.kubectl.proposals.overlays import Kustomizations
 from sluiceway.adapters.kubectl.proposals.plain import plain_sets
-from sluiceway.adapters.kubectl.proposals.skimming import Skimmer
+from sluiceway.adapters.kubectl.proposals.readme import Instructions, instructions
+from sluiceway.adapters.kubectl.proposals.scanner import Skimmer
 from sluiceway.adapters.kubernetes.source_tree import directories
 from sluiceway.adapters.layout import SAMPLES, and_above, is_go_source, samples_above
 

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from pathlib import PurePosixPath
 
 from sluiceway.adapters.base import Proposal
-from sluiceway.adapters.kubectl.proposals.instructions import Instructions
+from sluiceway.adapters.kubectl.proposals.readme import Instructions
 from sluiceway.adapters.kubectl.proposals.sets import WORKLOADS, Form, Identity, ObjectSet
 from sluiceway.adapters.kubernetes.objects import is_built_in
 from sluiceway.adapters.layout import environment_of

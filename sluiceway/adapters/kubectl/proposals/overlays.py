@@ -5,11 +5,11 @@ import posixpath
 from collections.abc import Iterator
 from dataclasses import replace
 
-from sluiceway.adapters.kubectl.bases import looks_remote
-from sluiceway.adapters.kubectl.files import kustomization_in, outside
 from sluiceway.adapters.kubectl.inputs import kustomization_of, named_by
+from sluiceway.adapters.kubectl.manifests.kustomize import looks_remote
+from sluiceway.adapters.kubectl.manifests.paths import kustomization_in, outside
+from sluiceway.adapters.kubectl.proposals.scanner import RETIRED, Skimmer
 from sluiceway.adapters.kubectl.proposals.sets import DEFINITION, Form, Identity, ObjectSet
-from sluiceway.adapters.kubectl.proposals.skimming import RETIRED, Skimmer
 from sluiceway.adapters.kubernetes.objects import Tree, items, mapping, text
 from sluiceway.adapters.layout import and_above, environment_of, is_base, words_of
 

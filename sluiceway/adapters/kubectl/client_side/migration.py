@@ -1,0 +1,296 @@
+"""What the dry run hides: fields that ``kubectl apply --server-side`` takes out while it migrates an object.
+
+An object that was once applied client-side has an ``Update`` entry that owns the last-applied annotation. After its
+first server-side apply, kubectl moves what that entry holds to its own ``Apply`` entry and applies again: what the
+manifest does not state is then removed, or goes back to its default. ``kubectl diff --server-side`` shows none of it.
+This module says what the second apply leaves.
+"""
+
+import json
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.target import DEFAULT_MANAGER
+from sluiceway.adapters.kubernetes.managed_fields import (
+    KEY_DEFAULTS,
+    Counterparts,
+    Entry,
+    Held,
+    entries_of,
+    read_element,
+    with_string_data,
+)
+from sluiceway.adapters.kubernetes.object_changes import (
+    LAST_APPLIED,
+    LAST_APPLIED_PATH,
+    TEMPLATE_COUNT_PATH,
+    comparable,
+)
+from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping
+from sluiceway.model.paths import Path
+from sluiceway.model.trees import MISSING, at_path, same
+from sluiceway.model.trees import leaves as tree_leaves
+
+_Fields = list[dict[str, Any]]
+
+_IDENTITY = frozenset({"apiVersion", "kind", "metadata"})
+
+_DAEMON_SET = ("apps", "DaemonSet")
+_TEMPLATE: Path = ("spec", "template")
+
+_KEPT: dict[tuple[str, str], Path] = {
+    _DAEMON_SET: TEMPLATE_COUNT_PATH,
+    ("", "Namespace"): ("metadata", "labels", "kubernetes.io/metadata.name"),
+    ("", "Secret"): ("type",),
+}
+"""What the API server puts back as it was. A Secret's type is immutable: one that is no longer stated is ``Opaque``
+already, or the apply is refused."""
+
+_ALLOCATED = frozenset({"clusterIP", "clusterIPs", "healthCheckNodePort", "nodePort"})
+"""What a Service is given when it is made, and keeps as long as it needs one."""
+
+_ADMITTED: dict[tuple[str, str], Path] = {
+    ("networking.k8s.io", "Ingress"): ("spec", "ingressClassName"),
+    ("", "PersistentVolumeClaim"): ("spec", "storageClassName"),
+}
+
+_NO_DEFAULTS = (("metadata", "labels"), ("metadata", "annotations"))
+"""Maps in which the API server sets no default: what is taken out there is gone."""
+
+
+@dataclass(frozen=True, slots=True)
+class Migration:
+    """One object that the deploy migrates.
+
+    ``doomed`` are the paths of the live object that nobody holds afterwards; ``whole`` are those of them that go with
+    all that is below, since nobody else holds a part of it; ``unheld`` are leaves that nobody holds now: the API server
+    filled them in. ``managers`` are those whose entries move.
+    """
+
+    live: LiveObject
+    manifest: Manifest
+    doomed: frozenset[Path]
+    whole: frozenset[Path]
+    unheld: frozenset[Path]
+    managers: frozenset[str]
+    fields: tuple[dict[str, Any], ...] = field(repr=False)
+
+    def only(self, paths: frozenset[Path]) -> "Migration":
+        """Return the same migration with fewer doomed paths."""
+        return replace(self, doomed=self.doomed & paths)
+
+    @property
+    def open_to_defaults(self) -> frozenset[Path]:
+        """The doomed paths at which a default could stand afterwards."""
+        return frozenset(p for p in self.doomed if not (self.live.is_secret or _without_default(self.live, p)))
+
+
+def _without_default(live: LiveObject, path: Path) -> bool:
+    return path[:2] in _NO_DEFAULTS or (
+        live.kind == "ConfigMap" and not live.group and path[0] in ("data", "binaryData")
+    )
+
+
+def migration_of(live: LiveObject, manifest: Manifest, manager: str) -> Migration | None:
+    """Return what the deploy would migrate of ``live``, or None. Raises :class:`~.managed_fields.UnreadableFields`."""
+    entries = entries_of(live)
+    names = {entry.manager for entry in entries if _migrates(entry, live)}
+    if not names:
+        return None
+    moved = [entry for entry in entries if _client_side(entry, names)]
+    same_version = [Held.of(entry, live) for entry in moved if entry.api_version == manifest.api_version]
+    others = [Held.of(entry, live) for entry in entries if entry not in moved and not entry.applied_by(manager)]
+    stated = with_string_data(manifest.tree) if live.is_secret else manifest.tree
+    # kubectl keeps its copy of the manifest up to date, as long as it applies under its own name.
+    kept = (_KEPT.get((live.group, live.kind), ()), LAST_APPLIED_PATH if manager == DEFAULT_MANAGER else ())
+    fields = tuple(held.entry.fields for held in same_version)
+    in_manifest = Counterparts(fields, live.tree, stated)
+    doomed = frozenset(
+        path
+        for held in same_version
+        for path in held.explicit
+        if path not in kept and not any(other.holds(path) for other in others) and in_manifest.find(path) is MISSING
+    )
+    if not doomed:
+        return None
+    everyone = [Held.of(entry, live) for entry in entries]
+    unheld = frozenset(p for p in _below_metadata(live.tree) if not any(held.holds(p) for held in everyone))
+    staying = (*kept, *(path for other in others for path in other.explicit))
+    shared = {path[:length] for path in staying for length in range(1, len(path))}
+    whole = doomed - shared
+    return Migration(live, manifest, doomed, whole, unheld, frozenset(names), fields)
+
+
+def _below_metadata(tree: Any) -> Iterable[Path]:
+    return (path for path in tree_leaves(comparable(tree)) if path[0] not in _IDENTITY)
+
+
+def _migrates(entry: Entry, live: LiveObject) -> bool:
+    return (
+        entry.operation == "Update" and entry.subresource is None and LAST_APPLIED_PATH in Held.of(entry, live).explicit
+    )
+
+
+def _client_side(entry: Entry, names: set[str]) -> bool:
+    return entry.operation == "Update" and entry.subresource is None and entry.manager in names
+
+
+def after_migration(migration: Migration, merged: Any, probe: Any) -> Any:
+    """Return ``merged`` (the dry run's result) as the second apply leaves it.
+
+    ``probe`` is what the API server makes of the manifest alone, :data:`MISSING` where no default can be set.
+    """
+    live, fields = migration.live.tree, list(migration.fields)
+    in_merged, in_probe = Counterparts(fields, live, merged), Counterparts(fields, live, probe)
+    actions: dict[Path, _Action] = {}
+    retyped: set[Path] = set()
+    for path in migration.doomed:
+        place = in_merged.place(path)
+        if place is None:
+            continue
+        default = in_probe.node(path)  # a null too: a Role without rules has ``rules: null``
+        if _only_when_made(migration.live, path):
+            default = MISSING
+        if default is not MISSING and _is_allocated(migration.live, path):
+            continue
+        actions[place] = _Action(default, whole=path in migration.whole)
+        if default is not MISSING and default is not None and not same(default, at_path(merged, place)):
+            retyped.add(place[:-1])
+    if retyped:
+        actions.update(_consequences(migration, merged, probe))
+    after = _with_defaults(_rebuilt(merged, (), actions), probe, retyped, fields)
+    return _counted(after, merged) if (migration.live.group, migration.live.kind) == _DAEMON_SET else after
+
+
+def _is_allocated(live: LiveObject, path: Path) -> bool:
+    if (live.group, live.kind) == ("batch", "Job"):  # one without labels has those of its template, its uid among them
+        return path[:2] == ("metadata", "labels") and same(
+            at_path(live.tree, path), at_path(live.tree, _TEMPLATE + path)
+        )
+    return live.kind == "Service" and not live.group and path[-1] in _ALLOCATED
+
+
+def _only_when_made(live: LiveObject, path: Path) -> bool:
+    """Tell whether what the probe has at ``path`` is an admission's, which gives it to new objects alone."""
+    return path[:2] == ("metadata", "finalizers") or path == _ADMITTED.get((live.group, live.kind))
+
+
+def _counted(after: Any, merged: Any) -> Any:
+    """Count a DaemonSet's templates as the API server does: one more with each apply that changes it, never less."""
+    count = at_path(merged, TEMPLATE_COUNT_PATH)
+    if not isinstance(count, str) or not count.isdigit():
+        return after
+    if not same(at_path(after, _TEMPLATE), at_path(merged, _TEMPLATE)):
+        count = str(int(count) + 1)
+    metadata = mapping(after.get("metadata"))
+    annotations = {**mapping(metadata.get("annotations")), str(TEMPLATE_COUNT_PATH[-1]): count}
+    return {**after, "metadata": {**metadata, "annotations": annotations}}
+
+
+def _consequences(migration: Migration, merged: Any, probe: Any) -> dict[Path, "_Action"]:
+    """Return what the API server drops by itself once another default stands somewhere (a node port, for example)."""
+    live, fields = migration.live.tree, list(migration.fields)
+    # The probe leaves out what only one object can have.
+    kept = [Counterparts(fields, live, tree) for tree in (probe, migration.manifest.tree)]
+    gone = (path for path in migration.unheld if all(tree.find(path) is MISSING for tree in kept))
+    places = [place for place in map(Counterparts(fields, live, merged).place, gone) if place is not None]
+    rest = {key: node for key, node in comparable(merged).items() if key not in _IDENTITY}
+    places.extend(_filled_in(rest, [live, migration.manifest.tree, probe], fields))
+    return {place: _Action(MISSING, whole=True) for place in places}
+
+
+def _filled_in(node: Any, others: list[Any], fields: _Fields, at: Path = ()) -> Iterator[Path]:
+    """Yield what only the dry run has, and none of ``others``: the API server filled it in beside what goes."""
+    if isinstance(node, dict):
+        for key, child in node.items():
+            there = [other[key] for other in others if isinstance(other, dict) and key in other]
+            yield from _filled_in(child, there, _of_field(fields, key), (*at, key)) if there else [(*at, key)]
+    elif isinstance(node, list) and (keys := _keys_of_items(fields)):
+        for number, item in enumerate(node):
+            there = [match for other in others if (match := _same_item(item, other, keys)) is not None]
+            yield from _filled_in(item, there, _of_items(fields), (*at, number)) if there else ()
+
+
+def _with_defaults(tree: Any, probe: Any, retyped: set[Path], fields: _Fields) -> Any:
+    """Add what the API server sets along with a default that took another's place (a rolling update, node ports)."""
+    for path in retyped:
+        below = fields
+        for step in path:
+            below = _of_field(below, step) if isinstance(step, str) else _of_items(below)
+        _fill(at_path(tree, path), at_path(probe, path), below)
+    return tree
+
+
+def _fill(node: Any, defaults: Any, fields: _Fields) -> None:
+    if isinstance(node, dict) and isinstance(defaults, dict):
+        for key, value in defaults.items():
+            if key in node:
+                _fill(node[key], value, _of_field(fields, key))
+            else:
+                node[key] = value
+    elif isinstance(node, list) and (keys := _keys_of_items(fields)):
+        for item in node:
+            _fill(item, _same_item(item, defaults, keys), _of_items(fields))
+
+
+def _of_field(fields: _Fields, name: str) -> _Fields:
+    return [dict(mapping(known[f"f:{name}"])) for known in fields if f"f:{name}" in known]
+
+
+def _of_items(fields: _Fields) -> _Fields:
+    return [dict(mapping(below)) for known in fields for name, below in known.items() if name.startswith("k:")]
+
+
+def _keys_of_items(fields: _Fields) -> tuple[str, ...]:
+    """Return the keys by which the items of a list are told apart; none where nothing says so."""
+    found = (name for known in fields for name in known if name.startswith("k:"))
+    return next((tuple(read_element(name).value) for name in found), ())
+
+
+def _same_item(item: Any, other: Any, keys: tuple[str, ...]) -> Any:
+    """Return the item of another list that has the same keys; a key that is left out has its default."""
+    values = [mapping(item).get(key, KEY_DEFAULTS.get(key)) for key in keys]
+    return next((m for m in items(other) if [mapping(m).get(k, KEY_DEFAULTS.get(k)) for k in keys] == values), None)
+
+
+@dataclass(frozen=True, slots=True)
+class _Action:
+    """What stands at a doomed node afterwards; ``whole`` when all that is below goes with it."""
+
+    default: Any
+    whole: bool
+
+
+def _rebuilt(node: Any, at: Path, actions: dict[Path, _Action]) -> Any:
+    action = actions.get(at)
+    if action is not None and (action.whole or not isinstance(node, dict | list) or not node):
+        return action.default
+    if isinstance(node, dict):
+        rest: Any = {
+            key: new for key, child in node.items() if (new := _rebuilt(child, (*at, key), actions)) is not MISSING
+        }
+    elif isinstance(node, list):
+        rest = [new for n, child in enumerate(node) if (new := _rebuilt(child, (*at, n), actions)) is not MISSING]
+    else:
+        return node
+    return action.default if action is not None and not rest else rest
+
+
+def was_stated(migration: Migration) -> frozenset[Path]:
+    """Return the doomed paths that the last client-side apply stated: what is taken out when no default can be asked.
+
+    An annotation that can't be read leaves every doomed path in.
+    """
+    annotation = mapping(migration.live.metadata.get("annotations")).get(LAST_APPLIED)
+    try:
+        tree = json.loads(annotation) if isinstance(annotation, str) else None
+    except (ValueError, RecursionError):
+        tree = None
+    if not isinstance(tree, dict):
+        return migration.doomed
+    if migration.live.is_secret:
+        tree = with_string_data(tree)
+    applied = Counterparts(migration.fields, migration.live.tree, tree)
+    return frozenset(p for p in migration.doomed if applied.find(p) is not MISSING)

@@ -1,0 +1,91 @@
+"""Objects that were applied client-side, and whose manifests now replace a thing: a probe's type, a port's number.
+
+A server-side apply keeps the old beside the new, which is invalid, until the stack holds the old. So the row comes from
+a client-side dry run, and the deploy first gives the stack the client-side entry (decision 0131).
+"""
+
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+
+from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
+from sluiceway.adapters.kubectl.cluster.json_output import read_stream
+from sluiceway.adapters.kubectl.cluster.readings import diff_with_managed_fields
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.ownership.patching import patch_entries
+from sluiceway.adapters.kubectl.pairing import Pair
+from sluiceway.adapters.kubectl.pieces import Pieces
+from sluiceway.adapters.kubectl.plan import KubectlPlan
+from sluiceway.adapters.kubectl.target import DEFAULT_MANAGER
+from sluiceway.adapters.kubernetes.field_managers import deploys, is_client_side
+from sluiceway.adapters.kubernetes.field_sets import compare
+from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of
+from sluiceway.adapters.kubernetes.object_changes import (
+    FOLLOWERS,
+    LAST_APPLIED,
+    differing,
+)
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items
+from sluiceway.adapters.kubernetes.wording import listed
+from sluiceway.model.paths import write_path
+from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
+
+_KEEPS_THE_ANNOTATION: Tree = {
+    "manager": "kubectl-last-applied",
+    "fieldsV1": {"f:metadata": {"f:annotations": {f"f:{LAST_APPLIED}": {}}}},
+}
+"""The entry that kubectl adds when it moves a client-side one to its own name."""
+
+
+def replacing(session: Session, pieces: Pieces, refused: tuple[Pair, ...]) -> Iterator[tuple[Manifest, ObjectDiff]]:
+    """Yield those of the refused objects that only their client-side entry makes invalid, each with its diff."""
+    manager = session.target.manager
+    asked = [(it.manifest, it.live) for it in refused if it.live and not it.live.is_secret and _moved(it.live, manager)]
+    if not asked:
+        return
+    command = pieces.only(session, (manifest for manifest, _ in asked)).commands.apply_dry_client_side()
+    answers = {it.address: it for it in read_stream(session.place.runner.run(command).stdout)}
+    for manifest, live in asked:
+        with suppress(UnreadableFields):
+            if (after := answers.get(live.address)) and not _others_keep_more(live, after):
+                yield manifest, ObjectDiff(live, after, forced=True)
+
+
+def move_entries(session: Session, plan: KubectlPlan, shown: Mapping[str, frozenset[str]]) -> Reason | None:
+    """Give the stack the client-side entries, and hold the diff that is possible then against the fields ``shown``."""
+    if reason := patch_entries(session, plan.replacing, lambda live: _moved(live, session.target.manager)):
+        return reason
+    pieces = Pieces(plan.commands.manifests.read_bytes(), plan.manifests)
+    diffs = diff_with_managed_fields(pieces.only(session.forcing(), plan.replacing), plan.replacing)
+    if isinstance(diffs, Failure):
+        return diffs.reason
+    followers = set(map(write_path, FOLLOWERS))
+    for diff in diffs:
+        address, real = diff.either.address, differing(diff.live, diff.either.tree) if diff.live else []
+        if fields := listed(
+            sorted(set(map(write_path, real)).symmetric_difference(shown.get(address, ())) - followers)
+        ):
+            return Reason(
+                "preparation-failed",
+                f"Now that the stack holds {address}, its diff is not what the row showed: {fields}",
+                "Preview again: the row is exact now.",
+                names={"object": address, "field": fields},
+            )
+    return None
+
+
+def _others_keep_more(live: LiveObject, after: LiveObject) -> bool:
+    """Tell whether another manager holds something that goes: only a client-side apply would take that out."""
+    others = (entry for entry in entries_of(live) if not is_client_side(entry))
+    return any(compare(after.tree, entry.fields, live.tree, built_in=False).unstated for entry in others)
+
+
+def _moved(live: LiveObject, manager: str) -> list[Tree] | None:
+    """Return the managed fields with the client-side entry as the stack's; None unless that is a plain renaming."""
+    entries, nodes = entries_of(live), list(items(live.metadata.get("managedFields")))
+    found = [entry for entry in entries if is_client_side(entry) and deploys(entry)]
+    if len(found) != 1 or found[0].api_version != live.api_version or any(it.applied_by(manager) for it in entries):
+        return None
+    own = {**nodes.pop(entries.index(found[0])), "manager": manager, "operation": "Apply"}
+    return [*nodes, own, *([{**own, **_KEEPS_THE_ANNOTATION}] if manager == DEFAULT_MANAGER else [])]

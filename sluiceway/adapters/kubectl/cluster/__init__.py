@@ -1,0 +1,1 @@
+"""Running kubectl for one stack, and reading what it prints."""

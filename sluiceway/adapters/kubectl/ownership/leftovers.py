@@ -1,0 +1,162 @@
+"""Who holds what: the stack should hold all that its manifests state, and nobody what they no longer do.
+
+kubectl's diff shows neither. But a field that the stack does not hold stays when it leaves the manifests, and an object
+of which it holds nothing is never pruned (decision 0121).
+"""
+
+import re
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass, field
+
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.pairing import Pair
+from sluiceway.adapters.kubectl.string_data import stranded_keys
+from sluiceway.adapters.kubernetes.defaults import is_filled_in
+from sluiceway.adapters.kubernetes.field_managers import LIKE_A_CONTROLLER, is_client_side, is_taken_over
+from sluiceway.adapters.kubernetes.field_sets import compare
+from sluiceway.adapters.kubernetes.helm_ownership import MARKS
+from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoredPaths, IgnoreRules
+from sluiceway.adapters.kubernetes.managed_fields import (
+    MADE_UP,
+    Entry,
+    UnreadableFields,
+    entries_of,
+    with_entries,
+    with_string_data,
+)
+from sluiceway.adapters.kubernetes.object_changes import keys_of
+from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in, mapping
+from sluiceway.adapters.kubernetes.tree_diff import Walk
+from sluiceway.adapters.kubernetes.wording import listed
+from sluiceway.model.order import sorted_unique
+from sluiceway.model.paths import Path
+from sluiceway.model.trees import at_path
+
+_DEPLOYERS = re.compile(
+    r"kubectl-(?:create|replace|client-side-apply)|before-first-apply|helm|(?:helm|kustomize)-controller|argocd.*"
+    r"|kapp|HashiCorp|Terraform|pulumi.*"
+)
+"""Field managers that put out whole objects."""
+
+_CONTROLLERS = frozenset(
+    {"kube-controller-manager", "kube-scheduler", "clusterrole-aggregation-controller", "cert-manager-cainjector"}
+)
+"""Field managers that only ever add to what others put out."""
+
+
+_BOUND = frozenset({("spec", "storageClassName"), ("spec", "volumeName"), ("spec", "claimRef")})
+"""What ties a claim to its volume: nobody should be told to take it out."""
+
+_UNTRACKED = ("certificates.k8s.io", "CertificateSigningRequest")
+"""The API server lets nobody hold its spec."""
+
+
+@dataclass(slots=True)
+class Holding:
+    """The addresses of objects, by what is said of them: ``unheld`` a deploy puts in order, ``left`` it does not.
+
+    ``taken_over`` are the objects that a person deployed, of which no value changes.
+    """
+
+    unheld: dict[str, list[str]] = field(default_factory=dict)
+    left: dict[str, list[str]] = field(default_factory=dict)
+    taken_over: list[LiveObject] = field(default_factory=list)
+
+
+def told(objects: dict[str, list[str]]) -> Iterator[str]:
+    """Yield one sentence for all objects of which the same is said."""
+    for said, addresses in objects.items():
+        yield f"{'each of ' if len(addresses) > 1 else ''}{listed(sorted_unique(addresses), most=10)}: {said}"
+
+
+def holding(pairs: Iterable[Pair], manager: str, changing: set[str], ignored: IgnoreRules = NO_IGNORE_RULES) -> Holding:
+    """Look at the managed fields of the live objects; of those that are ``changing`` only at what others keep."""
+    result = Holding()
+    for pair in pairs:
+        live = pair.live
+        if live is None or (live.group, live.kind) == _UNTRACKED:
+            continue
+        entries = [entry for entry in entries_of(live) if entry.subresource is None]
+        own = next((entry for entry in entries if entry.applied_by(manager)), None)
+        others = [entry for entry in entries if entry is not own]
+        theirs = ignored.of(live)
+        with suppress(UnreadableFields):
+            for said in () if live.address in changing else _unheld(pair.manifest, live, own, others, theirs):
+                if own is None and is_taken_over(pair.manifest.tree, live, manager):
+                    result.taken_over.append(live)
+                else:
+                    result.unheld.setdefault(said, []).append(live.address)
+            for said in _left(pair.manifest, live, own, others, theirs):
+                result.left.setdefault(said, []).append(live.address)
+    return result
+
+
+def _unheld(
+    manifest: Manifest, live: LiveObject, own: Entry | None, others: list[Entry], theirs: IgnoredPaths
+) -> Iterator[str]:
+    fields = [entry.fields for entry in others if entry.api_version == manifest.api_version]
+    found = compare(
+        manifest.tree, own.fields if own else {}, live.tree, others=fields, built_in=is_built_in(live.group)
+    )
+    unheld, unstated = ([path for path in paths if not theirs.cover(path)] for paths in (found.unheld, found.unstated))
+    if unheld and own is None:
+        holders = listed(sorted_unique(_holder(entry) for entry in others if entry.manager not in _CONTROLLERS))
+        yield f"the stack does not hold it yet{holders and f'; it is held by {holders}'}"
+    # Whoever fills a map that the manifest leaves empty takes it over.
+    elif filled := [path for path in unheld if at_path(manifest.tree, path) != {}]:
+        stated = with_entries(LiveObject(manifest.tree), live.metadata.get("managedFields"))
+        yield f"the stack does not hold {_paths(stated, filled)} yet"
+    if unstated:
+        yield f"the stack still holds {_paths(live, unstated)}, which no manifest states (the value stays)"
+
+
+def _left(
+    manifest: Manifest, live: LiveObject, own: Entry | None, others: list[Entry], theirs: IgnoredPaths
+) -> Iterator[str]:
+    if live.is_secret and own:
+        yield from stranded_keys(manifest, live, own, others, theirs)
+    for entry in others:
+        if entry.manager in _CONTROLLERS or migrates(entry, manifest):
+            continue
+        paths = [path for path in _kept_by(entry, manifest, live, own) if not theirs.cover(path) and path not in MARKS]
+        if paths:
+            fields, are, stay = ("field", "is", "stays") if len(paths) == 1 else ("fields", "are", "stay")
+            yield (
+                f"{len(paths)} {fields} that no manifest states {are} held by {_holder(entry)} and {stay}: "
+                f"{_paths(live, paths)}. Take out by hand what should go, and state what should stay"
+            )
+
+
+def migrates(entry: Entry, manifest: Manifest) -> bool:
+    """Tell whether the deploy takes out what an entry holds beyond the manifest: the row has that as a change."""
+    return is_client_side(entry) and entry.api_version == manifest.api_version
+
+
+def _kept_by(entry: Entry, manifest: Manifest, live: LiveObject, own: Entry | None) -> list[Path]:
+    """Return what an entry keeps as a former holder; what someone adds beside the stack is theirs."""
+    stated = with_string_data(manifest.tree) if live.is_secret else manifest.tree
+    found = compare(stated, entry.fields_in(live), live.tree, built_in=False)
+    if entry.manager == MADE_UP and not (found.shared or found.unheld):
+        return []  # a manifest that states nothing, applied twice
+    with_defaults = entry.operation == "Update" and is_built_in(live.group)
+    paths = [p for p in found.unstated if not (with_defaults and (p[:2] in _BOUND or is_filled_in(live.tree, p)))]
+    # Who made an object holds its maps themselves, also when all that is stated in them has changed hands.
+    made = entry.operation == "Update" and any(
+        "." in mapping(entry.fields.get(f"f:{key}")) for key in stated if stated[key]
+    )
+    if not paths or found.shared or made or _DEPLOYERS.fullmatch(entry.manager):
+        return paths
+    leaving = set(compare(stated, own.fields_in(live), live.tree, built_in=False).unstated) if own else set()
+    applies = entry.operation == "Apply" and not LIKE_A_CONTROLLER.search(entry.manager)
+    return [path for path in paths if applies or path in leaving]
+
+
+def _holder(entry: Entry) -> str:
+    return f"{entry.manager} ({entry.operation})"
+
+
+def _paths(live: LiveObject, paths: list[Path]) -> str:
+    """Write paths, those of the metadata last: every tool leaves its labels there."""
+    written = keys_of(live, Walk(live).named(paths))
+    return listed(sorted(written, key=lambda path: path.startswith("metadata")), most=10)

@@ -1,0 +1,133 @@
+"""Changes by hand that no apply can undo: merged with the manifest, they make an object that the cluster refuses.
+
+A port with another number is one, or an env ``value`` in the place of a ``valueFrom``. Such objects are left out of the
+diff and compared here, so that the stack keeps its row.
+"""
+
+import re
+from collections.abc import Iterator
+from contextlib import suppress
+from copy import deepcopy
+from dataclasses import dataclass, replace
+from typing import Any
+
+from sluiceway.adapters.kubectl.client_side.probes import are_valid_alone
+from sluiceway.adapters.kubectl.client_side.replacements import replacing
+from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
+from sluiceway.adapters.kubectl.cluster.json_output import applied_words
+from sluiceway.adapters.kubectl.cluster.live_objects import read_named
+from sluiceway.adapters.kubectl.cluster.readings import Readings
+from sluiceway.adapters.kubectl.errors import SAME_NODE_PORT, each_error, failed
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.pairing import Pair, pair
+from sluiceway.adapters.kubectl.pieces import Pieces
+from sluiceway.adapters.kubernetes.field_managers import came_before, is_a_person, is_taken_over
+from sluiceway.adapters.kubernetes.field_sets import compare
+from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of
+from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.stated_fields import Field, beside
+from sluiceway.adapters.kubernetes.wording import listed
+from sluiceway.model.paths import Path, is_within, write_path
+from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
+from sluiceway.model.trees import MISSING, without_paths
+
+
+@dataclass(frozen=True, slots=True)
+class Clashes:
+    """``session`` has the other objects, the ``checked`` ones, as its set; None where it would be empty."""
+
+    session: Session | None
+    checked: tuple[Manifest, ...]
+    diffs: tuple[ObjectDiff, ...]
+    reason: Reason | None
+    replacing: tuple[Manifest, ...]
+    """Those that a deploy can put out all the same (see ``client_side.py``); the ``reason`` is about the rest."""
+
+
+def find_clashes(session: Session, manifests: tuple[Manifest, ...], refusal: Reason) -> Clashes | None:
+    """Return the objects of the session's set that are invalid only by what a person did to them."""
+    if not _refused_places(refusal) and refusal.next_step != SAME_NODE_PORT.next_step:
+        return None
+    outcome = session.place.runner.run(session.forcing().commands.apply_dry())
+    reasons = [failed(error, "kubectl apply") for error in each_error(outcome)]
+    places = {(it.names["kind"], it.names["object"]): at for it in reasons if (at := _refused_places(it))}
+    if any(it.next_step == SAME_NODE_PORT.next_step for it in reasons):  # that error names no object
+        taken = set(applied_words(outcome.stdout))
+        services = (it.name for it in manifests if it.kind == "Service" and f"service/{it.name}" not in taken)
+        places = {("Service", name): {"spec.ports"} for name in services} | places
+    named = tuple(it for it in manifests if (it.kind, it.name) in places)
+    live = read_named(session, named)
+    if isinstance(live, Failure) or not live:
+        return None
+    pairs = pair(named, Readings(live=tuple(live)), session.target.namespace).pairs
+    pieces = Pieces(session.commands.manifests.read_bytes(), manifests)
+    found, moving = list(_clashing(session, pairs, places)), list(replacing(session, pieces, pairs))
+    diffs = {manifest.identity: diff for manifest, diff in (*moving, *found)}
+    if not diffs or (found and not are_valid_alone(session, [manifest for manifest, _ in found])):
+        return None
+    rest = [each for each in pieces.manifests if each.identity not in diffs]
+    step = (
+        f"No apply can undo what was changed by hand in {listed([diff.either.address for _, diff in found])}: "
+        "put it back with `kubectl edit`, or state it in the manifests."
+    )
+    return Clashes(
+        pieces.only(session, rest) if rest else None,
+        tuple(each for each in manifests if each.identity not in diffs),
+        tuple(diffs.values()),
+        replace(refusal, next_step=step) if found else None,
+        tuple(manifest for manifest, _ in moving),
+    )
+
+
+def _refused_places(reason: Reason) -> set[str]:
+    """Return the maps or lists in which an invalid object has its refused fields."""
+    if not {"kind", "object"} <= reason.names.keys():
+        return set()
+    fields = reason.names.get("field", "").split(", ") if " as invalid" in reason.what else ()
+    return {re.sub(r"(?:\[\d*\])?\.[^.]*$", "", field) for field in fields if field}
+
+
+def _clashing(
+    session: Session, pairs: tuple[Pair, ...], places: dict[tuple[str, str], set[str]]
+) -> Iterator[tuple[Manifest, ObjectDiff]]:
+    for each in pairs:
+        with suppress(UnreadableFields):
+            at = places[each.manifest.kind, each.manifest.name]
+            if each.live and (after := as_stated(each.manifest, each.live, at, session.target.manager)):
+                yield each.manifest, ObjectDiff(each.live, after, unchecked=True)
+
+
+def as_stated(manifest: Manifest, live: LiveObject, places: set[str], manager: str) -> LiveObject | None:
+    """Return an object as its manifest has it; None unless a person has written within the refused ``places``."""
+    if live.is_secret or is_taken_over(manifest.tree, live, manager):
+        return None
+    entries = entries_of(live)
+    own = next((entry for entry in entries if entry.applied_by(manager)), None)
+    people = [it for it in entries if it is not own and is_a_person(it) and not came_before(it, own, live)]
+    differing = [it for it in beside(manifest.tree, live) if not it.alike and it.stated is not None]
+    changed = [it.there for it in differing if any(holder in people for holder in it.holders)]
+    added = [path for it in people for path in compare(manifest.tree, it.fields, live.tree, built_in=False).unstated]
+    clashing = {path for path in (*changed, *added) if is_within(write_path(path), places)}
+    if not clashing:
+        return None
+    tree = deepcopy(dict(live.tree))
+    for field in differing:
+        if field.stated is not MISSING:
+            _put(tree, field)
+    gone: set[Path] = clashing.difference(changed) | {it.there for it in differing if it.stated is MISSING}
+    gone.update(compare(manifest.tree, own.fields, live.tree, built_in=False).unstated if own else ())
+    return LiveObject(without_paths(tree, gone))
+
+
+def _put(node: Any, field: Field) -> None:
+    *way, last = field.there
+    for step, following in zip(way, field.there[1:], strict=True):
+        if isinstance(step, str) and node.get(step) is None:
+            node[step] = [] if isinstance(following, int) else {}
+        node = node[step]
+    if isinstance(last, int) and field.live is MISSING:
+        node.append(field.stated)
+    else:
+        node[last] = field.stated

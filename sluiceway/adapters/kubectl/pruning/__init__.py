@@ -1,0 +1,1 @@
+"""Pruning: the inventory of a stack's objects, and deleting those that left the manifests."""

@@ -1,0 +1,106 @@
+"""Which object the cluster refused where kubectl does not say it, and the way out that the live one shows."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from sluiceway.adapters.kubectl.cluster.client import Session, placed, with_set
+from sluiceway.adapters.kubectl.cluster.json_output import applied_words
+from sluiceway.adapters.kubectl.errors import CRASHED, failed
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.ownership.former_deployers import is_former, unshared
+from sluiceway.adapters.kubectl.plan import word_of
+from sluiceway.adapters.kubectl.pruning.inventory import inventory_name
+from sluiceway.adapters.kubernetes.managed_fields import Held, UnreadableFields, entries_of
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH
+from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.refusals import INVALID
+from sluiceway.adapters.kubernetes.wording import FILLED_IN, listed
+from sluiceway.model.paths import Path
+from sluiceway.model.reasons import Reason
+from sluiceway.model.trees import MISSING, at_path, leaves
+from sluiceway.processes import Outcome
+
+_TAKE_OVER_FIRST = (
+    "so its old values stay beside the new ones. Where the change replaces one: deploy the manifest once as it was "
+    "before, which takes the object over, and make the change then."
+)
+
+
+def of_diff(
+    session: Session, reason: Reason, manifests: tuple[Manifest, ...], live: Sequence[LiveObject] = ()
+) -> Reason:
+    """Sharpen why a diff failed. Where it names no object, a dry run of the apply does: that prints those it takes."""
+    crashed = reason.next_step == CRASHED.next_step
+    if not crashed and not _nameless(reason):
+        return _way_out(reason, manifests, live, session.target.manager)
+    tried = session.place.runner.run(session.commands.apply_dry())
+    outcome = replace(tried, exit_code=reason.exit_code)
+    again = failed(outcome, "kubectl diff")
+    if tried.ended != "exited" or not (again.names if crashed else again.names == reason.names):
+        return reason
+    return with_set(_named(session, outcome, "kubectl diff", manifests), manifests)
+
+
+def of_apply(session: Session, outcome: Outcome, manifests: tuple[Manifest, ...]) -> Reason:
+    """Return why an apply of the set failed."""
+    return placed(_named(session, outcome, "kubectl apply", manifests), manifests)
+
+
+def _nameless(reason: Reason) -> bool:
+    return reason.detail == "denied" and bool(reason.names) and "object" not in reason.names
+
+
+def _named(session: Session, outcome: Outcome, doing: str, manifests: Sequence[Manifest]) -> Reason:
+    """Return the reason with its object: kubectl applies in order, so its first error is of the first one it omits."""
+    reason = failed(outcome, doing)
+    if not _nameless(reason):
+        return reason
+    asked = [(manifest.group, manifest.kind, manifest.name) for manifest in manifests]
+    if session.target.prune:
+        asked.append(("", "ConfigMap", inventory_name(session.place.repository, session.place.stack.id)))
+    taken = iter(applied_words(outcome.stdout))
+    for group, kind, name in asked:
+        if next(taken, None) != word_of(group, kind, name):
+            return failed(outcome, doing, {"kind": kind, "object": name})
+    return reason
+
+
+def _way_out(reason: Reason, manifests: Sequence[Manifest], objects: Sequence[LiveObject], manager: str) -> Reason:
+    """Say what to do where an object is invalid by what the cluster keeps of it, and not by its manifest alone."""
+    if reason.next_step not in (INVALID.next_step, FILLED_IN):
+        return reason
+    who = (reason.names["kind"], reason.names.get("object"))
+    stated = [one for one in manifests if (one.kind, one.name) == who]
+    live = next((one for one in objects if (one.kind, one.name) == who), None)
+    if len(stated) != 1 or live is None:
+        return reason
+    try:
+        holders = [Held.of(entry, live) for entry in entries_of(live)]
+    except UnreadableFields:
+        return reason
+    moving = [held for held in holders if held.entry.operation == "Update" and LAST_APPLIED_PATH in held.explicit]
+    for field in reason.names.get("field", "").split(", "):
+        kept = _unstated(field, stated[0], live)
+        entries = [held.entry for held in holders if held not in moving and any(map(held.holds, kept))]
+        others = sorted({entry.manager for entry in entries if not entry.applied_by(manager)})
+        if others:
+            step = f"The manifest does not state {field}, and {listed(others)} keeps it in the cluster."
+            return replace(reason, next_step=f"{step} Make this change once by hand (`kubectl edit`), and take it out.")
+        if kept and not entries and (not moving or reason.next_step == FILLED_IN):
+            return replace(reason, next_step=FILLED_IN)
+    unfinished = unshared(live, manager) or not any(held.entry.applied_by(manager) for held in holders)
+    moving += [held for held in holders if unfinished and is_former(held.entry, manager)]
+    if names := listed(sorted({held.entry.manager for held in moving})):
+        return replace(reason, next_step=f"{INVALID.next_step} The object is still held by {names}, {_TAKE_OVER_FIRST}")
+    return replace(reason, next_step=INVALID.next_step)
+
+
+def _unstated(field: str, manifest: Manifest, live: LiveObject) -> list[Path]:
+    """Return the leaves that the live object has at a field which the manifest does not state.
+
+    None within a list: the server counts the items of the merged one, which are neither side's.
+    """
+    path = tuple(field.split("."))
+    if live.is_secret or at_path(manifest.tree, path) not in (MISSING, None):
+        return []
+    return list(leaves(at_path(live.tree, path), path))

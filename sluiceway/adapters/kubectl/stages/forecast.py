@@ -1,0 +1,108 @@
+"""What an apply will make of a custom object, where the cluster does not have its new schema yet.
+
+The deploy holds this against a real dry run before it applies the object.
+"""
+
+from collections.abc import Iterator
+from typing import Any
+
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.ownership.leftovers import migrates
+from sluiceway.adapters.kubectl.pairing import Pair
+from sluiceway.adapters.kubectl.target import DEFAULT_MANAGER
+from sluiceway.adapters.kubernetes import crd
+from sluiceway.adapters.kubernetes.field_sets import compare, hashable
+from sluiceway.adapters.kubernetes.managed_fields import Held, UnreadableFields, entries_of
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED, LAST_APPLIED_PATH, comparable, was_applied
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping
+from sluiceway.model.paths import Path
+from sluiceway.model.trees import MISSING, Float, same, without_paths
+
+_LIST_TYPE, _KEYS = "x-kubernetes-list-type", "x-kubernetes-list-map-keys"
+_METADATA = {"properties": {"finalizers": {_LIST_TYPE: "set"}, "ownerReferences": {_LIST_TYPE: "map", _KEYS: ["uid"]}}}
+
+
+def applied(manifest: Manifest, live: LiveObject, definition: LiveObject | None, manager: str) -> LiveObject:
+    """Return ``live`` after the apply. Raises :class:`~.managed_fields.UnreadableFields`."""
+    schema = crd.schemas(definition)[manifest.api_version] if definition else {}
+    schema = {**schema, "properties": {**mapping(schema.get("properties")), "metadata": _METADATA}}
+    stated = comparable(manifest.tree)
+    stated["metadata"].pop("namespace", None)
+    if "status" in manifest.tree and definition and not crd.has_own_status(definition, manifest.api_version):
+        stated["status"] = manifest.tree["status"]
+    tree = _merged(without_paths(live.tree, set(_let_go(manifest, live, manager))), stated, schema)
+    if definition:  # the server drops what the new schema does not declare
+        tree = without_paths(tree, set(crd.undeclared(LiveObject(tree), definition)))
+    if "status" not in stated:
+        tree = {key: node for key, node in {**tree, "status": live.tree.get("status")}.items() if node is not None}
+    if was_applied(live) and manager == DEFAULT_MANAGER:  # the server writes it anew
+        tree = _merged(tree, {"metadata": {"annotations": {LAST_APPLIED: ""}}}, {})
+    return LiveObject(tree)
+
+
+def depends_on_schema(pair: Pair, old: LiveObject, new: LiveObject, manager: str) -> bool:
+    """Tell whether an object that is there ends up otherwise under the new definition: a default, a dropped field."""
+    if pair.live is None or pair.manifest.api_version not in crd.schemas(old):
+        return False
+    try:
+        return not same(*(applied(pair.manifest, pair.live, each, manager).tree for each in (old, new)))
+    except UnreadableFields:
+        return True
+
+
+def _let_go(manifest: Manifest, live: LiveObject, manager: str) -> Iterator[Path]:
+    """Yield what the stack holds, no longer states, and nobody else holds."""
+    entries = entries_of(live)
+    own = [entry for entry in entries if entry.applied_by(manager) or migrates(entry, manifest)]
+    others = [Held.of(entry, live) for entry in entries if entry not in own]
+    for entry in own:
+        unstated = compare(manifest.tree, entry.fields, live.tree, built_in=False).unstated
+        yield from (path for path in unstated if not any(held.holds(path) for held in others))
+        if not entry.applied_by(manager):
+            yield LAST_APPLIED_PATH
+
+
+def _merged(live: Any, stated: Any, schema: Tree) -> Any:
+    if isinstance(stated, dict):
+        return _merged_map({} if schema.get("x-kubernetes-map-type") == "atomic" else mapping(live), stated, schema)
+    if isinstance(stated, list):
+        return _merged_list(items(live) if schema.get(_LIST_TYPE) in ("map", "set") else [], stated, schema)
+    if isinstance(stated, Float):  # the server writes 1.0 as 1, and 0.50 as 0.5
+        return int(float(stated)) if float(stated).is_integer() else Float(float(stated))
+    return stated
+
+
+def _merged_map(live: Tree, stated: Tree, schema: Tree) -> Tree:
+    properties, result = mapping(schema.get("properties")), dict(live)
+    for key, node in stated.items():
+        below = mapping(properties.get(key, schema.get("additionalProperties")))
+        if node is not None or below.get("nullable"):
+            result[key] = _merged(live.get(key), node, below)
+        elif not isinstance(live.get(key), dict):
+            result.pop(key, None)
+    for key, below in properties.items():
+        if key not in result and "default" in mapping(below):
+            result[key] = _merged(MISSING, below["default"], below)
+    return result
+
+
+def _merged_list(live: list[Any], stated: list[Any], schema: Tree) -> list[Any]:
+    """Merge by keys, in the stated order. An item of somebody else stays behind the stated one that it follows."""
+    of_item, keys = mapping(schema.get("items")), items(schema.get(_KEYS))
+    whole = [_merged(MISSING, item, of_item) for item in stated]
+    if not live:
+        return whole
+
+    def key_of(item: Any) -> Any:
+        return hashable([mapping(item).get(str(key)) for key in keys] or item)
+
+    given = dict(zip(map(key_of, whole), stated, strict=True))
+    runs = {key_of(item): [item] for item in whole}
+    run = first = list[Any]()
+    for item in live:
+        key = key_of(item)
+        if key in given:
+            run = runs[key] = [_merged(item, given[key], of_item)]
+        else:
+            run.append(item)
+    return [item for each in (first, *runs.values()) for item in each]

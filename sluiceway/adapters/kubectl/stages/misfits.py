@@ -1,0 +1,84 @@
+"""What is wrong with a waiting object in any order of applies, told before the first of them."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.cluster.live_objects import read_named
+from sluiceway.adapters.kubectl.errors import OTHER_NAMESPACE, WRONG_TYPE
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.stages.lacking import Lacking
+from sluiceway.adapters.kubectl.stages.needs import is_namespace
+from sluiceway.adapters.kubernetes import crd
+from sluiceway.adapters.kubernetes.managed_fields import entries_of
+from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.wording import NAMESPACE_FIRST, listed
+from sluiceway.model.paths import Path, write_path
+from sluiceway.model.reasons import Detail, Reason
+from sluiceway.model.results import Failure
+
+
+def misfit(manifest: Manifest, live: LiveObject | None, definition: LiveObject) -> Reason | None:
+    """Hold a manifest, and the object that is there, against the set's own definition of their kind."""
+    stated, version, stored = LiveObject(manifest.tree), manifest.api_version, crd.stored_version(definition)
+    if field := _fields(crd.undeclared(stated, definition)):
+        what = f"has the field {field}, which its CustomResourceDefinition in this stack does not declare"
+        return _wrong(manifest, what, "Take the field out, or correct its name.", field=field)
+    if field := _fields(crd.mistyped(stated, definition, version)):
+        what = f"has another type in {field} than its CustomResourceDefinition in this stack declares"
+        return _wrong(manifest, what, WRONG_TYPE, field=field)
+    if crd.has_webhook(definition):
+        return _stranded(manifest, live, definition) if live else None
+    if field := _fields(crd.undeclared(stated, definition, stored)):
+        what = f"would lose {field}: it is stored as {stored}, which does not declare that"
+        return _wrong(manifest, what, f"Declare it there too, or give {version} storage: true.", field=field)
+    if live and (field := _fields(crd.mistyped(live, definition, version))):
+        what = f"has {field} in the cluster with the old type, and can't be applied once its definition has the new one"
+        return _wrong(
+            manifest, what, "Deploy the object without that field first, or give the new one another name.", field=field
+        )
+    return None
+
+
+def _fields(paths: list[Path]) -> str:
+    return listed([write_path(path) for path in paths])
+
+
+def _stranded(manifest: Manifest, live: LiveObject, definition: LiveObject) -> Reason | None:
+    """Refuse to drop a version that an object's managed fields name: the server would fail each apply from then on."""
+    version = listed(sorted({entry.api_version for entry in entries_of(live)} - crd.versions(definition).keys()))
+    what = f"was last written as {version}, and can't be applied once its CustomResourceDefinition drops that version"
+    step = "Keep the version listed, with served: false, until the object's managed fields no longer name it."
+    return _wrong(manifest, what, step, version=version) if version else None
+
+
+def misplaced(session: Session, manifests: Sequence[Manifest], lacking: Lacking) -> Reason | None:
+    """Look at the namespaces of objects that kubectl can't be asked about at all."""
+    needs, option = lacking.needs, session.target.namespace
+    elsewhere: dict[str, Manifest] = {}
+    for manifest in manifests:
+        namespace = needs.namespace(manifest)
+        if namespace and option and namespace != option:
+            what = f"names the namespace {namespace}, and the stack's option is {option}"
+            return _wrong(manifest, what, OTHER_NAMESPACE, found=namespace, namespace=option)
+        if namespace and not any(map(is_namespace, needs.of(manifest))):
+            elsewhere.setdefault(namespace, manifest)
+    named = [replace(it, api_version="v1", kind="Namespace", namespace=None, name=at) for at, it in elsewhere.items()]
+    found = read_named(session, named, tried=True)
+    if isinstance(found, Failure):
+        return None  # the account need not be one that may read namespaces
+    for namespace in sorted(elsewhere.keys() - {each.name for each in found}):
+        what = f"goes to the namespace {namespace}, which is not there"
+        return _wrong(elsewhere[namespace], what, NAMESPACE_FIRST, "namespace-missing", namespace=namespace)
+    return None
+
+
+def _wrong(manifest: Manifest, what: str, step: str, detail: Detail | None = None, /, **names: str) -> Reason:
+    return Reason(
+        "preparation-failed",
+        f"{manifest.place}: {manifest.kind} {manifest.name} {what}",
+        step,
+        detail=detail,
+        names={"kind": manifest.kind, "object": manifest.name, "file": manifest.file, "line": str(manifest.line)}
+        | names,
+    )

@@ -1,0 +1,94 @@
+"""Who may lose a field to a plain deploy: the code changes ``data.k`` of a ConfigMap that others hold."""
+
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.cluster.readings import Readings
+from sluiceway.adapters.kubectl.ownership import takeover
+from sluiceway.adapters.kubectl.ownership.verdict import Verdict, judge
+from sluiceway.adapters.kubectl.pairing import pair
+from sluiceway.adapters.kubernetes import object_changes
+from sluiceway.model.stacks import Stack
+from tests.adapters.kubectl.made import applied, entry, held_by, live, manifest, sides
+from tests.adapters.kubectl.test_leftovers import data
+from tests.adapters.kubectl.test_readings import NOTHING, Answers
+
+KEY, OTHER = data("k"), data("other")
+MADE: dict[str, Any] = {"f:data": {".": {}, "f:k": {}}}
+ANNOTATION: dict[str, Any] = {"f:metadata": {"f:annotations": {f"f:{object_changes.LAST_APPLIED}": {}}}}
+EARLY, LATE = "2026-01-01T00:00:00Z", "2026-02-01T00:00:00Z"
+
+
+def judged(entries: list[dict[str, Any]], **options: Any) -> Verdict:
+    now = live(metadata=held_by(*entries), data={"k": "1", "other": "1"})
+    diff = replace(sides(now, data={"k": "2", "other": "1"}), unchecked=True)
+    change = object_changes.update(now, diff.either.tree, [("data", "k")], lambda _path: False)
+    stack = Stack("app", "app", "kubectl", options=options)
+    session = Session.at(Workplace(stack, Path("/repo"), Answers([], NOTHING), Path("/private")))
+    return judge(session, [change], pair((manifest(data={"k": "2"}),), Readings((diff,), (now,)), "t"), None, None)
+
+
+@pytest.mark.parametrize(
+    ("entries", "tracking"),
+    [
+        ([], "import"),
+        ([entry("helm", MADE)], "import"),
+        ([applied(KEY, "helm")], "import"),
+        ([entry("ci", MADE | ANNOTATION)], "import"),
+        ([entry("kubectl-create", data()), entry("kubectl-edit", KEY)], "import"),
+        ([applied(KEY), entry("helm", MADE)], None),
+        ([applied(KEY), entry("kubectl-patch", KEY)], None),
+        ([applied(OTHER), entry("kubectl-create", MADE)], None),
+        ([applied(OTHER, time=LATE), entry("helm", MADE, time=EARLY)], None),
+    ],
+)
+def test_a_plain_deploy_takes_it(entries: list[dict[str, Any]], tracking: str | None) -> None:
+    found = judged(entries)
+
+    assert (found.hindrance, found.drift.drift, found.force) == (None, (), True)
+    assert found.changes[0].tracking == tracking
+
+
+@pytest.mark.parametrize(
+    "entries",
+    [
+        [entry("kubectl-patch", KEY)],
+        [entry("argocd-controller", MADE | ANNOTATION)],
+        [entry("helm-controller", MADE)],
+        [entry("kubectl-create", data()), entry("operator", KEY)],
+        [applied(KEY), applied(KEY, "team-b")],
+        [applied(data()), entry("kubectl-edit", KEY)],
+        [applied(OTHER), entry("kubectl-patch", KEY, apiVersion="v2")],
+        [applied(OTHER, time=EARLY), entry("helm", MADE, time=LATE)],
+    ],
+)
+def test_only_a_repair_or_the_option_takes_it_from_the_last_of_these(entries: list[dict[str, Any]]) -> None:
+    found, forced = judged(entries), judged(entries, forceConflicts=True)
+
+    assert found.hindrance is not None
+    assert found.hindrance.names == {"manager": entries[-1]["manager"], "field": "data.k", "object": "ConfigMap a"}
+    assert [change.changed_keys for change in found.drift.drift] == [("data.k",)]
+    assert (forced.hindrance, forced.changes) == (None, found.changes)
+
+
+def test_a_later_client_side_apply_is_drift_that_any_deploy_undoes() -> None:
+    found = judged([applied(OTHER), entry("kubectl-client-side-apply", KEY | ANNOTATION)])
+
+    assert found.hindrance is None
+    assert [change.changed_keys for change in found.drift.drift] == [("data.k",)]
+
+
+def test_a_release_of_many_objects_has_two_short_notes() -> None:
+    marks = {"meta.helm.sh/release-name": "web", "meta.helm.sh/release-namespace": "t"}
+    objects = [live(name=f"c{n}", metadata=held_by(entry("helm", MADE), annotations=marks)) for n in range(120)]
+
+    taken, release = takeover.notes([], objects, objects, "the deploy")
+
+    assert taken.startswith("the deploy takes over 120 unchanged objects from helm: ConfigMap/t/c0, ")
+    assert taken.endswith(" and 115 more")
+    assert release.startswith("the Helm release t/web still lists")

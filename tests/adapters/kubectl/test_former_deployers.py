@@ -1,0 +1,63 @@
+import json
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.ownership.former_deployers import unshared, will_share
+from sluiceway.adapters.kubectl.ownership.handover import hand_over
+from sluiceway.adapters.kubectl.ownership.patching import TRIES
+from sluiceway.model.stacks import Stack
+from sluiceway.processes import Command, Outcome
+from tests.adapters.kubectl.made import OWN, Answered, applied, entry, held_by, live, manifest
+from tests.adapters.kubectl.test_leftovers import data
+
+VALUES = {"k": "1", "old": "1"}
+SHARED = live(metadata=held_by(applied(data("k")), entry("helm", data("k", "old"))), data=VALUES)
+
+
+def test_a_former_deployer_keeps_only_what_the_stack_does_not_hold() -> None:
+    after = [applied(data("k")), entry("helm", data("old"))]
+    assert unshared(SHARED, OWN) == after
+    done = live(metadata=held_by(*after), data=VALUES)
+    assert not will_share({"data": {"k": "1"}}, done, OWN)
+    assert will_share({"data": VALUES}, done, OWN)
+
+
+@pytest.mark.parametrize("manager", ["kubectl", "team-a", "helm-controller", "argocd-controller"])
+def test_controllers_and_other_stacks_keep_all(manager: str) -> None:
+    there = live(metadata=held_by(applied(data("k"), "mine"), applied(data("k"), manager)), data=VALUES)
+    assert unshared(there, "mine") is None
+
+
+@pytest.mark.parametrize(("ours", "theirs"), [("f:data", "f:stringData"), ("f:stringData", "f:data")])
+def test_string_data_is_data(ours: str, theirs: str) -> None:
+    key: dict[str, Any] = {"f:k": {}}
+    there = live("Secret", metadata=held_by(applied({ours: key}), applied({theirs: key}, "helm")), data=VALUES)
+    assert unshared(there, OWN) == [applied({ours: key})]
+
+
+@dataclass
+class Busy:
+    """A cluster that refuses some patches first."""
+
+    refusals: int
+
+    def run(self, command: Command) -> Outcome:
+        if "get" in command.argv:
+            return Outcome("exited", 0, json.dumps(SHARED.tree).encode())
+        self.refusals -= 1
+        return Outcome("exited", int(self.refusals >= 0))
+
+    def start(self, command: Command) -> Answered:
+        return Answered(self.run(command))
+
+
+@pytest.mark.parametrize(("refusals", "notes"), [(TRIES - 1, 0), (TRIES, 1)])
+def test_a_refused_patch_is_tried_again_and_then_a_note(tmp_path: Path, refusals: int, notes: int) -> None:
+    session = Session.at(Workplace(Stack("web", "web", "kubectl", {}), tmp_path, Busy(refusals), tmp_path))
+    said = hand_over(session, (manifest(),))
+    assert [it.partition(" (")[0] for it in said] == ["the takeover is not complete"] * notes

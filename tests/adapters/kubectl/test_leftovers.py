@@ -1,0 +1,114 @@
+from typing import Any
+
+import pytest
+
+from sluiceway.adapters.kubectl.ownership.leftovers import Holding, holding, told
+from sluiceway.adapters.kubectl.pairing import Pair
+from sluiceway.adapters.kubernetes.defaults import is_filled_in
+from sluiceway.adapters.kubernetes.field_sets import compare
+from tests.adapters.kubectl.made import OWN, applied, entry, held_by, live, manifest
+
+
+def data(*keys: str) -> dict[str, Any]:
+    return {"f:data": {f"f:{key}": {} for key in keys}}
+
+
+def held(*entries: dict[str, Any], kind: str = "ConfigMap") -> Holding:
+    """Of an object that has the keys k and old, and whose manifest states k."""
+    now = live(kind, metadata=held_by(*entries, labels={"x": "1"}), data={"k": "1", "old": "1"})
+    return holding([Pair(manifest(kind, data={"k": "1"}), now)], OWN, set())
+
+
+@pytest.mark.parametrize(
+    ("entries", "said"),
+    [
+        ([applied(data("k"))], []),
+        ([entry(OWN, data("k"))], ["the stack does not hold it yet; it is held by kubectl (Update)"]),
+        ([applied(data()), entry("edit", data("k"))], ["the stack does not hold data.k yet"]),
+        ([applied(data("k", "old"))], ["the stack still holds data.old, which no manifest states (the value stays)"]),
+    ],
+)
+def test_what_a_deploy_puts_in_order(entries: list[dict[str, Any]], said: list[str]) -> None:
+    assert list(held(*entries).unheld) == said
+
+
+@pytest.mark.parametrize(
+    ("other", "former"),
+    [
+        (applied(data("old"), "team-a"), True),
+        (entry("kubectl-create", data("old")), True),
+        (entry("some-tool", data("k", "old")), True),
+        (entry("some-tool", {"f:data": {".": {}, "f:old": {}}}), True),
+        (entry("kubectl-patch", data("old")), False),
+        (applied({"f:metadata": {"f:labels": {"f:x": {}}}}, "operator"), False),
+        (applied(data("old"), "scaler", subresource="scale"), False),
+        (applied(data("gone"), "team-a"), False),
+    ],
+)
+def test_a_former_holder_is_told_and_who_only_adds_is_not(other: dict[str, Any], former: bool) -> None:
+    left = held(applied(data("k")), other).left
+
+    assert ["and stays: data.old." in note for note in told(left)] == ([True] if former else [])
+
+
+def test_no_key_of_a_secret_is_named() -> None:
+    found = held(applied(data("old")), applied(data("old"), "team-a"), kind="Secret")
+
+    assert (len(found.unheld), len(found.left)) == (2, 1)
+    assert not any("data.old" in said or "data.k" in said for said in (*found.unheld, *found.left))
+
+
+def test_what_no_apply_can_hold_is_not_missed() -> None:
+    bare = manifest("ServiceAccount", secrets=[], status={}, automountServiceAccountToken=None)
+
+    assert holding([Pair(bare, live("ServiceAccount"))], OWN, set()) == Holding()
+
+
+def test_a_bare_object_that_was_applied_twice_has_no_former_holder() -> None:
+    now = live(metadata=held_by(entry("before-first-apply", data("k"))), data={"k": "1"})
+
+    assert holding([Pair(manifest(), now)], OWN, set()) == Holding()
+
+
+def test_an_empty_map_that_a_controller_filled_is_not_missed() -> None:
+    own = applied({"f:type": {}})
+    now = live("Secret", metadata=held_by(own, entry("kube-controller-manager", data("k"))), data={"k": ""}, type="t")
+
+    assert holding([Pair(manifest("Secret", data={}, type="t"), now)], OWN, set()) == Holding()
+
+
+def test_items_are_found_by_their_keys_with_any_default() -> None:
+    item = {".": {}, "f:n": {}}
+    fields = {"f:l": {'k:{"n":1,"zone":"a"}': item, 'k:{"n":2,"zone":"a"}': item}, "f:s": {'v:"a"': {}}}
+    now = {"l": [{"n": n, "zone": "a"} for n in (3, 2, 1)], "s": ["a", "b"]}
+
+    found = compare({"l": [{"n": 1}, {"n": 3}], "s": ["b", "a"]}, fields, now, built_in=False)
+
+    assert (found.unheld, found.unstated) == ([("l", 1), ("s", 0)], [("l", 1)])
+
+
+@pytest.mark.parametrize(
+    ("spec", "default"),
+    [
+        ({"replicas": 1}, True),
+        ({"replicas": 2}, False),
+        ({"ingress": [{}]}, False),
+        ({"clusterIP": "None"}, False),
+        ({"policyTypes": ["Ingress", "Egress"]}, False),
+        ({"labels": {"protocol": "TCP"}}, False),
+        ({"imagePullPolicy": "Always", "image": "host:5000/a"}, True),
+        ({"imagePullPolicy": "Always", "image": "a:1"}, False),
+        ({"targetPort": 80, "port": 80}, True),
+        ({"targetPort": 81, "port": 80}, False),
+    ],
+)
+def test_a_default_is_told_from_what_someone_stated(spec: dict[str, Any], default: bool) -> None:
+    assert is_filled_in({"spec": spec}, ("spec", next(iter(spec)))) is default
+
+
+def test_items_are_named_as_on_a_row() -> None:
+    fields: dict[str, Any] = {"f:env": {'k:{"name":"A"}': {".": {}, "f:name": {}}}}
+    now = live(metadata=held_by(applied(fields)), env=[{"name": "A"}, {"name": "B"}])
+    unheld, unstated = holding([Pair(manifest(env=[{"name": "B"}]), now)], OWN, set()).unheld
+    assert "does not hold env[B] yet" in unheld
+    assert "still holds env[A]," in unstated

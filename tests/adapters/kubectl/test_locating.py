@@ -1,0 +1,104 @@
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.kubectl.cluster.client import Session, with_set
+from sluiceway.adapters.kubectl.errors import failed
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.model.results import Failure
+from sluiceway.model.stacks import Stack
+from sluiceway.processes import Outcome
+from tests.adapters.kubectl.made import manifest
+
+WRONG_TYPE = (
+    "Error from server: failed to create typed patch object (shop/a; /v1, Kind=ConfigMap): .data.b: expected string, "
+)
+ANNOTATION = (
+    'error: unable to decode "/tmp/set.yaml": json: cannot unmarshal bool into Go struct field '
+    "ObjectMeta.metadata.annotations of type string"
+)
+
+
+def why(said: str, *manifests: Manifest) -> str:
+    ended, _, what = with_set(failed(Outcome("exited", 2, b"", said), "kubectl diff"), manifests).what.partition(": ")
+    assert ended == "kubectl diff exited with code 2"
+    return what
+
+
+def test_what_the_cluster_refuses_is_named_by_its_place_in_the_files() -> None:
+    found, other, twin = manifest(name="a"), manifest(name="b"), manifest(name="a", namespace="other")
+    words = "data.b of ConfigMap a is not of the type string"
+    assert why(WRONG_TYPE, other, found) == f"{found.place}: {words}"
+    assert why(WRONG_TYPE, other) == why(WRONG_TYPE, found, twin) == words
+
+
+def test_an_annotation_that_is_no_text_is_found_though_kubectl_names_no_object() -> None:
+    def annotated(line: int, value: Any) -> Manifest:
+        tree = {"metadata": {"annotations": {"a": value}}}
+        return Manifest("web/a.yaml", line, "v1", "Service", None, "a", generated_name=False, tree=tree)
+
+    said = why(ANNOTATION, annotated(1, "true"), annotated(9, True))
+    assert said == "web/a.yaml:9: a value in metadata.annotations is not of the type string"
+
+
+@pytest.mark.parametrize(
+    ("said", "wrong", "words"),
+    [
+        (
+            'error: unable to recognize "set.yaml": no matches for kind "Ingress" in version "extensions/v1beta1"',
+            manifest("Ingress", version="extensions/v1beta1"),
+            "the cluster serves no kind Ingress in extensions/v1beta1",
+        ),
+        (
+            'error: the namespace from the provided object "other" does not match the namespace "shop".',
+            manifest(namespace="other"),
+            "an object names the namespace other, and the stack's option is shop",
+        ),
+        (
+            "Error from server (BadRequest): metadata.managedFields must be nil",
+            manifest(metadata={"name": "a", "managedFields": []}),
+            "a manifest states metadata.managedFields",
+        ),
+    ],
+)
+def test_the_first_of_those_that_an_error_may_be_about_is_named(said: str, wrong: Manifest, words: str) -> None:
+    first, second = (replace(wrong, line=line) for line in (7, 9))
+    assert why(said, manifest(), first, second) == f"web/a.yaml:7: {words}"
+
+
+def test_a_conflict_about_an_annotation_is_left_as_it_is() -> None:
+    said = 'error: Apply failed with 1 conflict: conflict with "a" using v1: .metadata.annotations.b'
+    assert why(said, manifest()).startswith("another field manager (a) holds metadata.annotations.b that")
+
+
+@pytest.mark.parametrize("prune", [False, True])
+@pytest.mark.parametrize(
+    ("text", "said"),
+    [
+        ("kind: ConfigMap\nmetadata: {name: a}\n", "this lacks one of them"),
+        ("apiVersion: v1\nkind: ConfigMap\n", "this lacks one of them"),
+        ("apiVersion: batch/v1\nkind: Job\nmetadata: {generateName: a-}\n", "has a generateName and no name"),
+    ],
+)
+def test_an_object_that_no_apply_takes_is_refused_with_its_place(
+    tmp_path: Path, text: str, said: str, *, prune: bool
+) -> None:
+    (tmp_path / "web").mkdir()
+    (tmp_path / "web" / "a.yaml").write_text(f"# Ours\n---\n{text}")
+    stack = Stack("web", "web", "kubectl", {"prune": prune})
+    found = Session.at(Workplace(stack, tmp_path, Unused(), tmp_path)).render()
+    assert isinstance(found, Failure)
+    assert said in found.reason.what
+    assert (found.reason.names["file"], found.reason.names["line"]) == ("web/a.yaml", "3")
+
+
+class Unused:
+    """A runner that nothing asks."""
+
+    def run(self, command: Any) -> Any:
+        raise AssertionError(command)
+
+    start = run

@@ -1,0 +1,107 @@
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.kubectl.cluster.client import Session, with_set
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.refusals import of_apply, of_diff
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
+from sluiceway.model.stacks import Stack
+from sluiceway.processes import Command, Outcome
+from tests.adapters.kubectl.made import Answered, applied, entry, held_by, live, manifest
+from tests.adapters.kubectl.test_failures import TEXTS, reason_of
+
+SET = (manifest(name="a"), replace(manifest(name="copy"), line=7))
+DENIED = TEXTS["webhook-sentence.diff"]
+CLIENT_SIDE: dict[str, Any] = {"f:metadata": {"f:annotations": {f"f:{LAST_APPLIED}": {}}}}
+SURGE: dict[str, Any] = {"f:spec": {"f:strategy": {"f:rollingUpdate": {"f:maxSurge": {}}}}}
+
+
+@dataclass
+class DryRun:
+    """A runner that answers a dry run, where one is expected."""
+
+    outcome: Outcome | None
+
+    def run(self, command: Command) -> Outcome:
+        assert "--dry-run=server" in command.argv
+        assert self.outcome is not None
+        return self.outcome
+
+    def start(self, command: Command) -> Answered:
+        return Answered(self.run(command))
+
+
+def session(dry_run: Outcome | None = None) -> Session:
+    return Session.at(Workplace(Stack("web", "web", "kubectl", {"prune": True}), Path(), DryRun(dry_run), Path()))
+
+
+def took(stderr: str, *names: str) -> Outcome:
+    return Outcome("exited", 1, "".join(f"configmap/{name} serverside-applied\n" for name in names).encode(), stderr)
+
+
+@pytest.mark.parametrize(
+    ("taken", "names"),
+    [
+        (["copy"], {"object": "a", "line": "1"}),
+        (["a"], {"object": "copy", "line": "7"}),
+        (["a", "copy"], {"object": "sluiceway-fe2582ff40821a0e", "inventory": "sluiceway-fe2582ff40821a0e"}),
+    ],
+)
+def test_what_a_webhook_denies_is_the_first_object_that_is_not_applied(taken: list[str], names: dict[str, str]) -> None:
+    outcome = took(DENIED, *taken)
+    previewed, deployed = of_diff(session(outcome), reason_of(DENIED), SET), of_apply(session(), outcome, SET)
+    assert (previewed.exit_code, deployed.exit_code) == (2, 1)
+    for reason in (previewed, deployed):
+        assert names.items() <= reason.names.items()
+        assert f"denied ConfigMap {names['object']}" in reason.text
+
+
+@pytest.mark.parametrize("said", [DENIED, TEXTS["webhook-conflict.diff"]])
+@pytest.mark.parametrize("dry_run", [Outcome("exited", 0), Outcome("timed-out"), took(TEXTS["refused.apply"])])
+def test_no_object_is_guessed_where_the_dry_run_ends_otherwise(said: str, dry_run: Outcome) -> None:
+    assert of_diff(session(dry_run), reason_of(said), SET) == reason_of(said)
+
+
+def test_a_diff_that_crashed_is_explained_by_the_dry_run() -> None:
+    reason = of_diff(session(took(TEXTS["uid.apply"], "a")), reason_of(TEXTS["webhook-conflict.diff"]), SET)
+    assert "web/a.yaml:7: the manifest of copy (configmaps) states the metadata.uid" in reason.text
+
+
+@pytest.mark.parametrize(
+    ("said", "holder", "stated", "ending"),
+    [
+        ("recreate.diff", applied(), None, "deploy once; then make the change and take the field out."),
+        ("recreate.diff", entry("old", CLIENT_SIDE | SURGE), None, "then make the change and take the field out."),
+        ("recreate.diff", entry("kubectl-create", SURGE), None, "by hand (`kubectl edit`), and take it out."),
+        ("recreate.diff", applied(), {"maxSurge": 1}, "Why stands in the job log."),
+        ("csa-port.diff", entry("old", CLIENT_SIDE), None, "takes the object over, and make the change then."),
+        ("csa-port.diff", entry("helm", SURGE), None, "takes the object over, and make the change then."),
+        ("csa-port.diff", applied(), None, "Why stands in the job log."),
+    ],
+)
+def test_the_way_out_is_told_by_who_holds_what(said: str, holder: dict[str, Any], stated: Any, ending: str) -> None:
+    reason = reason_of(TEXTS[said])
+    kind, name = reason.names["kind"], reason.names["object"]
+    metadata = held_by(holder, annotations={LAST_APPLIED: "{}"})
+    there = live(kind, name, metadata=metadata, spec={"strategy": {"rollingUpdate": {"maxSurge": 1}}})
+    code = manifest(kind, name, spec={"strategy": {"rollingUpdate": stated}})
+    assert of_diff(session(), reason, (code,), [there]).next_step.endswith(ending)
+
+
+@pytest.mark.parametrize(
+    ("said", "odd", "words"),
+    [
+        ("name-tab.diff", manifest(name="a\tb"), r"the cluster refuses ConfigMap 'a\tb' as invalid: metadata.name"),
+        ("name-slash.diff", manifest(name="a/b"), "an object has a name that"),
+        ("name-namespace.diff", manifest(namespace="a b"), "an object names a namespace that"),
+        ("kind-space.diff", manifest("Config Map"), "an object has a kind or apiVersion that"),
+        ("policy.apply", manifest(name="pol"), "the admission policy units-policy denied pol (configmaps)"),
+    ],
+)
+def test_the_manifest_is_found(said: str, odd: Manifest, words: str) -> None:
+    manifests = (*SET, manifest("Secret", "pol"), replace(odd, line=9))
+    assert f"web/a.yaml:9: {words}" in with_set(reason_of(TEXTS[said]), manifests).what

@@ -1,0 +1,130 @@
+"""What objects need of their set, its pieces, and our forecast of an apply. Real servers: ``live/test_order.py``."""
+
+import json
+
+import pytest
+
+from sluiceway.adapters.kubectl.manifests import documents
+from sluiceway.adapters.kubectl.manifests.rendering import from_kustomize
+from sluiceway.adapters.kubectl.stages.forecast import applied
+from sluiceway.adapters.kubectl.stages.misfits import misfit
+from sluiceway.adapters.kubectl.stages.needs import Needs
+from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.model.trees import same
+
+RBAC = "rbac.authorization.k8s.io"
+DEFINITION = "CustomResourceDefinition.apiextensions.k8s.io/gears.example.com"
+
+
+def manifest(kind, name, version="v1", namespace=None, **content):
+    tree = {"apiVersion": version, "kind": kind, "metadata": {"name": name, "namespace": namespace}, **content}
+    return from_kustomize(json.dumps(tree).encode(), "set").manifests[0]
+
+
+def definition(scope="Namespaced", spec=None):
+    versions = [{"name": "v1", "served": True, "schema": {"openAPIV3Schema": {"properties": {"spec": spec}}}}]
+    spec = {"group": "example.com", "scope": scope, "names": {"kind": "Gear"}, "versions": versions}
+    return manifest("CustomResourceDefinition", "gears.example.com", "apiextensions.k8s.io/v1", "stray", spec=spec)
+
+
+@pytest.mark.parametrize(
+    ("one", "scope", "needed"),
+    [
+        (manifest("ConfigMap", "c"), "Cluster", ["Namespace/shop"]),
+        (manifest("ConfigMap", "c", namespace="other"), "Cluster", []),
+        (manifest("ClusterRole", "c", f"{RBAC}/v1", "shop"), "Cluster", []),
+        (manifest("Gear", "g", "example.com/v1"), "Namespaced", ["Namespace/shop", DEFINITION]),
+        (manifest("Gear", "g", "example.com/v1", "shop"), "Cluster", [DEFINITION]),
+        (manifest("Gear", "g", "example.com/v2", "other"), "Namespaced", []),
+        (manifest("Pod", "p", spec={"serviceAccountName": "a"}), "", ["Namespace/shop", "ServiceAccount/shop/a"]),
+        (manifest("Pod", "p", namespace="other", spec={"serviceAccountName": "a"}), "", []),
+        (
+            manifest("RoleBinding", "b", f"{RBAC}/v1", "x", roleRef={"kind": "Role", "name": "r"}),
+            "",
+            [f"Role.{RBAC}/x/r"],
+        ),
+    ],
+)
+def test_what_an_object_needs_of_its_set(one, scope, needed):
+    others = [manifest("Namespace", "shop"), manifest("ServiceAccount", "a"), manifest("Role", "r", f"{RBAC}/v1", "x")]
+    assert list(Needs([one, definition(scope), *others], "shop").of(one)) == needed
+
+
+def test_the_pieces_of_a_set_keep_their_bytes():
+    texts = [
+        f"apiVersion: v1 # why\nkind: ConfigMap\nmetadata: {{name: {name}}}\ndata:\n  k: |+\n    x\n\n" for name in "ab"
+    ]
+    content = f"# nothing\n---\n{texts[0]}--- # next\n{texts[1]}".encode()
+    assert [text for _, text in documents.of_set(content)] == texts
+    assert [text for _, text in documents.of_set(documents.as_set(texts[::-1]))] == texts[::-1]
+
+
+SET = {"x-kubernetes-list-type": "set"}
+
+
+@pytest.mark.parametrize(
+    ("schema", "live", "held", "stated", "after"),
+    [
+        ({}, {"a": 1, "b": 2}, ({"f:a": {}}, {"f:b": {}}), {"c": 3}, {"b": 2, "c": 3}),
+        ({}, {"a": 1}, ({"f:a": {}}, {"f:a": {}}), {"c": 3}, {"a": 1, "c": 3}),
+        ({}, {"a": {"b": 1}}, ({"f:a": {"f:b": {}}}, {".": {}}), {"c": 1.0}, {"c": 1}),
+        ({"properties": {"a": {"default": 5}}}, {"a": 1}, ({"f:a": {}}, {".": {}}), {}, {"a": 5}),
+        ({"x-kubernetes-map-type": "atomic"}, {"a": 1}, ({}, {}), {"c": 3}, {"c": 3}),
+        (
+            {"additionalProperties": False, "properties": {"c": {}}},
+            {"a": 1},
+            ({".": {}}, {"f:a": {}}),
+            {"c": 3},
+            {"c": 3},
+        ),
+        ({}, [1, 2], ({}, {}), [3], [3]),
+        (SET, [1, 2, 3], ({"v:1": {}, "v:3": {}}, {"v:2": {}}), [1, 4], [1, 2, 4]),
+    ],
+    ids=[
+        "theirs stays",
+        "shared stays",
+        "emptied goes",
+        "a default",
+        "an atomic map",
+        "undeclared goes",
+        "an atomic list",
+        "a set",
+    ],
+)
+def test_the_forecast_of_an_apply(schema, live, held, stated, after):
+    entries = [
+        {"manager": manager, "operation": "Apply", "fieldsV1": {"f:spec": fields}}
+        for manager, fields in zip(("kubectl", "operator"), held, strict=True)
+    ]
+    gear = manifest("Gear", "g", "example.com/v1", spec=stated)
+    before = LiveObject({**gear.tree, "metadata": {"name": "g", "managedFields": entries}, "spec": live})
+
+    assert same(
+        applied(
+            gear, before, LiveObject(definition(spec={"additionalProperties": True, **schema}).tree), "kubectl"
+        ).tree["spec"],
+        after,
+    )
+
+
+@pytest.mark.parametrize(
+    ("stated", "live", "strategy", "said"),
+    [
+        ({"a": 1}, {"a": 2.0, "gone": 1}, "None", None),
+        ({"c": 1}, {}, "None", "has the field spec.c"),
+        ({"a": True}, {}, "None", "another type in spec.a"),
+        ({"b": 1}, {}, "None", "would lose spec.b"),
+        ({"a": 1}, {"a": "1"}, "None", "spec.a in the cluster with the old type"),
+        ({"b": 1}, {"a": "1"}, "Webhook", "last written as example.com/v0"),
+    ],
+)
+def test_what_no_order_mends(stated, live, strategy, said):
+    kind = definition(spec={"properties": {"a": {"type": "integer"}, "b": {}}}).tree
+    (stored,) = definition(spec={"properties": {"a": {}}}).tree["spec"]["versions"]
+    kind["spec"]["versions"].append({**stored, "name": "v2", "storage": True})
+    kind["spec"]["conversion"] = {"strategy": strategy}
+    there = LiveObject({"metadata": {"managedFields": [{"apiVersion": "example.com/v0"}]}, "spec": live})
+
+    reason = misfit(manifest("Gear", "g", "example.com/v1", spec=stated), there, LiveObject(kind))
+
+    assert said in reason.what if said else reason is None
