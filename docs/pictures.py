@@ -14,9 +14,8 @@ from rich.console import Console
 from rich.terminal_theme import TerminalTheme
 
 from sluiceway.commands.output import Output
-from sluiceway.reports.colours import styled
-from sluiceway.reports.folding import folded
 from sluiceway.reports.lines import Line, Span, as_text, line
+from sluiceway.reports.terminal import folded, styled
 
 # The first eight of the sixteen colours, as terminals with a light and a dark background commonly draw them.
 _LIGHT = TerminalTheme(

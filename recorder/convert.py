@@ -8,10 +8,10 @@ from typing import Annotated
 import typer
 
 from recorder import shelf
+from sluiceway.model.text import number, visible
 from sluiceway.recordings import RecordingError
 from sluiceway.recordings.format import MANIFEST, SUFFIX
 from sluiceway.recordings.reading import load_recording
-from sluiceway.reports.words import number, visible
 
 Places = Annotated[
     list[Path] | None,

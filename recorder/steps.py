@@ -17,7 +17,7 @@ from sluiceway.model.results import Failure, ToolDiff
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.processes import Runner
-from sluiceway.reports.document import row_document
+from sluiceway.reports.json import row_document
 from sluiceway.runs.deploy import Approved, Decision, deploy_stack
 from sluiceway.runs.job import Job
 from sluiceway.runs.preview import preview_stack

@@ -7,7 +7,7 @@ import typer
 
 from recorder.cli_record import Home
 from recorder.review.git import ReviewError
-from sluiceway.model.words import visible
+from sluiceway.model.text import visible
 from sluiceway.processes.signals import Interrupted
 
 Accept = Annotated[list[str] | None, typer.Option(metavar="ID", help="Accept this change, or 'all'. May be repeated.")]

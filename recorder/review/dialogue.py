@@ -15,7 +15,7 @@ from recorder.review.pairs import by_name
 from recorder.review.showing import change_lines, rejection_lines
 from sluiceway.commands.output import wants_colours
 from sluiceway.job_log.escapes import writable
-from sluiceway.model.words import number, visible
+from sluiceway.model.text import number, visible
 
 _ALL = "all"
 _HELP = """\

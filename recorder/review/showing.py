@@ -10,8 +10,8 @@ from recorder.review.decisions import Review
 from recorder.review.hunks import SNAPSHOT_ALONE, Hunk
 from recorder.review.pairs import Pair
 from recorder.review.texts import Edit
-from sluiceway.model.aligning import shared_start
-from sluiceway.model.words import number, visible
+from sluiceway.model.text import number, visible
+from sluiceway.model.trees import shared_start
 
 _LINES = 12
 _NAMES = 4

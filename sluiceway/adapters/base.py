@@ -9,8 +9,8 @@ from typing import Any, Protocol, Self, runtime_checkable
 from sluiceway.model.changes import Diff
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
+from sluiceway.model.rows import Footprint
 from sluiceway.model.sealing import Seals
-from sluiceway.model.sharing import Footprint
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Runner
 

@@ -8,7 +8,8 @@ from sluiceway.commands.settings import Settings
 from sluiceway.job_log.log import JobLog, Level
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem
-from sluiceway.reports.words import losses, number, visible
+from sluiceway.model.text import number, visible
+from sluiceway.reports.view import losses
 
 _NAMED = 10
 

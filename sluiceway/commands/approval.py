@@ -10,9 +10,10 @@ from sluiceway.commands.output import Output
 from sluiceway.commands.session import Session
 from sluiceway.commands.settings import Format, UsageProblem
 from sluiceway.model.rows import Row
+from sluiceway.model.text import visible
 from sluiceway.processes import interrupted_by
 from sluiceway.reports.text import row_lines
-from sluiceway.reports.words import deploy_command, visible
+from sluiceway.reports.view import deploy_command
 from sluiceway.runs.deploy import INTERRUPTED, Approved, Decision, Declined
 
 DECLINED = "Nothing was deployed: the answer was no."

@@ -15,9 +15,9 @@ from sluiceway.commands.settings import Exit, Format, Settings, UsageProblem
 from sluiceway.git_checkout import default_branch, top_of
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.stacks import Problem
+from sluiceway.model.text import number
 from sluiceway.reports.lines import Line, as_text, line
 from sluiceway.reports.text import problem_lines
-from sluiceway.reports.words import number
 from sluiceway.workflows import Checked, check_workflows
 
 

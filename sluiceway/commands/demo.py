@@ -14,7 +14,7 @@ from sluiceway.commands.settings import Act, Exit, Settings
 from sluiceway.model.rows import Row
 from sluiceway.reports.lines import Line, Span, line
 from sluiceway.reports.text import row_lines
-from sluiceway.reports.words import deploy_command
+from sluiceway.reports.view import deploy_command
 from sluiceway.runs.deploy import Approved, Decision
 
 _PACKAGE: Final = Path(__file__).parents[1]

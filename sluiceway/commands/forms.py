@@ -27,7 +27,7 @@ def rows_as(form: Format, rows: Sequence[Row], about: About) -> str:
     """Return the report of ``rows``."""
     match form:
         case Format.JSON:
-            from sluiceway.reports.document import rows_document, written  # noqa: PLC0415 - only for this form
+            from sluiceway.reports.json import rows_document, written  # noqa: PLC0415 - only for this form
 
             return written(rows_document(rows))
         case Format.MARKDOWN:
@@ -63,7 +63,7 @@ def problems_as(form: Format, problems: Sequence[Problem], stacks: Sequence[Stac
 
             return check_junit(problems, stacks)
         case _:
-            from sluiceway.reports.document import check_document, written  # noqa: PLC0415 - only for this form
+            from sluiceway.reports.json import check_document, written  # noqa: PLC0415 - only for this form
 
             return written(check_document(problems, stacks))
 
@@ -80,6 +80,6 @@ def stacks_as(form: Format, stacks: Sequence[Stack]) -> str:
 
             return stacks_html(stacks)
         case _:
-            from sluiceway.reports.document import stacks_document, written  # noqa: PLC0415 - only for this form
+            from sluiceway.reports.json import stacks_document, written  # noqa: PLC0415 - only for this form
 
             return written(stacks_document(stacks))

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from sluiceway.commands.settings import Settings, UsageProblem
-from sluiceway.reports.words import visible
+from sluiceway.model.text import visible
 
 PUBLIC = "https://github.com"
 _RUN, _NUMBER = r"[0-9]{1,18}", r"[0-9]{1,9}"

@@ -10,7 +10,7 @@ from sluiceway.job_log.escapes import writable
 from sluiceway.reports.lines import Line, as_text
 
 if TYPE_CHECKING:
-    from sluiceway.reports.colours import Painter
+    from sluiceway.reports.terminal import Painter
 
 
 class Output:
@@ -53,7 +53,7 @@ class Output:
 
     def _painted(self, one: Line) -> str:
         if self._painter is None:
-            from sluiceway.reports.colours import Painter  # noqa: PLC0415 - rich is heavy, and only for a terminal
+            from sluiceway.reports.terminal import Painter  # noqa: PLC0415 - rich is heavy, and only for a terminal
 
             self._painter = Painter()
         return self._painter.painted(one)
@@ -62,7 +62,7 @@ class Output:
 def _folded(one: Line, width: int) -> Iterable[Line]:
     if one.whole or (one.text.isascii() and len(one.text) <= width):
         return (one,)
-    from sluiceway.reports.folding import folded  # noqa: PLC0415 - only for a line that may be too wide
+    from sluiceway.reports.terminal import folded  # noqa: PLC0415 - only for a line that may be too wide
 
     return folded(one, width)
 

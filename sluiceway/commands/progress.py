@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Protocol, TextIO
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
-from sluiceway.reports.words import duration, visible
+from sluiceway.model.text import duration, visible
 from sluiceway.runs.preview import Progress, Unwatched
 
 if TYPE_CHECKING:

@@ -10,7 +10,7 @@ from sluiceway.config import Config
 from sluiceway.config.discovery import Discovered, discover
 from sluiceway.config.file import NAMES
 from sluiceway.model.stacks import Problem, Stack
-from sluiceway.reports.words import number, visible
+from sluiceway.model.text import number, visible
 
 if TYPE_CHECKING:
     from sluiceway.recordings import Replay

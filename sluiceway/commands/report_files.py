@@ -11,7 +11,7 @@ from secrets import token_hex
 
 from sluiceway.commands.output import Output
 from sluiceway.commands.settings import Format, Settings, UsageProblem
-from sluiceway.reports.words import visible
+from sluiceway.model.text import visible
 
 
 @dataclass(frozen=True, slots=True)

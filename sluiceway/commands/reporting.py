@@ -9,11 +9,10 @@ from sluiceway.commands.report_files import copies, write_copies
 from sluiceway.commands.session import Session
 from sluiceway.commands.settings import Format
 from sluiceway.commands.summary import add_summary
-from sluiceway.model.rows import Row
-from sluiceway.model.sharing import sharing_notes, with_sharing
+from sluiceway.model.rows import Row, sharing_notes, with_sharing
+from sluiceway.model.text import visible
 from sluiceway.reports.lines import Line
 from sluiceway.reports.text import block_lines, closing_lines, late_notes
-from sluiceway.reports.words import visible
 
 
 def report(  # noqa: PLR0913 - what is reported, and how

@@ -22,15 +22,15 @@ from sluiceway.commands.settings import Settings, UsageProblem
 from sluiceway.job_log.log import Concealed, JobLog, without_logins
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
-from sluiceway.model.shown import ShowValues
+from sluiceway.model.show_values import ShowValues
 from sluiceway.model.stacks import Stack
+from sluiceway.model.text import visible
 from sluiceway.processes import ProcessRunner, Runner, interrupted_by, tool_environment
 from sluiceway.processes.env_files import EnvFileProblem, read_env_file
 from sluiceway.processes.places import missing_kubeconfig
 from sluiceway.processes.runner import SEAL_KEY
 from sluiceway.processes.signals import Ending, ending_on_signals
 from sluiceway.processes.temp_dirs import keep_no_core, private_directory, sweep
-from sluiceway.reports.words import visible
 from sluiceway.runs.job import Job
 
 if TYPE_CHECKING:

@@ -20,7 +20,7 @@ def add_summary(session: Session, rows: Sequence[Row], about: About) -> None:
     name = settings.environ.get("GITHUB_STEP_SUMMARY")
     if not name or settings.no_summary or settings.on_stage:
         return
-    from sluiceway.reports.summary import summary_markdown  # noqa: PLC0415 - only in a GitHub job
+    from sluiceway.reports.markdown import summary_markdown  # noqa: PLC0415 - only in a GitHub job
 
     try:
         with Path(name).open("ab") as file:

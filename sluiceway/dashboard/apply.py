@@ -26,9 +26,9 @@ from sluiceway.dashboard.records import Standing, one_standing, own_statuses, ri
 from sluiceway.dashboard.result import DeploymentDocument, Fate
 from sluiceway.dashboard.step import Desk
 from sluiceway.dashboard.writing import BEFORE_VALUES, post, signed, write
-from sluiceway.model.markdown import code
 from sluiceway.model.rows import Outcome, Row
 from sluiceway.model.stacks import Stack
+from sluiceway.model.text import code
 from sluiceway.runs.deploy import NO_KEY_HERE, VALUES_COUNT_NOW, VALUES_HINT, Approved, deploy_stack, tells_of_move
 from sluiceway.runs.preview import preview_stack
 

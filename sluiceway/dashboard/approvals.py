@@ -8,7 +8,7 @@ from sluiceway.dashboard.records import Standing
 from sluiceway.dashboard.step import Desk
 from sluiceway.dashboard.tickers import Doorkeeper
 from sluiceway.model.stacks import Stack
-from sluiceway.reports.words import visible
+from sluiceway.model.text import visible
 from sluiceway.runs.dependencies import dependencies, in_order
 
 _DONE = ("in-sync", "drift")

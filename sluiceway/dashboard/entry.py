@@ -26,8 +26,7 @@ from sluiceway.dashboard.scan import Shard
 from sluiceway.dashboard.settle import settle
 from sluiceway.dashboard.step import Desk, Place, need_file, now, open_desk
 from sluiceway.job_log.log import JobLog
-from sluiceway.model.words import number
-from sluiceway.reports.words import visible
+from sluiceway.model.text import number, visible
 
 LARGEST_MATRIX = 256
 """GitHub refuses a matrix of more jobs."""

@@ -6,7 +6,7 @@ from typing import Any, Literal
 
 from sluiceway.commands.github_run import Facts, Home, home
 from sluiceway.dashboard.body import is_dashboard
-from sluiceway.reports.words import visible
+from sluiceway.model.text import visible
 
 Work = Literal["scan", "all", "ticks", "check"]
 

@@ -11,7 +11,7 @@ from sluiceway.dashboard.body import is_dashboard, parse
 from sluiceway.dashboard.errors import Halt, sure
 from sluiceway.dashboard.github import Issue
 from sluiceway.dashboard.step import Desk
-from sluiceway.reports.words import visible
+from sluiceway.model.text import visible
 
 _LATER = re.compile(r"[2-9]|[1-9][0-9]{1,8}")
 """How the version of a body that a later Sluiceway wrote may look."""

@@ -9,7 +9,7 @@ from typing_extensions import TypedDict
 
 from sluiceway.commands.report_files import write_whole
 from sluiceway.commands.settings import Exit, Settings
-from sluiceway.reports.document import Says
+from sluiceway.reports.json import Says
 
 Command = Literal["scan", "resolve", "apply", "settle", "auto"]
 Fate = Literal["queued", "waiting", "deployed", "in-sync", "moved", "refused", "failed", "error"]

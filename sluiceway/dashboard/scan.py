@@ -23,8 +23,7 @@ from sluiceway.model.order import sorted_unique
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
-from sluiceway.model.words import number
-from sluiceway.reports.words import visible
+from sluiceway.model.text import number, visible
 from sluiceway.runs.diff import diff_stack
 from sluiceway.runs.job import Job
 from sluiceway.runs.preview import preview_stack, preview_stacks

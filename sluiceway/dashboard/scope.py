@@ -10,7 +10,7 @@ from sluiceway.dashboard.errors import sure
 from sluiceway.dashboard.github import NotFound
 from sluiceway.dashboard.step import Desk
 from sluiceway.model.order import sorted_unique
-from sluiceway.reports.words import visible
+from sluiceway.model.text import visible
 
 _SETTLED = ("pending", "drift", "in-sync")
 

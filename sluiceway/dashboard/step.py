@@ -20,7 +20,7 @@ from sluiceway.dashboard.errors import Halt, sure
 from sluiceway.dashboard.github import Actor, GitHub, Kind, connect
 from sluiceway.dashboard.result import Result
 from sluiceway.model.stacks import Stack
-from sluiceway.reports.words import visible
+from sluiceway.model.text import visible
 from sluiceway.runs.job import Job
 
 if TYPE_CHECKING:

@@ -12,8 +12,8 @@ from sluiceway.dashboard.errors import Halt, sure
 from sluiceway.dashboard.github import Denied, Edit, Outdated
 from sluiceway.dashboard.result import CountsDocument
 from sluiceway.dashboard.step import Desk
-from sluiceway.model.markdown import code, escaped
 from sluiceway.model.order import sorted_unique
+from sluiceway.model.text import code, escaped
 
 Change = Callable[[Board], Board]
 """Returns the board as a writer wants it, from the board as it is. Asked again where another wrote in between."""

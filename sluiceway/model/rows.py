@@ -1,14 +1,31 @@
-"""Rows: one stack as a person sees it, and what a deploy made of it."""
+"""Rows: the result of a preview, drift check or deploy for one stack, as reports and the dashboard get it."""
 
-from dataclasses import dataclass, field
+import re
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from typing import Literal
 
-from sluiceway.model.changes import Change
+from sluiceway.model.changes import Change, Edit
+from sluiceway.model.order import by_code_unit, naturally, sorted_unique
 from sluiceway.model.reasons import Reason
-from sluiceway.model.sharing import Footprint
 
 State = Literal["pending", "drift", "in-sync", "preview-failed"]
 Outcome = Literal["deployed", "in-sync", "moved", "refused", "failed"]
+
+_SHARES = "shares objects with "
+_MOST = 3
+"""How many stacks, and how many objects, a note names."""
+BRACKET = r'\[(?:"(?:\\"|[^"])*+"?|[^\]])*+\]?'
+"""An index, the name of an item or a quoted key in a written path."""
+
+
+@dataclass(frozen=True, slots=True)
+class Footprint:
+    """The addresses of all that a stack deploys, changed or not. With an equal ``where``, one address is one object."""
+
+    where: str = ""
+    addresses: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,3 +63,71 @@ def counts(changes: tuple[Change, ...]) -> dict[str, int]:
         if change.tracking is not None:
             result["tracking"] += 1
     return result
+
+
+def field_paths(keys: Iterable[str], edits: Sequence[Edit]) -> list[str]:
+    """Return changed keys as a person reads them: the path of each edit, then the keys that no edit stands for."""
+    return [*dict.fromkeys(edit.path for edit in edits), *keys_without_edit(keys, edits)]
+
+
+def keys_without_edit(keys: Iterable[str], edits: Iterable[Edit]) -> list[str]:
+    """Return the changed keys that no edit stands for, in the order a person expects."""
+    return sorted(sorted_unique(set(keys).difference(*(edit.keys for edit in edits))), key=naturally)
+
+
+def sharing_notes(footprints: Mapping[str, Footprint]) -> dict[str, str]:
+    """Return a note for each stack that shares objects with another one. Both are by the stack's id."""
+    owners: dict[tuple[str, str], list[str]] = defaultdict(list)
+    for stack in by_code_unit(footprints):
+        for address in set(footprints[stack].addresses):
+            owners[footprints[stack].where, address].append(stack)
+    notes = {}
+    for stack, own in footprints.items():
+        if shared := [address for address in own.addresses if len(owners[own.where, address]) > 1]:
+            # Enough to know that there are more than a note names: all pairs of stacks would be too many.
+            others = {other for address in shared for other in owners[own.where, address][: _MOST + 2]} - {stack}
+            notes[stack] = _sharing_note(by_code_unit(others), sorted_unique(shared))
+    return notes
+
+
+def with_sharing(notes: Sequence[str], note: str) -> tuple[str, ...]:
+    """Return a row's notes with that one in place of an earlier one, from a shard that saw fewer stacks."""
+    return *(it for it in notes if not it.startswith(_SHARES)), note
+
+
+def _sharing_note(others: Sequence[str], shared: Sequence[str]) -> str:
+    stacks = ", ".join(others[:_MOST]) + (" and other stacks" if others[_MOST:] else "")
+    objects = ", ".join(shared[:_MOST]) + (f" and {len(shared) - _MOST} more" if shared[_MOST:] else "")
+    return f"{_SHARES}{stacks}, so one deploy can undo another: {objects}"
+
+
+def without_secrets(row: Row, holds_secret: Callable[[str], bool]) -> Row:
+    """Return ``row`` with ``[***]`` for each name that holds a secret, unless the object's address shows it.
+
+    The name of a list item is the value of one of its fields, so it can be a secret.
+    """
+    return replace(
+        row,
+        changes=tuple(_change_without_secrets(it, holds_secret) for it in row.changes),
+        drift=row.drift and tuple(_change_without_secrets(it, holds_secret) for it in row.drift),
+        reason=row.reason and replace(row.reason, what=_hidden(row.reason.what, "", holds_secret)),
+        notes=tuple(_hidden(note, note.partition(": ")[0].partition("[")[0], holds_secret) for note in row.notes),
+    )
+
+
+def _change_without_secrets(change: Change, holds_secret: Callable[[str], bool]) -> Change:
+    def edit(it: Edit) -> Edit:
+        values = tuple(replace(value, path=_hidden(value.path, change.address, holds_secret)) for value in it.values)
+        return replace(it, path=_hidden(it.path, change.address, holds_secret), values=values)
+
+    holders = tuple(replace(held, edits=tuple(map(edit, held.edits))) for held in change.holders)
+    return replace(change, edits=tuple(map(edit, change.edits)), holders=holders)
+
+
+def _hidden(text: str, address: str, holds_secret: Callable[[str], bool]) -> str:
+    def step(found: re.Match[str]) -> str:
+        name = found[0][1:-1]
+        is_open = name.startswith('"') or name.isdigit() or name in address
+        return found[0] if is_open or not holds_secret(name) else "[***]"
+
+    return re.sub(BRACKET, step, text)

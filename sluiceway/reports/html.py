@@ -5,9 +5,14 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 from xml.etree.ElementTree import Element
 
-from sluiceway.model import relabelled
 from sluiceway.model.changes import Change
-from sluiceway.model.field_lines import (
+from sluiceway.model.order import by_code_unit, sorted_unique
+from sluiceway.model.reasons import Reason
+from sluiceway.model.rows import Row
+from sluiceway.model.stacks import Problem, Stack
+from sluiceway.model.text import duration, number
+from sluiceway.reports import relabelled
+from sluiceway.reports.field_lines import (
     FieldLine,
     Remark,
     change_lines,
@@ -16,13 +21,8 @@ from sluiceway.model.field_lines import (
     drift_lines,
     object_remarks,
 )
-from sluiceway.model.order import by_code_unit, sorted_unique
-from sluiceway.model.reasons import Reason
-from sluiceway.model.rows import Row
-from sluiceway.model.stacks import Problem, Stack
-from sluiceway.reports.elements import element
-from sluiceway.reports.page import header, page
-from sluiceway.reports.words import (
+from sluiceway.reports.page import element, header, page
+from sluiceway.reports.view import (
     LOUD,
     as_read,
     counted,
@@ -30,8 +30,6 @@ from sluiceway.reports.words import (
     deployable,
     does,
     done_as,
-    duration,
-    number,
     option_text,
     place,
 )

@@ -11,9 +11,10 @@ from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
+from sluiceway.model.text import number, visible
 from sluiceway.reports.lines import as_text
 from sluiceway.reports.text import problem_lines, row_lines
-from sluiceway.reports.words import counted, deploy_command, deployable, number, place, visible
+from sluiceway.reports.view import counted, deploy_command, deployable, place
 
 _DIFFERENT: Final = frozenset({"pending", "drift"})
 _NOT_DONE: Final = frozenset({"moved", "refused", "failed"})

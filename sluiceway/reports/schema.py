@@ -1,11 +1,11 @@
-"""The JSON Schema of what is printed with ``--format json``, from the types of :mod:`sluiceway.reports.document`.
+"""The JSON Schema of what is printed with ``--format json``, from the types of :mod:`sluiceway.reports.json`.
 
 Committed as ``schema/output.schema.json``; ``sluiceway schema output`` prints it.
 """
 
 from typing import Any
 
-from sluiceway.reports.document import CheckDocument, RowsDocument, StacksDocument
+from sluiceway.reports.json import CheckDocument, RowsDocument, StacksDocument
 
 _TITLE = "What sluiceway prints with --format json, version 1"
 _FAILED: dict[str, Any] = {"properties": {"state": {"const": "preview-failed"}}}

@@ -4,9 +4,14 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
-from sluiceway.model import relabelled
 from sluiceway.model.changes import Change
-from sluiceway.model.field_lines import (
+from sluiceway.model.order import by_code_unit, sorted_unique
+from sluiceway.model.reasons import Reason
+from sluiceway.model.rows import Row
+from sluiceway.model.stacks import Problem, Stack
+from sluiceway.model.text import duration, number, visible
+from sluiceway.reports import relabelled
+from sluiceway.reports.field_lines import (
     FORCES,
     FieldLine,
     Remark,
@@ -16,12 +21,8 @@ from sluiceway.model.field_lines import (
     drift_lines,
     object_remarks,
 )
-from sluiceway.model.order import by_code_unit, sorted_unique
-from sluiceway.model.reasons import Reason
-from sluiceway.model.rows import Row
-from sluiceway.model.stacks import Problem, Stack
 from sluiceway.reports.lines import Line, Span, Style, line
-from sluiceway.reports.words import (
+from sluiceway.reports.view import (
     LOUD,
     as_read,
     counted,
@@ -29,11 +30,8 @@ from sluiceway.reports.words import (
     deployable,
     does,
     done_as,
-    duration,
-    number,
     object_name,
     option_text,
-    visible,
     with_options,
 )
 

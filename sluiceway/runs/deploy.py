@@ -8,10 +8,9 @@ from pathlib import Path
 from sluiceway.adapters.base import LooksAgain, Plan
 from sluiceway.model.changes import Diff
 from sluiceway.model.hashing import diff_hash
-from sluiceway.model.item_names import without_secrets
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
-from sluiceway.model.rows import Outcome, Row
+from sluiceway.model.rows import Outcome, Row, without_secrets
 from sluiceway.model.sealing import UNSEALED
 from sluiceway.model.stacks import Stack
 from sluiceway.runs.dependencies import dependencies, in_order

@@ -9,11 +9,10 @@ from typing import Protocol
 from sluiceway.adapters.base import Preview
 from sluiceway.model.changes import Change, Diff, repeated_address, sort_changes
 from sluiceway.model.hashing import diff_hash
-from sluiceway.model.item_names import without_secrets
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import CannotCheck, DriftFound, Failure
-from sluiceway.model.rows import Row, State
+from sluiceway.model.rows import Row, State, without_secrets
 from sluiceway.model.sealing import NOT_COVERED
 from sluiceway.model.stacks import Stack
 from sluiceway.runs.job import Job

@@ -14,7 +14,7 @@ from sluiceway.commands.project import open_project
 from sluiceway.commands.settings import Settings, UsageProblem
 from sluiceway.config.discovery import Discovered, discover
 from sluiceway.config.file import NAMES
-from sluiceway.model.shown import USUAL
+from sluiceway.model.show_values import USUAL
 from sluiceway.workflows import check_workflows
 from tests.adapters.helm.test_proposals import chart
 from tests.adapters.kubectl.test_inputs import write

@@ -6,7 +6,7 @@ from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.model.changes import Diff
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.results import CannotCheck, DriftFound
-from sluiceway.model.sharing import Footprint
+from sluiceway.model.rows import Footprint
 from sluiceway.processes import Command
 from tests.commands.conftest import Program
 from tests.fakes import CANARY, CONFLICT, DELETE, DRIFT, UPDATE

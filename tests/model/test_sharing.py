@@ -1,4 +1,4 @@
-from sluiceway.model.sharing import Footprint, sharing_notes, with_sharing
+from sluiceway.model.rows import Footprint, sharing_notes, with_sharing
 
 
 def on(cluster: str, addresses: str) -> Footprint:

@@ -17,7 +17,7 @@ from recorder.scenario import Scenario
 from recorder.versions import server_minor, versions
 from sluiceway.model.rows import Row
 from sluiceway.recordings import Recording
-from sluiceway.reports.document import rows_document, written
+from sluiceway.reports.json import rows_document, written
 from sluiceway.reports.lines import as_text
 from sluiceway.reports.markdown import rows_markdown
 from sluiceway.reports.text import closing_lines, row_lines

@@ -1,6 +1,6 @@
 import pytest
 
-from sluiceway.reports.colours import STYLES
+from sluiceway.reports.terminal import STYLES
 from sluiceway.reports.text import _HEADS, _SIGNS
 
 # Red on white and black, as terminals draw their sixteen colours: xterm, VS Code, GNOME, macOS, Windows, Solarized.

@@ -3,8 +3,8 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 from rich.cells import cell_len
 
-from sluiceway.reports.folding import NARROWEST, folded
 from sluiceway.reports.lines import Line, Span, as_text, line
+from sluiceway.reports.terminal import NARROWEST, folded
 from sluiceway.reports.text import row_lines
 from tests.strategies import rows
 

@@ -14,8 +14,8 @@ from sluiceway.model.changes import Change, ShownValue
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
+from sluiceway.model.text import visible
 from sluiceway.reports.html import check_html, rows_html, stacks_html
-from sluiceway.reports.words import visible
 from tests.fakes import CREATE, DELETE, DRIFT, UPDATE
 from tests.strategies import HOSTILE, rows
 

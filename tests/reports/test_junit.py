@@ -11,8 +11,8 @@ from junitparser import Error, Failure, JUnitXml, TestCase
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
+from sluiceway.model.text import visible
 from sluiceway.reports.junit import check_junit, rows_junit
-from sluiceway.reports.words import visible
 from tests.fakes import DELETE, DRIFT, UPDATE
 from tests.strategies import HOSTILE, rows
 

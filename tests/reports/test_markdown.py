@@ -9,8 +9,8 @@ from markdown_it.token import Token
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
+from sluiceway.model.text import visible
 from sluiceway.reports.markdown import check_markdown, code, escaped, rows_markdown, stacks_markdown
-from sluiceway.reports.words import visible
 from tests.fakes import CREATE, DELETE, DRIFT, UPDATE
 from tests.strategies import HOSTILE, names, rows
 

@@ -6,8 +6,7 @@ from hypothesis import strategies as st
 
 from sluiceway.model.changes import Change
 from sluiceway.model.rows import Row
-from sluiceway.reports.markdown import rows_markdown
-from sluiceway.reports.summary import summary_markdown
+from sluiceway.reports.markdown import rows_markdown, summary_markdown
 from tests.fakes import CREATE, DELETE, DRIFT, UPDATE
 from tests.reports.test_markdown import OURS, kinds
 from tests.strategies import rows

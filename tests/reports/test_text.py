@@ -12,7 +12,7 @@ from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.reports.lines import as_text
 from sluiceway.reports.text import block_lines, closing_lines, problem_lines, row_lines, stack_lines
-from sluiceway.reports.words import deploy_command
+from sluiceway.reports.view import deploy_command
 from tests.fakes import CREATE, DELETE, DRIFT, UPDATE
 from tests.strategies import HOSTILE, rows
 

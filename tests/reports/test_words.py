@@ -5,7 +5,9 @@ from hypothesis import given
 
 from sluiceway.model.changes import Change, ShownValue
 from sluiceway.model.rows import Row
-from sluiceway.reports.words import as_read, counted, deploy_command, does, duration, number, value, visible
+from sluiceway.model.text import duration, number, visible
+from sluiceway.reports.field_lines import value
+from sluiceway.reports.view import as_read, counted, deploy_command, does
 from tests.fakes import CREATE, DELETE, UPDATE
 from tests.strategies import names
 

@@ -25,8 +25,8 @@ from sluiceway.adapters.kubernetes.digests import cluster_of
 from sluiceway.model.changes import Change, Diff, Edit
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
+from sluiceway.model.rows import Footprint
 from sluiceway.model.sealing import Seals
-from sluiceway.model.sharing import Footprint
 
 
 @dataclass(frozen=True, slots=True)

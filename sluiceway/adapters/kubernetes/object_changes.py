@@ -11,7 +11,7 @@ from sluiceway.adapters.kubernetes.tree_diff import Difference, Side, Walk
 from sluiceway.model.changes import Change, Edit, EditOp, ShownValue
 from sluiceway.model.order import by_code_unit, naturally, sorted_unique
 from sluiceway.model.paths import Path, ancestors, is_within, write_path
-from sluiceway.model.shown import readable_value, shown_value
+from sluiceway.model.show_values import readable_value, shown_value
 from sluiceway.model.trees import MISSING, at_path, changed_paths
 
 Of = Literal["before", "both"]

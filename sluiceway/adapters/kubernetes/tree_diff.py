@@ -9,10 +9,9 @@ from typing import Any
 
 from sluiceway.adapters.kubernetes.managed_fields import KEY_DEFAULTS, UnreadableFields, entries_of, read_element
 from sluiceway.adapters.kubernetes.objects import SECRET_PARTS, LiveObject, Tree, items, mapping
-from sluiceway.model.aligning import aligned
 from sluiceway.model.changes import EditOp
 from sluiceway.model.paths import ItemName, Path, Segment
-from sluiceway.model.trees import MISSING, at_path, same
+from sluiceway.model.trees import MISSING, aligned, at_path, same
 
 ITEM_KEYS = ("name", "mountPath", "containerPort", "port")
 """What tells the items of a list apart, where the managed fields don't say it."""

@@ -20,7 +20,7 @@ from sluiceway.commands.settings import Exit, Settings, UsageProblem
 from sluiceway.config.file import NAMES
 from sluiceway.config.rules import REPOSITORY
 from sluiceway.git_checkout import default_branch, origin_name, top_of
-from sluiceway.reports.words import number, visible
+from sluiceway.model.text import number, visible
 
 WORKFLOW = ".github/workflows/sluiceway.yml"
 ACTION = "your-org/sluiceway@main"

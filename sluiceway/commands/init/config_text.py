@@ -11,8 +11,8 @@ import yaml
 
 from sluiceway.adapters.base import Proposal
 from sluiceway.commands.init.proposals import Proposed
-from sluiceway.model.shown import USUAL
-from sluiceway.reports.words import visible
+from sluiceway.model.show_values import USUAL
+from sluiceway.model.text import visible
 
 _WIDTH = 118
 _MOST_NAMED = 6

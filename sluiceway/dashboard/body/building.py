@@ -10,7 +10,7 @@ from sluiceway.dashboard.body.names import named
 from sluiceway.dashboard.body.rows import KNOWN_STATES, PLAIN, TICKED, UNTICKED, DashboardRow, units
 from sluiceway.dashboard.body.settings import Settings, stamp
 from sluiceway.model.order import by_code_unit
-from sluiceway.model.words import number
+from sluiceway.model.text import number
 
 LIMIT = 65_536
 """The longest body that GitHub takes, in UTF-16 units."""

@@ -6,12 +6,13 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from sluiceway.dashboard.body.names import named, said
-from sluiceway.model import field_lines, relabelled
 from sluiceway.model.changes import Change
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.reasons import Kind, Reason
 from sluiceway.model.sealing import NOT_COVERED
-from sluiceway.model.words import LOUD, as_read, does, number
+from sluiceway.model.text import number
+from sluiceway.reports import field_lines, relabelled
+from sluiceway.reports.view import LOUD, as_read, does
 
 _GONE = {"delete": "deleted", "replace": "replaced"}
 _WHY: dict[Kind, str] = {

@@ -21,11 +21,12 @@ from sluiceway.dashboard.body.rows import (
 )
 from sluiceway.dashboard.body.settings import Settings, stamp
 from sluiceway.model.changes import Change
-from sluiceway.model.field_lines import changes_of
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.sealing import NOT_COVERED
-from sluiceway.model.words import LOUD, counted, number
+from sluiceway.model.text import number
+from sluiceway.reports.field_lines import changes_of
+from sluiceway.reports.view import LOUD, counted
 
 LEVELS = range(7)
 """How far a row is shortened: 0 whole; 1 without paths of changes; 2 without the other changes; 3 without drift;

@@ -3,7 +3,7 @@
 import re
 from unicodedata import bidirectional
 
-from sluiceway.model.markdown import code, escaped
+from sluiceway.model.text import code, escaped
 
 _UNSAFE = re.compile(r"[^A-Za-z0-9:/?#@!$&'*+,;=._~%-]")
 _UNREAD = {"<": r"\x3c", "[": r"\x5b"}

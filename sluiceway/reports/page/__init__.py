@@ -1,11 +1,17 @@
-"""The page around a report in HTML: one file that asks for nothing else and lets nothing in."""
+"""The frame of the HTML report: one self-contained page, built from elements that escape all outside text.
+
+ElementTree does the escaping. A template engine would add a dependency and 120 ms of imports, and escape no better.
+"""
 
 import pkgutil
 from base64 import b64encode
 from hashlib import sha256
 from xml.etree.ElementTree import Element, tostring
 
-from sluiceway.reports.elements import element, whole
+from sluiceway.model.text import visible
+
+_FLOWING = frozenset({"bdi", "button", "code", "span", "strong"})
+"""What stands within a line; all else ends one, so that a page can be read and compared."""
 
 
 def page(title: str, *content: Element | None) -> str:
@@ -51,3 +57,34 @@ def _asset(name: str) -> str:
     if found is None:
         raise FileNotFoundError(name)
     return found.decode("utf-8").replace("\r\n", "\n")
+
+
+def element(tag: str, *content: "str | Element | None", **attributes: str | None) -> Element:
+    """Return an element of HTML. ``class_`` gives ``class``, ``aria_label`` ``aria-label``; None is left out.
+
+    All text passes :func:`~sluiceway.model.text.visible`.
+    """
+    given = {name.rstrip("_").replace("_", "-"): visible(text) for name, text in attributes.items() if text is not None}
+    made = Element(tag, given)
+    for part in content:
+        _append(made, part)
+    made.tail = None if tag in _FLOWING else "\n"
+    return made
+
+
+def whole(tag: str, text: str, **attributes: str) -> Element:
+    """Return an element whose text is ours and stands as it is, over several lines: a script, a style sheet."""
+    made = element(tag, **attributes)
+    made.text = text
+    return made
+
+
+def _append(made: Element, part: "str | Element | None") -> None:
+    if isinstance(part, Element):
+        if part.tail and len(made) and not made[-1].tail:
+            made[-1].tail = "\n"
+        made.append(part)
+    elif part and len(made):
+        made[-1].tail = (made[-1].tail or "") + visible(part)
+    elif part:
+        made.text = (made.text or "") + visible(part)

@@ -12,9 +12,9 @@ from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.tree_diff import Side, Walk
 from sluiceway.model.changes import Change, Holder, ShownValue
-from sluiceway.model.field_lines import FieldLine, as_markdown, change_lines, drift_lines
-from sluiceway.model.shown import USUAL, ShowValues
+from sluiceway.model.show_values import USUAL, ShowValues
 from sluiceway.model.trees import at_path, same
+from sluiceway.reports.field_lines import FieldLine, as_markdown, change_lines, drift_lines
 
 HEAD = {"apiVersion": "v1", "kind": "Thing", "metadata": {"name": "it"}}
 POD = "spec.template.spec"

@@ -8,7 +8,7 @@ from sluiceway.adapters.kubernetes.object_changes import SERVER_FIELDS, comparab
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change, ShownValue
 from sluiceway.model.paths import Path
-from sluiceway.model.shown import ShowValues
+from sluiceway.model.show_values import ShowValues
 from sluiceway.model.trees import changed_paths
 from tests.adapters.kubectl.made import live
 from tests.adapters.kubectl.strategies import pairs

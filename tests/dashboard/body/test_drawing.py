@@ -21,7 +21,7 @@ from sluiceway.dashboard.body.rows import units
 from sluiceway.model.changes import Change, Holder, ShownValue
 from sluiceway.model.reasons import Kind, Reason
 from sluiceway.model.rows import Outcome, Row
-from sluiceway.model.words import LOUD
+from sluiceway.reports.view import LOUD
 from tests import strategies as any_
 from tests.dashboard.body import boards
 from tests.dashboard.body.boards import AT, HASH, PREVIEW, SETTINGS, UPDATE, in_sync, pending

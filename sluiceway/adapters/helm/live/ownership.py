@@ -19,8 +19,8 @@ from sluiceway.adapters.kubernetes.helm_ownership import (
 )
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
+from sluiceway.model.text import number
 from sluiceway.model.trees import at_path
-from sluiceway.model.words import number
 
 
 def refusal(

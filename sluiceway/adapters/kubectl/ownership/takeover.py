@@ -15,7 +15,7 @@ from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import write_path
-from sluiceway.model.words import number
+from sluiceway.model.text import number
 
 
 def with_holders(change: Change, found: Claims) -> Change:

@@ -25,8 +25,8 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change, Diff, repeated_address
 from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import Failure
+from sluiceway.model.rows import Footprint
 from sluiceway.model.sealing import Seals
-from sluiceway.model.sharing import Footprint
 
 if TYPE_CHECKING:
     from sluiceway.adapters.kubectl.client_side.removals import Hidden

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from sluiceway.adapters.kubernetes.errors.table import KEYS, NAME
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change
-from sluiceway.model.field_lines import paths_of
 from sluiceway.model.order import sorted_unique
+from sluiceway.model.rows import field_paths
 
 _FIELD = re.compile(r"\.[A-Za-z0-9_.\[\]/=-]{1,200}\Z")
 _CONFLICT = re.compile(
@@ -78,7 +78,7 @@ def plain_field(written: str, *, secret: bool) -> str | None:
 
 def told(changes: Iterable[Change]) -> str:
     """Name some fields of some objects, and who holds them."""
-    return listed([f"{listed(paths_of(it))} of {it.address}{_by_whom(it)}" for it in changes])
+    return listed([f"{listed(field_paths(it.changed_keys, it.edits))} of {it.address}{_by_whom(it)}" for it in changes])
 
 
 def _by_whom(change: Change) -> str:

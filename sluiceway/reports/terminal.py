@@ -1,7 +1,4 @@
-"""Lines that are too wide for a terminal, folded where a person would: it cuts through names, and loses indents.
-
-Kept apart because how wide a character is takes a table that only a terminal needs.
-"""
+"""Text reports in a terminal: colours, and folding to its width. Kept apart because rich is slow to import."""
 
 import re
 from collections.abc import Iterator
@@ -9,8 +6,21 @@ from dataclasses import replace
 from typing import Final
 
 from rich.cells import cell_len
+from rich.console import Console
+from rich.text import Text
 
-from sluiceway.reports.lines import Line, Span
+from sluiceway.reports.lines import Line, Span, Style
+
+STYLES: Final[dict[Style, str]] = {
+    "plain": "",
+    "head": "bold",
+    "create": "green",
+    "update": "yellow",
+    "delete": "bold red",
+    "failed": "bold red",
+}
+"""How each kind of words looks, as rich spells it. Only bold and the terminal's own colours, which fit its background.
+Words are plain or bold red, which have contrast on light and dark; green and yellow do not, and are only for signs."""
 
 NARROWEST: Final = 20
 """Columns. Below that nothing is folded: every part would be a syllable."""
@@ -69,3 +79,23 @@ def _between(line: Line, start: int, end: int) -> Line:
         if text:
             spans.append(replace(span, text=text))
     return replace(line, spans=tuple(spans))
+
+
+class Painter:
+    """Turns lines into text with ANSI colours, as many as the terminal has. No line is wrapped or cut."""
+
+    def __init__(self) -> None:
+        self._console = Console(force_terminal=True, highlight=False, markup=False, emoji=False, soft_wrap=True)
+
+    def painted(self, line: Line) -> str:
+        """Return ``line`` and its end."""
+        with self._console.capture() as capture:
+            self._console.print(styled(line))
+        return capture.get()
+
+
+def styled(line: Line) -> Text:
+    """Return ``line`` as rich takes it, without spaces at its end."""
+    text = Text.assemble(*((span.text, STYLES[span.style]) for span in line.spans))
+    text.rstrip()
+    return text

@@ -5,11 +5,11 @@ import pytest
 
 from sluiceway.dashboard.body import draw
 from sluiceway.model.changes import Change, ShownValue
-from sluiceway.model.relabelled import apart
 from sluiceway.model.rows import Row
 from sluiceway.reports.html import rows_html
 from sluiceway.reports.lines import as_text
 from sluiceway.reports.markdown import row_markdown
+from sluiceway.reports.relabelled import apart
 from sluiceway.reports.text import row_lines
 from tests.dashboard.body.boards import HASH, SETTINGS, board, body, pending
 

@@ -16,7 +16,7 @@ from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import Detail, Kind, Reason
 from sluiceway.model.rows import Outcome, Row, State, counts
 from sluiceway.model.stacks import Problem, Stack
-from sluiceway.reports.words import done_as
+from sluiceway.reports.view import done_as
 
 
 @dataclass(frozen=True, slots=True)

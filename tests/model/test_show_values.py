@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from sluiceway.model.changes import ShownValue
-from sluiceway.model.shown import ShowValues, shortened, shown_scalar, shown_value
+from sluiceway.model.show_values import ShowValues, shortened, shown_scalar, shown_value
 from sluiceway.model.trees import MISSING, Float
 
 

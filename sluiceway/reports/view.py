@@ -1,31 +1,39 @@
 """The words that text and Markdown share. All text from outside passes :func:`visible` before a person sees it."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from shlex import quote
 
 from sluiceway.model.changes import Change
-from sluiceway.model.rows import Row
+from sluiceway.model.order import by_code_unit
+from sluiceway.model.rows import Row, counts
 from sluiceway.model.stacks import Problem
-from sluiceway.model.words import LOUD, as_read, counted, does, holder, number, value, visible
+from sluiceway.model.text import number, visible
 
-__all__ = [
-    "LOUD",
-    "as_read",
-    "counted",
-    "deploy_command",
-    "deployable",
-    "does",
-    "done_as",
-    "duration",
-    "holder",
-    "losses",
-    "number",
-    "object_name",
-    "option_text",
-    "place",
-    "value",
-    "visible",
-]
+LOUD = ("delete", "replace")
+"""What takes something away: shown first, and not to be missed."""
+
+_FIRST_SEEN = (*LOUD, "create", "update", "none")
+_COUNTED = (*_FIRST_SEEN[:-1], "tracking")
+
+
+def counted(changes: tuple[Change, ...]) -> list[tuple[str, str]]:
+    """Return (op, words) for each kind of change there is, deletes and replaces first: ``("delete", "2 deletes")``."""
+    found = counts(changes)
+    taken_over = all(change.tracking in (None, "import") for change in changes)
+    nouns = {"tracking": "takeover" if taken_over else "tracking change"}
+    return [(op, number(found[op], nouns.get(op, op))) for op in _COUNTED if found[op]]
+
+
+def as_read(changes: Iterable[Change]) -> list[Change]:
+    """Return ``changes`` in the order a person reads them: deletes first, then replaces; each kind by address."""
+    ordered = by_code_unit(changes, key=lambda change: change.address)
+    return sorted(ordered, key=lambda change: _FIRST_SEEN.index(change.op))
+
+
+def does(change: Change) -> str:
+    """Return what a change does, as verbs: ``update``, ``take over``, ``update and move``."""
+    verbs = ("take over", change.op) if change.tracking == "import" else (change.op, change.tracking)
+    return " and ".join(verb for verb in verbs if verb and verb != "none")
 
 
 def object_name(change: Change) -> str:
@@ -36,14 +44,6 @@ def object_name(change: Change) -> str:
 def place(problem: Problem) -> str:
     """Return where a problem is, as ``sluiceway.yaml:3:stacks[0].path``, as far as it is known."""
     return ":".join(str(part) for part in (problem.file, problem.line, problem.key) if part)
-
-
-def duration(seconds: float) -> str:
-    """Return wall time as ``0.4 s`` or ``2 min 5 s``."""
-    if seconds < 60:  # noqa: PLR2004 - a minute
-        return f"{seconds:.1f} s"
-    minutes, rest = divmod(round(seconds), 60)
-    return f"{minutes} min {rest} s"
 
 
 def deploy_command(*rows: Row, options: Sequence[str] = ()) -> str:

@@ -6,14 +6,13 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import groupby
 
-from sluiceway.model.aligning import shared_start
-from sluiceway.model.changes import Change, Edit, Holder
-from sluiceway.model.item_names import BRACKET
-from sluiceway.model.order import naturally, sorted_unique
+from sluiceway.model.changes import Change, Edit, Holder, ShownValue
+from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import ancestors, write_path
-from sluiceway.model.rows import Row
-from sluiceway.model.shown import POD_SPEC
-from sluiceway.model.words import holder, value
+from sluiceway.model.rows import BRACKET, Row, field_paths, keys_without_edit
+from sluiceway.model.show_values import POD_SPEC
+from sluiceway.model.text import visible
+from sluiceway.model.trees import shared_start
 
 FORCES = "forces the replace"
 
@@ -29,6 +28,7 @@ _DESCRIPTION = re.compile(
     r"spec\.versions\[[\w-]+\]\.schema\.openAPIV3Schema"
     r"(?:\.properties\.\w+|\.items|\.additionalProperties)*+\.description"
 )
+_TAGGED = re.compile(r"((?:[^/]*/)*+[^:@]+)[:@](.+)")
 _STEP = re.compile(rf"(?:{BRACKET}|[^.])++\.?|\.")
 
 Remark = tuple[str, str]
@@ -78,7 +78,7 @@ def change_lines(change: Change) -> list[FieldLine]:
     if change.op == "none" and change.tracking == "import":  # only a tool's own bookkeeping changes
         return []
     shown = {item.path: value(item) for item in change.values}
-    keys = _unexplained(change.changed_keys if change.edits else (*change.changed_keys, *shown), change.edits)
+    keys = keys_without_edit(change.changed_keys if change.edits else (*change.changed_keys, *shown), change.edits)
     lines = [(_line(edit), edit.keys) for edit in change.edits]
     lines += [(FieldLine(key, value=shown.get(key)), (key,)) for key in keys]
     held = _holders(change)
@@ -109,12 +109,7 @@ def drift_lines(change: Change) -> list[FieldLine]:
     rest = set(change.changed_keys).difference(*(held.keys for held in change.holders))
     said = {(edit.op, edit.path) for held in change.holders for edit in held.edits}
     edits = [edit for edit in change.edits if (edit.op, edit.path) not in said]
-    return [*lines, *_done(edits, _unexplained(rest, change.edits))]
-
-
-def paths_of(change: Change) -> list[str]:
-    """Return the changed keys as a sentence names them: by the paths of their lines."""
-    return _paths(change.changed_keys, change.edits)
+    return [*lines, *_done(edits, keys_without_edit(rest, change.edits))]
 
 
 def count(lines: Iterable[FieldLine]) -> int:
@@ -145,17 +140,9 @@ def _holders(change: Change) -> dict[str, list[Holder]]:
     found: dict[str, list[Holder]] = defaultdict(list)
     if change.tracking != "import" or len({held.manager for held in change.holders}) > 1:
         for held in change.holders:
-            for path in _paths(held.keys, held.edits):
+            for path in field_paths(held.keys, held.edits):
                 found[path].append(held)
     return found
-
-
-def _paths(keys: Iterable[str], edits: Sequence[Edit]) -> list[str]:
-    return [*dict.fromkeys(edit.path for edit in edits), *_unexplained(keys, edits)]
-
-
-def _unexplained(keys: Iterable[str], edits: Iterable[Edit]) -> list[str]:
-    return sorted(sorted_unique(set(keys).difference(*(edit.keys for edit in edits))), key=naturally)
 
 
 def _line(edit: Edit) -> FieldLine:
@@ -184,7 +171,7 @@ def _inside(shown: dict[str, str], parts: list[str]) -> str:
 
 def _done(edits: Sequence[Edit], keys: Iterable[str]) -> list[FieldLine]:
     lines = [FieldLine(edit.path, word=_DONE[edit.op]) for edit in edits]
-    return _shortened([*lines, *map(FieldLine, _unexplained(keys, edits))])
+    return _shortened([*lines, *map(FieldLine, keys_without_edit(keys, edits))])
 
 
 def _shortened(lines: Iterable[FieldLine]) -> list[FieldLine]:
@@ -203,3 +190,18 @@ def _grouped(lines: Iterable[FieldLine], levels: int = 3) -> list[FieldLine]:
             group = [FieldLine(start.removesuffix("."), word="in", below=tuple(_grouped(rest, levels - 1)))]
         found += group
     return found
+
+
+def value(shown: ShownValue) -> str:
+    """Return what ``dashboard.showValues`` lets out at one path, as ``old → new``; an image's name is said once."""
+    old, new = shown.old, shown.new
+    if old and new and shown.path.endswith(".image"):
+        was, now = _TAGGED.fullmatch(old), _TAGGED.fullmatch(new)
+        new = now[2] if was and now and was[1] == now[1] else new
+    return " → ".join(visible(side) or '""' for side in (old, new) if side is not None)
+
+
+def holder(held: Holder) -> str:
+    """Return who holds a drifted field: manager, operation, subresource, time."""
+    facts = [held.operation, f"subresource {held.subresource}" if held.subresource else "", held.time or ""]
+    return visible(f"{held.manager} ({', '.join(fact for fact in facts if fact)})")

@@ -11,7 +11,7 @@ from sluiceway.model.changes import Change, Holder, ShownValue
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
-from sluiceway.reports.document import check_document, row_document, rows_document, stacks_document, written
+from sluiceway.reports.json import check_document, row_document, rows_document, stacks_document, written
 from sluiceway.reports.schema import output_schema
 from tests.fakes import UPDATE
 from tests.strategies import rows

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from sluiceway.model.changes import Change
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import write_path
-from sluiceway.model.words import value
+from sluiceway.reports.field_lines import value
 
 _LABELS = frozenset(
     write_path(("metadata", "labels", label)) for label in ("helm.sh/chart", "chart", "app.kubernetes.io/version")

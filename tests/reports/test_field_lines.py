@@ -9,15 +9,14 @@ from sluiceway.dashboard.body import draw
 from sluiceway.job_log.log import Concealed
 from sluiceway.job_log.omissions import Setting
 from sluiceway.model.changes import Change, Diff, Edit, Holder, ShownValue
-from sluiceway.model.field_lines import as_markdown, change_lines
 from sluiceway.model.hashing import diff_hash
-from sluiceway.model.item_names import without_secrets
 from sluiceway.model.reasons import Reason
-from sluiceway.model.rows import Row
+from sluiceway.model.rows import Row, without_secrets
+from sluiceway.reports.field_lines import as_markdown, change_lines
 from sluiceway.reports.html import rows_html
 from sluiceway.reports.junit import rows_junit
 from tests.dashboard.body.boards import HASH, SETTINGS, pending
-from tests.model.test_relabelled import TEXTS
+from tests.reports.test_relabelled import TEXTS
 
 ADDED = Edit("add", "env[LOG_LEVEL]", ("env[0].name",))
 HELD = Holder("kubectl-edit", "Update", None, None, ADDED.keys, (ADDED,))
