@@ -32,10 +32,10 @@ from typer.models import ArgumentInfo
 
 from sluiceway.cli import app
 from sluiceway.commands import check, deploy, diff, preview
-from sluiceway.commands.approval import Approval
+from sluiceway.commands.arguments import Arguments, Format
+from sluiceway.commands.context import open_context, unanswered
+from sluiceway.commands.deploy import Approval
 from sluiceway.commands.output import Output
-from sluiceway.commands.session import session, unanswered
-from sluiceway.commands.settings import Format, Settings
 from sluiceway.config import json_schema
 from sluiceway.model.rows import Row
 from sluiceway.reports.lines import Line
@@ -185,7 +185,7 @@ def screen(recording: str, act: str, stack: str, *options: str) -> str:
     A deploy approves whatever its fresh preview shows; the hash stands in the command that is shown.
     """
     form = Format(options[options.index("--format") + 1]) if "--format" in options else Format.TEXT
-    settings = Settings(replay=recorded(recording), quiet=True, on_stage=True, format=form)
+    settings = Arguments(replay=recorded(recording), quiet=True, on_stage=True, format=form)
     stdout = io.StringIO()
     with redirect_stderr(io.StringIO()):
         approved = _act(act, stack, settings, Output(stdout))
@@ -198,11 +198,11 @@ def screen(recording: str, act: str, stack: str, *options: str) -> str:
     return f"```console\n$ {typed}\n{shown}```\n"
 
 
-def _act(act: str, stack: str, settings: Settings, output: Output) -> list[str]:
+def _act(act: str, stack: str, settings: Arguments, output: Output) -> list[str]:
     if act == "diff":
         diff.run(settings, output, stack)
     elif act == "deploy":
-        with session(settings, output, act) as opened:
+        with open_context(settings, output, act) as opened:
             approval = Agreeing(opened, {})
             deploy.put_out(opened, deploy.Order((stack,)), approval)
             return ["--hash", approval.approved]
@@ -265,7 +265,7 @@ def pictures() -> dict[Path, str]:
 
 
 def _printed(shown: Picture) -> list[Line]:
-    settings = Settings(replay=recorded(shown.recording), quiet=True, on_stage=True)
+    settings = Arguments(replay=recorded(shown.recording), quiet=True, on_stage=True)
     lines = Lines(lambda text: _SECONDS.sub("0.4", text))
     with redirect_stderr(io.StringIO()):
         names = [shown.stack] if shown.stack else []
@@ -291,7 +291,7 @@ def problems() -> str:
     text, stdout = (ROOT / "docs" / "problems.yaml").read_text(encoding="utf-8"), io.StringIO()
     with TemporaryDirectory() as directory:
         (Path(directory) / "sluiceway.yaml").write_text(text, encoding="utf-8")
-        check.run(Settings(root=Path(directory)), Output(stdout))
+        check.run(Arguments(root=Path(directory)), Output(stdout))
     return f"```yaml\n{text}```\n\n```console\n$ sluiceway check\n{stdout.getvalue()}```\n"
 
 

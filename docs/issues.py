@@ -17,9 +17,9 @@ from typing import Any
 
 import measures
 
+from sluiceway.commands.arguments import Arguments
+from sluiceway.commands.context import CommandContext, open_context, unanswered
 from sluiceway.commands.output import Output
-from sluiceway.commands.session import Session, session, unanswered
-from sluiceway.commands.settings import Settings as CommandSettings
 from sluiceway.dashboard.body import (
     Board,
     Built,
@@ -267,9 +267,9 @@ def _deployed(recording: str, stack: str) -> Row:
 
 
 @contextmanager
-def _opened(recording: str, act: str) -> Iterator[Session]:
-    settings = CommandSettings(replay=recorded(recording), quiet=True, on_stage=True)
-    with redirect_stderr(io.StringIO()), session(settings, Output(io.StringIO()), act) as opened:
+def _opened(recording: str, act: str) -> Iterator[CommandContext]:
+    settings = Arguments(replay=recorded(recording), quiet=True, on_stage=True)
+    with redirect_stderr(io.StringIO()), open_context(settings, Output(io.StringIO()), act) as opened:
         yield opened
 
 

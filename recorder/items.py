@@ -29,7 +29,7 @@ from recorder.take import Finished, TakeError
 from recorder.tools import MissingToolError
 from recorder.versions import server_minor
 from sluiceway.processes import interrupt_all
-from sluiceway.processes.interrupts import forget_interrupt
+from sluiceway.processes.signals import forget_interrupt
 from sluiceway.recordings import RecordingError, load_recording
 from sluiceway.recordings.reading import find
 

@@ -8,9 +8,8 @@ from typing import Any, NoReturn, cast
 
 import yaml
 
-from sluiceway.config.document import parse
+from sluiceway.config.document import parse, problems_of
 from sluiceway.config.file import decode
-from sluiceway.config.findings import problems_of
 from sluiceway.model.paths import Segment
 from sluiceway.model.stacks import Problem
 from sluiceway.yaml_errors import cause_of

@@ -9,7 +9,7 @@ from recorder.checking import Files, check
 from recorder.scenario import Ask, Scenario
 from recorder.shelf import how_to_record
 from recorder.steps import OpenRunner, Player, Seen
-from sluiceway.job_log.log import Concealed
+from sluiceway.job_log.masking import Concealed
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Runner

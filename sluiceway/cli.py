@@ -10,13 +10,18 @@ import sys
 from collections.abc import Callable, Sequence
 from functools import wraps
 from pathlib import Path
-from typing import Annotated, Any, Final
+from typing import TYPE_CHECKING, Annotated, Any, Final
 
 import typer
 from typer.core import TyperCommand
 
 from sluiceway import __version__
-from sluiceway.commands.settings import Act, Exit, Format, Settings, Which
+from sluiceway.commands.arguments import Act, Arguments, Exit, Format, Which
+
+if TYPE_CHECKING:
+    from sluiceway.commands.output import Output
+
+# ruff: noqa: PLC0415 - see above
 
 app = typer.Typer(
     help="See what a deploy would change, what drifted and who did it; approve exactly that; deploy exactly that.",
@@ -89,15 +94,17 @@ class _Command(TyperCommand):
 
 
 def command(*examples: str, without: Sequence[str] = ()) -> Callable[[Callable[..., int]], Callable[..., None]]:
-    """Make a function a command, with the shared options as its ``settings`` and ``examples`` in its help."""
+    """Make a function a command, which gets the shared options and stdout first, with ``examples`` in its help."""
 
     def made(function: Callable[..., int]) -> Callable[..., None]:
         shared = {name: option for name, option in _SHARED.items() if name not in without}
 
         @wraps(function)
         def called(**given: Any) -> None:
-            options = {name: given.pop(name) for name in shared}
-            raise typer.Exit(function(Settings(**options, environ=os.environ), **given))
+            from sluiceway.commands.errors import exit_code_of
+
+            args = Arguments(**{name: given.pop(name) for name in shared}, environ=os.environ)
+            raise typer.Exit(exit_code_of(args, lambda output: function(args, output, **given)))
 
         _describe(called, function, shared)
         text = "\n\n".join([inspect.getdoc(function) or "", "\b\nExamples:\n  " + "\n  ".join(examples)])
@@ -109,7 +116,7 @@ def command(*examples: str, without: Sequence[str] = ()) -> Callable[[Callable[.
 
 def _describe(called: Callable[..., None], function: Callable[..., int], shared: dict[str, tuple[Any, Any]]) -> None:
     """Let typer read the function's own parameters and the shared ones from the signature of ``called``."""
-    own = [parameter for name, parameter in inspect.signature(function).parameters.items() if name != "settings"]
+    _args, _output, *own = inspect.signature(function).parameters.values()
     more = [
         inspect.Parameter(name, inspect.Parameter.KEYWORD_ONLY, annotation=annotation, default=default)
         for name, (annotation, default) in shared.items()
@@ -121,7 +128,7 @@ def _describe(called: Callable[..., None], function: Callable[..., int], shared:
 
 def _stack_ids(context: typer.Context, incomplete: str) -> list[str]:
     """Return the ids that a shell may complete ``incomplete`` to; none where sluiceway.yaml has a problem."""
-    from sluiceway.config.discovery import Discovered, discover  # noqa: PLC0415 - only in a completion
+    from sluiceway.config.discovery import Discovered, discover
 
     found = discover(Path(context.params.get("root") or "."))
     stacks = found.stacks if isinstance(found, Discovered) else ()
@@ -149,26 +156,26 @@ def _main(
 
 
 @command("sluiceway check", "sluiceway check --format json | jq -r '.problems[].problem'", without=["no_summary"])
-def check(settings: Settings) -> int:
+def check(args: Arguments, output: "Output") -> int:
     """Show every problem of sluiceway.yaml and its files.
 
     Workflows that run Sluiceway are looked at too; what manifests hold, a preview reads. Needs no tool, no cluster
     and no credentials.
     """
-    from sluiceway.commands import check, conclusion  # noqa: PLC0415
+    from sluiceway.commands import check
 
-    return conclusion.concluded(settings, lambda output: check.run(settings, output))
+    return check.run(args, output)
 
 
 @command("sluiceway stacks", "sluiceway stacks --format json | jq -r '.stacks[].stack'", without=["no_summary"])
-def stacks(settings: Settings) -> int:
+def stacks(args: Arguments, output: "Output") -> int:
     """Show the stacks, their tools and options.
 
     Needs no tool, no cluster and no credentials.
     """
-    from sluiceway.commands import conclusion, stacks  # noqa: PLC0415
+    from sluiceway.commands import stacks
 
-    return conclusion.concluded(settings, lambda output: stacks.run(settings, output))
+    return stacks.run(args, output)
 
 
 @command(
@@ -177,29 +184,25 @@ def stacks(settings: Settings) -> int:
     "sluiceway preview --output html=preview.html --output junit=preview.xml",
     "sluiceway preview --exit-code --quiet",
 )
-def preview(settings: Settings, stacks: Stacks = None, *, exit_code: ExitCode = False) -> int:
+def preview(args: Arguments, output: "Output", stacks: Stacks = None, *, exit_code: ExitCode = False) -> int:
     """Show what a deploy would change now.
 
     Deletes come first. A stack that has something to deploy has a hash: approve that, and exactly that is deployed.
     """
-    from sluiceway.commands import conclusion, preview  # noqa: PLC0415
+    from sluiceway.commands import preview
 
-    return conclusion.concluded(
-        settings, lambda output: preview.run(settings, output, stacks or [], drift=False, exit_code=exit_code)
-    )
+    return preview.run(args, output, stacks or [], drift=False, exit_code=exit_code)
 
 
 @command("sluiceway drift", "sluiceway drift web --format json | jq '.stacks[].drift'")
-def drift(settings: Settings, stacks: Stacks = None, *, exit_code: ExitCode = False) -> int:
+def drift(args: Arguments, output: "Output", stacks: Stacks = None, *, exit_code: ExitCode = False) -> int:
     """Show what changed outside the code, and who did it.
 
     It stands beside the preview, and one hash covers both: deploy it with --repair-drift.
     """
-    from sluiceway.commands import conclusion, preview  # noqa: PLC0415
+    from sluiceway.commands import preview
 
-    return conclusion.concluded(
-        settings, lambda output: preview.run(settings, output, stacks or [], drift=True, exit_code=exit_code)
-    )
+    return preview.run(args, output, stacks or [], drift=True, exit_code=exit_code)
 
 
 @command(
@@ -207,14 +210,14 @@ def drift(settings: Settings, stacks: Stacks = None, *, exit_code: ExitCode = Fa
     "KUBECTL_EXTERNAL_DIFF='diff -u' sluiceway diff web | less",
     without=["format", "output", "no_summary", "concurrency"],
 )
-def diff(settings: Settings, stack: Stack) -> int:
+def diff(args: Arguments, output: "Output", stack: Stack) -> int:
     """Show the tool's own diff of one stack.
 
     It may hold values in clear text, which sluiceway's own reports never do.
     """
-    from sluiceway.commands import conclusion, diff  # noqa: PLC0415
+    from sluiceway.commands import diff
 
-    return conclusion.concluded(settings, lambda output: diff.run(settings, output, stack))
+    return diff.run(args, output, stack)
 
 
 @command(
@@ -223,8 +226,9 @@ def diff(settings: Settings, stack: Stack) -> int:
     "sluiceway deploy net web --hash net=0123456789abcdef --hash web=fedcba9876543210",
     without=["concurrency"],
 )
-def deploy(
-    settings: Settings,
+def deploy(  # noqa: PLR0913 - each an option of the command line
+    args: Arguments,
+    output: "Output",
     stacks: SomeStacks,
     *,
     hash: Annotated[  # noqa: A002 - the option's name
@@ -244,10 +248,10 @@ def deploy(
 
     Each stack is previewed afresh. If that does not hash to what was approved, it has moved: nothing is deployed.
     """
-    from sluiceway.commands import conclusion, deploy  # noqa: PLC0415
+    from sluiceway.commands import deploy
 
     order = deploy.Order(tuple(stacks), tuple(hash or ()), repair_drift, timeout)
-    return conclusion.concluded(settings, lambda output: deploy.run(settings, output, order))
+    return deploy.run(args, output, order)
 
 
 @command(
@@ -257,7 +261,8 @@ def deploy(
     without=list(_SHARED),
 )
 def schema(
-    settings: Settings,
+    _args: Arguments,
+    output: "Output",
     which: Annotated[
         Which,
         typer.Argument(
@@ -266,9 +271,9 @@ def schema(
     ] = Which.CONFIG,
 ) -> int:
     """Print the JSON Schema of sluiceway.yaml, for an editor."""
-    from sluiceway.commands import conclusion, schema  # noqa: PLC0415
+    from sluiceway.commands import schema
 
-    return conclusion.concluded(settings, lambda output: schema.run(output, which))
+    return schema.run(output, which)
 
 
 @command(
@@ -277,7 +282,8 @@ def schema(
     without=["root", "repository", "format", "output", "no_summary", "concurrency", "replay"],
 )
 def demo(
-    settings: Settings,
+    args: Arguments,
+    output: "Output",
     act: Annotated[
         Act | None, typer.Argument(metavar="COMMAND", help="Only this command: preview, drift, diff or deploy.")
     ] = None,
@@ -286,9 +292,9 @@ def demo(
 
     It is answered from recordings of a real cluster, by the code that serves a real one. Nothing is changed.
     """
-    from sluiceway.commands import conclusion, demo  # noqa: PLC0415
+    from sluiceway.commands import demo
 
-    return conclusion.concluded(settings, lambda output: demo.run(settings, output, act))
+    return demo.run(args, output, act)
 
 
 ResultFile = Annotated[
@@ -308,7 +314,8 @@ _QUIET_END: Final = ("format", "output", "no_summary", "replay")
     without=["replay"],
 )
 def scan(  # noqa: PLR0913 - each an option of the command line
-    settings: Settings,
+    args: Arguments,
+    output: "Output",
     *,
     drift: Drift = None,
     shard: Annotated[
@@ -324,28 +331,27 @@ def scan(  # noqa: PLR0913 - each an option of the command line
 
     In a job of a push, only the stacks that the pushed files belong to.
     """
-    from sluiceway.commands import conclusion  # noqa: PLC0415
-    from sluiceway.dashboard import entry  # noqa: PLC0415
+    from sluiceway.dashboard import entry
 
     given = entry.Asked(result, drift, shard, rows, tuple(merge or ()))
-    return conclusion.concluded(settings, lambda output: entry.run_scan(settings, output, given))
+    return entry.run_scan(args, output, given)
 
 
 @command("sluiceway resolve --result result.json", without=[*_QUIET_END, "concurrency"])
-def resolve(settings: Settings, *, result: ResultFile = None) -> int:
+def resolve(args: Arguments, output: "Output", *, result: ResultFile = None) -> int:
     """Open a deployment record for each tick of the dashboard.
 
     Only for those who may. All other boxes are cleared, and a comment says why. The output `matrix` is for apply jobs.
     """
-    from sluiceway.commands import conclusion  # noqa: PLC0415
-    from sluiceway.dashboard import entry  # noqa: PLC0415
+    from sluiceway.dashboard import entry
 
-    return conclusion.concluded(settings, lambda output: entry.run_resolve(settings, output, entry.Asked(result)))
+    return entry.run_resolve(args, output, entry.Asked(result))
 
 
 @command("sluiceway apply --deployment-id 123456", without=["replay", "concurrency"])
 def apply(
-    settings: Settings,
+    args: Arguments,
+    output: "Output",
     *,
     deployment_id: Annotated[int, typer.Option(min=1, metavar="N", help="The deployment record.")],
     result: ResultFile = None,
@@ -354,35 +360,32 @@ def apply(
 
     The stack is previewed afresh. If that is not what was ticked, it has moved: nothing is deployed.
     """
-    from sluiceway.commands import conclusion  # noqa: PLC0415
-    from sluiceway.dashboard import entry  # noqa: PLC0415
+    from sluiceway.dashboard import entry
 
     given = entry.Asked(result)
-    return conclusion.concluded(settings, lambda output: entry.run_apply(settings, output, deployment_id, given))
+    return entry.run_apply(args, output, deployment_id, given)
 
 
 @command("sluiceway settle", without=[*_QUIET_END, "concurrency"])
-def settle(settings: Settings, *, result: ResultFile = None) -> int:
+def settle(args: Arguments, output: "Output", *, result: ResultFile = None) -> int:
     """End the records of runs that died, start stacks that waited.
 
     The output `matrix` is for the apply jobs.
     """
-    from sluiceway.commands import conclusion  # noqa: PLC0415
-    from sluiceway.dashboard import entry  # noqa: PLC0415
+    from sluiceway.dashboard import entry
 
-    return conclusion.concluded(settings, lambda output: entry.run_settle(settings, output, entry.Asked(result)))
+    return entry.run_settle(args, output, entry.Asked(result))
 
 
 @command("sluiceway auto", without=["replay"])
-def auto(settings: Settings, *, result: ResultFile = None) -> int:
+def auto(args: Arguments, output: "Output", *, result: ResultFile = None) -> int:
     """Do what the event of a GitHub job asks for.
 
     It scans, deploys what was ticked, or checks. It is what the action runs.
     """
-    from sluiceway.commands import conclusion  # noqa: PLC0415
-    from sluiceway.dashboard import entry  # noqa: PLC0415
+    from sluiceway.dashboard import entry
 
-    return conclusion.concluded(settings, lambda output: entry.run_auto(settings, output, entry.Asked(result)))
+    return entry.run_auto(args, output, entry.Asked(result))
 
 
 @command(
@@ -391,7 +394,8 @@ def auto(settings: Settings, *, result: ResultFile = None) -> int:
     without=["repository", "format", "output", "no_summary", "concurrency", "replay"],
 )
 def init(
-    settings: Settings,
+    args: Arguments,
+    output: "Output",
     *,
     force: Annotated[bool, typer.Option("--force", help="Write over files that are there.")] = False,
     action: Annotated[
@@ -403,10 +407,9 @@ def init(
 
     The stacks are those that the files of the repo look like. Nothing is committed.
     """
-    from sluiceway.commands import conclusion  # noqa: PLC0415
-    from sluiceway.commands.init import command as init  # noqa: PLC0415
+    from sluiceway.commands.init import command as init
 
-    return conclusion.concluded(settings, lambda output: init.run(settings, output, force=force, action=action))
+    return init.run(args, output, force=force, action=action)
 
 
 def run(arguments: Sequence[str]) -> int:
@@ -421,7 +424,7 @@ def run(arguments: Sequence[str]) -> int:
     except Exception as error:  # noqa: BLE001 - in typer or in a completion: a command has caught its own
         return _broken(error, verbose="--verbose" in arguments or "-v" in arguments)
     except BaseException as ended:
-        from sluiceway.processes.signals import Interrupted  # noqa: PLC0415 - loaded, if it was raised
+        from sluiceway.processes.signals import Interrupted
 
         if not isinstance(ended, Interrupted):
             raise
@@ -431,8 +434,8 @@ def run(arguments: Sequence[str]) -> int:
 
 
 def _broken(error: Exception, *, verbose: bool) -> int:
-    from sluiceway.commands.bugs import told  # noqa: PLC0415 - only for a bug
-    from sluiceway.model.reasons import internal_error  # noqa: PLC0415
+    from sluiceway.commands.errors import told
+    from sluiceway.model.reasons import internal_error
 
     sys.stderr.write(f"sluiceway: {internal_error(error).text}\n" + (f"{told(error)}\n" if verbose else ""))
     return Exit.FAILED

@@ -13,8 +13,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sluiceway.job_log.log import Concealed, JobLog, without_logins
-from sluiceway.job_log.omissions import Setting
+from sluiceway.job_log.log import JobLog
+from sluiceway.job_log.masking import Concealed, Setting, without_logins
 from sluiceway.processes import Command, ProcessRunner
 
 CANARY = "c4n4ry-v4lue"

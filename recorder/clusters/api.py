@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from recorder.clusters.base import ClusterError
-from sluiceway.processes.interrupts import interrupted_by
+from sluiceway.processes.signals import interrupted_by
 
 REQUEST_SECONDS = 30.0
 """How long one request may take, in seconds."""

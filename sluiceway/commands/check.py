@@ -2,49 +2,46 @@
 
 import os
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from sluiceway.commands.annotations import annotate
-from sluiceway.commands.forms import problems_as
-from sluiceway.commands.output import Output
-from sluiceway.commands.project import Problems, Project, open_project
-from sluiceway.commands.report_files import copies, write_copies
-from sluiceway.commands.settings import Exit, Format, Settings, UsageProblem
+from sluiceway.commands.arguments import Arguments, Exit, Format, UsageProblem
+from sluiceway.commands.output import Output, copies, write_copies
+from sluiceway.commands.project import Problems, Project, annotate, open_project
 from sluiceway.git_checkout import default_branch, top_of
 from sluiceway.job_log.log import JobLog
-from sluiceway.model.stacks import Problem
+from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import number
 from sluiceway.reports.lines import Line, as_text, line
 from sluiceway.reports.text import problem_lines
 from sluiceway.workflows import Checked, check_workflows
 
 
-def run(settings: Settings, output: Output) -> int:
+def run(args: Arguments, output: Output) -> int:
     """Report every problem at once; none is ``Exit.DONE``."""
-    problems, project = _opened(settings)
-    found = _workflows(settings)
+    problems, project = _opened(args)
+    found = _workflows(args)
     problems += found.problems
     warnings = (*(project.warnings if project else ()), *found.advice)
-    _report(settings, output, problems, warnings, project)
+    _report(args, output, problems, warnings, project)
     return Exit.USAGE if problems else Exit.DONE
 
 
-def _opened(settings: Settings) -> tuple[tuple[Problem, ...], Project | None]:
+def _opened(args: Arguments) -> tuple[tuple[Problem, ...], Project | None]:
     try:
-        return (), open_project(settings)
+        return (), open_project(args)
     except Problems as found:
         return found.problems, None
 
 
-def _workflows(settings: Settings) -> Checked:
+def _workflows(args: Arguments) -> Checked:
     """Return what is to be said of the workflows of the checkout that the root lies in; a replay has none."""
-    root = settings.root or Path()
-    if settings.replay is not None or not root.is_dir():
+    root = args.root or Path()
+    if args.replay is not None or not root.is_dir():
         return Checked()
     top = top_of(root) or root
-    found = check_workflows(top, lambda: _branch(settings, top))
+    found = check_workflows(top, lambda: _branch(args, top))
     above = os.path.relpath(os.path.realpath(top), os.path.realpath(root))
     named = (_named(problems, Path(above)) for problems in found)
     return Checked(*named)
@@ -55,43 +52,43 @@ def _named(problems: tuple[Problem, ...], above: Path) -> tuple[Problem, ...]:
     return tuple(replace(problem, file=(above / problem.file).as_posix()) for problem in problems)
 
 
-def _branch(settings: Settings, top: Path) -> str | None:
+def _branch(args: Arguments, top: Path) -> str | None:
     """Return the default branch, by the event of the job where there is one."""
     from sluiceway.commands.github_run import facts, home  # noqa: PLC0415 - only for a filter of pushes
 
     try:
-        told = home(facts(settings))
+        told = home(facts(args))
     except UsageProblem:
         told = None
     return told.branch if told else default_branch(top)
 
 
-def _annotate(settings: Settings, problems: tuple[Problem, ...], warnings: tuple[Problem, ...]) -> None:
-    if settings.github:
+def _annotate(args: Arguments, problems: tuple[Problem, ...], warnings: tuple[Problem, ...]) -> None:
+    if args.github:
         with JobLog(sys.stderr, github=True) as log:
-            annotate(log, settings, "error", problems)
-            annotate(log, settings, "warning", warnings)
+            annotate(log, args, "error", problems)
+            annotate(log, args, "warning", warnings)
 
 
 def _report(
-    settings: Settings,
+    args: Arguments,
     output: Output,
     problems: tuple[Problem, ...],
     warnings: tuple[Problem, ...],
     project: Project | None,
 ) -> None:
-    _annotate(settings, problems, warnings)
+    _annotate(args, problems, warnings)
     stacks = project.stacks if project and not problems else ()
     lines = list(_lines(problems, warnings, project))
 
     def made(form: Format) -> str:
         return as_text(lines) if form is Format.TEXT else problems_as(form, problems, stacks)
 
-    if settings.format is Format.TEXT:
+    if args.format is Format.TEXT:
         output.lines(lines)
     else:
-        output.text(made(settings.format))
-    write_copies(output, copies(settings), made)
+        output.text(made(args.format))
+    write_copies(output, copies(args), made)
 
 
 def _lines(problems: tuple[Problem, ...], warnings: tuple[Problem, ...], project: Project | None) -> Iterator[Line]:
@@ -100,3 +97,24 @@ def _lines(problems: tuple[Problem, ...], warnings: tuple[Problem, ...], project
     if project and not problems:
         count = number(len(project.stacks), "stack")
         yield line(f"No problems in {count}." if project.stacks else project.nothing())
+
+
+def problems_as(form: Format, problems: Sequence[Problem], stacks: Sequence[Stack]) -> str:
+    """Return what ``check`` found, in a form other than text."""
+    match form:
+        case Format.MARKDOWN:
+            from sluiceway.reports.markdown import check_markdown  # noqa: PLC0415 - only for this form
+
+            return check_markdown(problems, stacks)
+        case Format.HTML:
+            from sluiceway.reports.html import check_html  # noqa: PLC0415 - only for this form
+
+            return check_html(problems, stacks)
+        case Format.JUNIT:
+            from sluiceway.reports.junit import check_junit  # noqa: PLC0415 - only for this form
+
+            return check_junit(problems, stacks)
+        case _:
+            from sluiceway.reports.json import check_document, written  # noqa: PLC0415 - only for this form
+
+            return written(check_document(problems, stacks))

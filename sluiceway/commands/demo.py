@@ -7,10 +7,10 @@ from pathlib import Path
 from typing import Final
 
 from sluiceway.commands import deploy, diff, preview
-from sluiceway.commands.approval import Approval
+from sluiceway.commands.arguments import Act, Arguments, Exit
+from sluiceway.commands.context import open_context
+from sluiceway.commands.deploy import Approval
 from sluiceway.commands.output import Output
-from sluiceway.commands.session import session
-from sluiceway.commands.settings import Act, Exit, Settings
 from sluiceway.model.rows import Row
 from sluiceway.reports.lines import Line, Span, line
 from sluiceway.reports.text import row_lines
@@ -68,14 +68,14 @@ TOUR: Final = (
 )  # fmt: skip
 
 
-def run(settings: Settings, output: Output, act: Act | None, recordings: Path | None = None) -> int:
+def run(args: Arguments, output: Output, act: Act | None, recordings: Path | None = None) -> int:
     """Show the tour, or only the stops of ``act``. Fails where one does not end as it should."""
     codes = []
     stops = [stop for stop in TOUR if act in (None, stop.act)]
     for number, stop in enumerate(stops):
         output.lines(_opening(stop, first=not number))
         place = (recordings or _newest(stop)) / stop.scenario
-        staged = replace(settings, replay=f"{place}:{stop.step}", on_stage=True, quiet=True)
+        staged = replace(args, replay=f"{place}:{stop.step}", on_stage=True, quiet=True)
         codes.append(_shown(staged, output, stop))
     output.lines(_closing())
     return Exit.DONE if codes == [stop.code for stop in stops] else Exit.FAILED
@@ -88,15 +88,15 @@ def _newest(stop: Stop) -> Path:
     return max(versions, key=lambda version: [int(it) for it in re.findall(r"\d+", version.name)], default=tool)
 
 
-def _shown(settings: Settings, output: Output, stop: Stop) -> int:
+def _shown(args: Arguments, output: Output, stop: Stop) -> int:
     if stop.act is Act.DIFF:
-        return diff.run(settings, output, stop.stack)
+        return diff.run(args, output, stop.stack)
     if stop.act is Act.DEPLOY:
-        with session(settings, output, stop.act) as opened:
+        with open_context(args, output, stop.act) as context:
             order = deploy.Order((stop.stack,), repair_drift=stop.repair_drift)
-            return deploy.put_out(opened, order, Curtain(opened, {}))
+            return deploy.put_out(context, order, Curtain(context, {}))
     drift = stop.act is Act.DRIFT
-    return preview.run(settings, output, [stop.stack], drift=drift, exit_code=False)
+    return preview.run(args, output, [stop.stack], drift=drift, exit_code=False)
 
 
 class Curtain(Approval):
@@ -105,7 +105,7 @@ class Curtain(Approval):
     def __call__(self, row: Row) -> Decision:
         """Show ``row`` and the command that deploys it, and approve it."""
         self.seen.add(row.stack)
-        self.session.output.lines([*row_lines(row), line(""), _typed(deploy_command(row)), line("")])
+        self.context.output.lines([*row_lines(row), line(""), _typed(deploy_command(row)), line("")])
         return Approved(row.hash or "")
 
 

@@ -1,15 +1,125 @@
 """``sluiceway deploy``: puts out exactly what was approved."""
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+import os
+import re
+import select
+import sys
+import termios
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
 
-from sluiceway.commands.approval import Approval, hashes
+from sluiceway.commands.arguments import Arguments, Exit, Format, UsageProblem
+from sluiceway.commands.context import CommandContext, open_context
 from sluiceway.commands.output import Output
 from sluiceway.commands.reporting import report
-from sluiceway.commands.session import Session, session
-from sluiceway.commands.settings import Exit, Settings
 from sluiceway.model.rows import Row
-from sluiceway.runs.deploy import Terms, deploy_stacks
+from sluiceway.model.text import visible
+from sluiceway.processes import interrupted_by
+from sluiceway.reports.text import row_lines
+from sluiceway.reports.view import deploy_command
+from sluiceway.runs.deploy import INTERRUPTED, Approved, Decision, Declined, Terms, deploy_stacks
+
+_LOOK = 0.1
+"""Seconds between two looks at whether the person has ended the run instead."""
+
+
+def has_terminal() -> bool:
+    """Tell whether someone can type an answer."""
+    return sys.stdin is not None and sys.stdin.isatty()
+
+
+def agrees(question: str, say: Callable[[str], None], interrupted: Callable[[], bool]) -> bool:
+    """Ask ``question`` by ``say`` and return whether the answer is yes. Anything else, the end of input too, is no.
+
+    What was typed before the question stood there answers nothing. An interrupt is a no at once: a read that waits for
+    a line would not notice a signal that is held back.
+    """
+    descriptor = sys.stdin.fileno()
+    termios.tcflush(descriptor, termios.TCIFLUSH)
+    say(f"{question} [y/N] ")
+    while not interrupted():
+        if select.select([descriptor], [], [], _LOOK)[0]:
+            answer = os.read(descriptor, 1024).decode("utf-8", "replace")
+            return answer.strip().lower() in {"y", "yes"}
+    say("\n")
+    return False
+
+
+DECLINED = "Nothing was deployed: the answer was no."
+_HASH = re.compile(r"[0-9a-f]{16}")
+
+
+def hashes(given: Sequence[str], names: Sequence[str], id_of: Callable[[str], str]) -> dict[str, str]:
+    """Return the approved hash of each stack id: ``HASH`` for the one of ``names``, or ``ID=HASH``.
+
+    Split at the last ``=``: an id may hold one. Raises :class:`UsageProblem` for anything else.
+    """
+    names = [id_of(name) for name in names]
+    found: dict[str, str] = {}
+    for text in given:
+        name, equals, digest = text.rpartition("=")
+        if not _HASH.fullmatch(digest):
+            raise UsageProblem("--hash takes the 16 characters 0-9 and a-f that `preview` or `drift` showed")
+        if not equals and len(set(names)) != 1:
+            raise UsageProblem(f"--hash {digest}: several stacks need --hash ID=HASH for each")
+        name = id_of(name) if equals else names[0]
+        if name not in names:
+            raise UsageProblem(
+                f"--hash {visible(text)}: {visible(name)} is not among the stacks to deploy: name it too"
+            )
+        if found.get(name, digest) != digest:
+            raise UsageProblem(f"--hash: two hashes for {visible(name)}: give the one that was approved")
+        found[name] = digest
+    return found
+
+
+@dataclass
+class Approval:
+    """Decides about each fresh row of a deploy.
+
+    ``seen`` are the ids of the rows that were shown to the person, ``unasked`` of those that nobody could be asked
+    about.
+    """
+
+    context: CommandContext
+    given: dict[str, str]
+    seen: set[str] = field(default_factory=set)
+    unasked: set[str] = field(default_factory=set)
+
+    def __call__(self, row: Row) -> Decision:
+        """Return the hash that was approved for ``row``, or why none was. What is in sync needs no hash."""
+        if row.stack in self.given:
+            return Approved(self.given[row.stack])
+        if row.state == "in-sync":
+            return Approved(row.hash or "")
+        page = self._page()
+        if page is None:
+            self.unasked.add(row.stack)
+            command = deploy_command(row, options=self.context.args.repeated or ())
+            return Declined(f"Nothing was deployed: without a terminal to ask on, a deploy needs the hash: {command}")
+        return self._asked(row, page)
+
+    def _asked(self, row: Row, page: Output) -> Decision:
+        self.seen.add(row.stack)
+        with self.context.progress.aside():
+            page.lines(row_lines(row))
+            yes = page.lost is None and agrees(
+                f"Deploy {visible(row.stack)}?", page.text, lambda: interrupted_by() is not None
+            )
+        if interrupted_by() is not None:
+            return Declined(INTERRUPTED)
+        return Approved(row.hash or "") if yes else Declined(DECLINED)
+
+    def _page(self) -> Output | None:
+        """Return where the row is shown and the question asked: never on a stdout that holds JSON or Markdown."""
+        args = self.context.args
+        if not has_terminal():
+            return None
+        if args.format is Format.TEXT and sys.stdout.isatty():
+            return self.context.output
+        if not sys.stderr.isatty():
+            return None
+        return Output.on(sys.stderr, args)
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,21 +132,21 @@ class Order:
     minutes: float | None = None
 
 
-def run(settings: Settings, output: Output, order: Order) -> int:
+def run(args: Arguments, output: Output, order: Order) -> int:
     """Deploy the stacks of ``order`` in the order of ``dependsOn``, and report how each ended."""
-    with session(settings, output, "deploy") as opened:
-        given = hashes(order.hashes, order.names, opened.project.id_of)
-        return put_out(opened, order, Approval(opened, given))
+    with open_context(args, output, "deploy") as context:
+        given = hashes(order.hashes, order.names, context.project.id_of)
+        return put_out(context, order, Approval(context, given))
 
 
-def put_out(opened: Session, order: Order, approval: Approval) -> int:
+def put_out(context: CommandContext, order: Order, approval: Approval) -> int:
     """Deploy what ``approval`` approves, and return the exit code."""
-    stacks = opened.project.chosen(order.names)
-    opened.progress.expect(len(stacks))
+    stacks = context.project.chosen(order.names)
+    context.progress.expect(len(stacks))
     terms = Terms(approval, repair_drift=order.repair_drift, minutes=order.minutes)
-    with opened.ending.finishing():
-        deployed = deploy_stacks(opened.job(), stacks, terms, progress=opened.progress)
-        rows = report(opened, deployed, "deploy", lambda row: row.stack in approval.seen)
+    with context.ending.finishing():
+        deployed = deploy_stacks(context.job(), stacks, terms, progress=context.progress)
+        rows = report(context, deployed, "deploy", lambda row: row.stack in approval.seen)
     return _code(rows, approval.unasked)
 
 

@@ -1,22 +1,22 @@
 """``sluiceway diff``: the tool's own diff, for a person."""
 
+from sluiceway.commands.arguments import Arguments, Exit
+from sluiceway.commands.context import open_context
 from sluiceway.commands.output import Output
-from sluiceway.commands.session import session
-from sluiceway.commands.settings import Exit, Settings
 from sluiceway.model.results import Failure
-from sluiceway.runs.diff import diff_stack
+from sluiceway.runs.preview import diff_stack
 
 
-def run(settings: Settings, output: Output, name: str) -> int:
+def run(args: Arguments, output: Output, name: str) -> int:
     """Show the tool's diff of stack ``name`` on stdout, live; differences are no failure."""
-    with session(settings, output, "diff") as opened:
-        (stack,) = opened.project.chosen([name])
-        with opened.ending.finishing():
-            shown = diff_stack(opened.job(), stack)
+    with open_context(args, output, "diff") as context:
+        (stack,) = context.project.chosen([name])
+        with context.ending.finishing():
+            shown = diff_stack(context.job(), stack)
             if isinstance(shown, Failure):
                 for line in (shown.reason.text, *shown.notes):
-                    opened.log.say(f"sluiceway: {stack.id}: {line}")
+                    context.log.say(f"sluiceway: {stack.id}: {line}")
                 return Exit.FAILED
-            if not shown.differs and not settings.quiet:
-                opened.log.say(f"{stack.id}: no differences")
+            if not shown.differs and not args.quiet:
+                context.log.say(f"{stack.id}: no differences")
     return Exit.DONE

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from sluiceway.commands.settings import Settings, UsageProblem
+from sluiceway.commands.arguments import Arguments, UsageProblem
 from sluiceway.model.text import visible
 
 PUBLIC = "https://github.com"
@@ -78,7 +78,7 @@ def attempt_of(page: str) -> Attempt | None:
     return Attempt(int(found[1]), int(found[2])) if found else None
 
 
-def facts(settings: Settings) -> Facts:
+def facts(settings: Arguments) -> Facts:
     """Return what the environment says of the run. Raises :class:`UsageProblem` for what can't be read."""
     environ = settings.environ
     run, number = environ.get("GITHUB_RUN_ID", ""), environ.get("GITHUB_RUN_ATTEMPT", "1")

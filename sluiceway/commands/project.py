@@ -1,16 +1,36 @@
 """The repo at hand: its root, its name, its stacks."""
 
-from collections.abc import Sequence
+import os
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path, PurePosixPath
 from typing import TYPE_CHECKING
 
-from sluiceway.commands.settings import Settings, UsageProblem
+from sluiceway.commands.arguments import Arguments, UsageProblem
 from sluiceway.config import Config
 from sluiceway.config.discovery import Discovered, discover
 from sluiceway.config.file import NAMES
+from sluiceway.job_log.log import JobLog, Level
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import number, visible
+
+
+def annotate(log: JobLog, args: Arguments, level: Level, problems: Iterable[Problem]) -> None:
+    """Write an annotation for each of ``problems``."""
+    for problem in problems:
+        key = f"{problem.key}: " if problem.key else ""
+        log.annotate(level, f"{key}{problem.problem}", _place(args, problem.file), problem.line or None)
+
+
+def _place(args: Arguments, file: str) -> str:
+    """Return ``file`` of the root as GitHub knows it: from the top of the checkout. One elsewhere stays as it is."""
+    top = args.environ.get("GITHUB_WORKSPACE")
+    if not args.github or not top:
+        return file
+    place = (args.root or Path()).absolute() / file
+    known = Path(os.path.relpath(os.path.realpath(place), os.path.realpath(top))).as_posix()
+    return file if known.startswith("../") else known
+
 
 if TYPE_CHECKING:
     from sluiceway.recordings import Replay
@@ -98,28 +118,28 @@ def _above(root: Path) -> Path | None:
     return next((place for place in places if any((place / name).is_file() for name in NAMES)), None)
 
 
-def locate(settings: Settings, does: str = "") -> Place:
+def locate(args: Arguments, does: str = "") -> Place:
     """Return where the repo is; ``does`` is the step that is looked for in a recording.
 
-    Raises :class:`UsageProblem` where a recording can't be opened, or is given beside what it brings itself.
+    Raises :class:`UsageProblem` where a recording can't be context, or is given beside what it brings itself.
     """
-    if settings.replay is None:
-        name = settings.environ.get("GITHUB_REPOSITORY", "") if settings.repository is None else settings.repository
-        return Place(settings.root or Path(), name)
-    if settings.root is not None or settings.repository is not None:
+    if args.replay is None:
+        name = args.environ.get("GITHUB_REPOSITORY", "") if args.repository is None else args.repository
+        return Place(args.root or Path(), name)
+    if args.root is not None or args.repository is not None:
         raise UsageProblem("--replay brings its own files and repository: leave out --root and --repository")
     from sluiceway.recordings import RecordingError, Replay  # noqa: PLC0415 - only a replay needs them
 
     try:
-        replay = Replay.open(settings.replay, does=does, timed=settings.on_stage)
+        replay = Replay.open(args.replay, does=does, timed=args.on_stage)
     except RecordingError as error:
         raise UsageProblem(f"--replay: {visible(str(error))}") from None
     return Place(replay.root, replay.repository, replay)
 
 
-def open_project(settings: Settings, does: str = "") -> Project:
+def open_project(args: Arguments, does: str = "") -> Project:
     """Return the repo's project. Raises :class:`Problems` with all that is wrong, else as :func:`locate` does."""
-    place = locate(settings, does)
+    place = locate(args, does)
     found = discover(place.root)
     if not isinstance(found, Discovered):
         raise Problems(found)

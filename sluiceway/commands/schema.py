@@ -2,8 +2,8 @@
 
 import json
 
+from sluiceway.commands.arguments import Exit, Which
 from sluiceway.commands.output import Output
-from sluiceway.commands.settings import Exit, Which
 
 
 def run(output: Output, which: Which) -> int:

@@ -4,8 +4,8 @@ from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.registry import find_adapter
+from sluiceway.config.model import Config, Dashboard, Entry, Ignored, Scan
 from sluiceway.config.reading import Find, read
-from sluiceway.config.settings import Config, Dashboard, Entry, Ignored, Scan
 from sluiceway.model.stacks import Problem
 
 __all__ = ["Config", "Dashboard", "Entry", "Ignored", "Scan", "json_schema", "load_config"]

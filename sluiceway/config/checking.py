@@ -10,13 +10,12 @@ from typing import Any, TypeVar
 from pydantic import BaseModel, ValidationError
 
 from sluiceway.adapters.registry import known_tools
-from sluiceway.config.complaints import findings_of, keys_of
-from sluiceway.config.document import Node
+from sluiceway.config.document import Node, nearest, printable
 from sluiceway.config.entries import Draft, check_dependencies, check_unique, drafts_of
-from sluiceway.config.findings import nearest, printable
 from sluiceway.config.keys import FileKeys, StackKeys
+from sluiceway.config.model import config_from, entry_from
 from sluiceway.config.reading import Find, Part, Reading
-from sluiceway.config.settings import config_from, entry_from
+from sluiceway.config.validation_errors import findings_of, keys_of
 from sluiceway.model.paths import Path
 from sluiceway.model.stacks import Stack
 

@@ -6,9 +6,9 @@ from pathlib import Path
 
 from sluiceway.adapters.base import Adapter, ChecksPath, FileProblem
 from sluiceway.adapters.registry import find_adapter
-from sluiceway.config.findings import Finding, problems_of
+from sluiceway.config.document import Finding, problems_of
+from sluiceway.config.model import Config, Entry
 from sluiceway.config.reading import Find, Part, Reading, read
-from sluiceway.config.settings import Config, Entry
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.paths import Path as KeyPath
 from sluiceway.model.stacks import Problem, Stack

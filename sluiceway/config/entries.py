@@ -10,8 +10,8 @@ from types import NoneType
 from typing import Any
 
 from sluiceway.config import rules
-from sluiceway.config.findings import nearest, printable
-from sluiceway.config.settings import stack_id
+from sluiceway.config.document import nearest, printable
+from sluiceway.config.model import stack_id
 from sluiceway.model.paths import Path
 
 Told = tuple[Path, str]

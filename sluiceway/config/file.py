@@ -6,7 +6,7 @@ import stat
 from pathlib import Path
 from typing import NamedTuple
 
-from sluiceway.config.findings import WHOLE_FILE, Finding, Position
+from sluiceway.config.document import WHOLE_FILE, Finding, Position
 
 NAMES = ("sluiceway.yaml", "sluiceway.yml")
 LARGEST = 4 * 1024 * 1024

@@ -11,11 +11,10 @@ from typing import Any
 
 from sluiceway.adapters.base import Adapter
 from sluiceway.adapters.registry import find_adapter
-from sluiceway.config.document import Node, parse, position_of
+from sluiceway.config.document import WHOLE_FILE, Finding, Node, Position, parse, position_of, problems_of
 from sluiceway.config.entries import check_dependencies, check_unique, drafts_of
 from sluiceway.config.file import NAMES, Refused, read_source
-from sluiceway.config.findings import WHOLE_FILE, Finding, Position, problems_of
-from sluiceway.config.settings import Config, config_from, entry_from
+from sluiceway.config.model import Config, config_from, entry_from
 from sluiceway.config.shapes import taken_file, taken_options
 from sluiceway.model.paths import Path
 from sluiceway.model.stacks import Problem, Stack

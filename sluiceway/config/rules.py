@@ -2,7 +2,7 @@
 
 import re
 
-from sluiceway.config.findings import printable
+from sluiceway.config.document import printable
 
 REPOSITORY = r"[A-Za-z0-9._-]+(?:/[A-Za-z0-9._-]+)+"
 """``OWNER/NAME``; some hosts have groups between the two."""

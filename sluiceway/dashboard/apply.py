@@ -4,8 +4,8 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from secrets import token_hex
 
+from sluiceway.commands.arguments import Exit
 from sluiceway.commands.reporting import report
-from sluiceway.commands.settings import Exit
 from sluiceway.dashboard.age import age, passed
 from sluiceway.dashboard.behind import look_again
 from sluiceway.dashboard.body import (

@@ -1,6 +1,6 @@
 """``sluiceway auto``: what the event asks for, in one job."""
 
-from sluiceway.commands.settings import Exit
+from sluiceway.commands.arguments import Exit
 from sluiceway.dashboard.apply import apply
 from sluiceway.dashboard.errors import Halt
 from sluiceway.dashboard.events import Work

@@ -8,12 +8,11 @@ from datetime import datetime
 from pathlib import Path
 
 from sluiceway.commands import check
+from sluiceway.commands.arguments import Arguments, Exit, UsageProblem
+from sluiceway.commands.context import open_context
 from sluiceway.commands.github_run import facts
-from sluiceway.commands.output import Output
+from sluiceway.commands.output import Output, write_whole
 from sluiceway.commands.project import Problems, open_project
-from sluiceway.commands.report_files import write_whole
-from sluiceway.commands.session import session
-from sluiceway.commands.settings import Exit, Settings, UsageProblem
 from sluiceway.dashboard import auto as doing
 from sluiceway.dashboard import scan as scanning
 from sluiceway.dashboard.apply import apply
@@ -47,7 +46,7 @@ Work = Callable[[Result, JobLog], int]
 """What a command does: it adds to the result, and returns the exit code."""
 
 
-def run_scan(settings: Settings, output: Output, given: Asked, place: Place | None = None) -> int:
+def run_scan(settings: Arguments, output: Output, given: Asked, place: Place | None = None) -> int:
     """Scan, scan one shard without GitHub, or put shards together."""
     if given.shard is not None:
         clock = place.now if place else now
@@ -59,7 +58,7 @@ def run_scan(settings: Settings, output: Output, given: Asked, place: Place | No
     return _at_desk(settings, output, "scan", given, lambda desk: scanning.scan(desk, given.drift).code, place)
 
 
-def _shard(settings: Settings, output: Output, given: Asked, clock: Callable[[], datetime]) -> int:
+def _shard(settings: Arguments, output: Output, given: Asked, clock: Callable[[], datetime]) -> int:
     """Preview one shard and write its rows down: no token, no issue. A failed preview is for ``--merge`` to show."""
     if given.rows is None or given.merge or given.shard is None:
         raise UsageProblem("--shard goes with --rows FILE, and not with --merge")
@@ -67,7 +66,7 @@ def _shard(settings: Settings, output: Output, given: Asked, clock: Callable[[],
     here = facts(settings)
     if why := refused_event(here):
         raise UsageProblem(why.why)
-    with session(replace(settings, by_tick=True), output, "scan") as opened:
+    with open_context(replace(settings, by_tick=True), output, "scan") as opened:
         stacks, began = shard.of_all(opened.project.stacks), clock()
         rows = scanning.looked_at(opened, opened.job(), stacks, given.drift)
     try:
@@ -77,7 +76,7 @@ def _shard(settings: Settings, output: Output, given: Asked, clock: Callable[[],
     return Exit.DONE
 
 
-def run_resolve(settings: Settings, output: Output, given: Asked, place: Place | None = None) -> int:
+def run_resolve(settings: Arguments, output: Output, given: Asked, place: Place | None = None) -> int:
     """Open records for ticks; the outputs hold the matrix of the apply jobs."""
 
     def work(desk: Desk) -> int:
@@ -89,12 +88,12 @@ def run_resolve(settings: Settings, output: Output, given: Asked, place: Place |
     return _at_desk(settings, output, "resolve", given, work, place)
 
 
-def run_apply(settings: Settings, output: Output, number: int, given: Asked, place: Place | None = None) -> int:
+def run_apply(settings: Arguments, output: Output, number: int, given: Asked, place: Place | None = None) -> int:
     """Deploy one record."""
     return _at_desk(settings, output, "apply", given, lambda desk: apply(desk, number), place)
 
 
-def run_settle(settings: Settings, output: Output, given: Asked, place: Place | None = None) -> int:
+def run_settle(settings: Arguments, output: Output, given: Asked, place: Place | None = None) -> int:
     """Give records their results, and start what waited; the outputs hold the matrix of the apply jobs."""
 
     def work(desk: Desk) -> int:
@@ -104,7 +103,7 @@ def run_settle(settings: Settings, output: Output, given: Asked, place: Place | 
     return _at_desk(settings, output, "settle", given, work, place)
 
 
-def run_auto(settings: Settings, output: Output, given: Asked, place: Place | None = None) -> int:
+def run_auto(settings: Arguments, output: Output, given: Asked, place: Place | None = None) -> int:
     """Do what the event asks for."""
 
     def work(result: Result, log: JobLog) -> int:
@@ -122,7 +121,7 @@ def run_auto(settings: Settings, output: Output, given: Asked, place: Place | No
     return _ended(settings, "auto", given, work)
 
 
-def _checked(settings: Settings, output: Output, result: Result) -> int:
+def _checked(settings: Arguments, output: Output, result: Result) -> int:
     code = check.run(settings, output)
     if code:
         result.problems.append("`check` found problems: they are annotations of this run.")
@@ -132,7 +131,12 @@ def _checked(settings: Settings, output: Output, result: Result) -> int:
 
 
 def _at_desk(  # noqa: PLR0913, PLR0917 - a command: its options, its work, its world
-    settings: Settings, output: Output, command: Command, given: Asked, work: Callable[[Desk], int], place: Place | None
+    settings: Arguments,
+    output: Output,
+    command: Command,
+    given: Asked,
+    work: Callable[[Desk], int],
+    place: Place | None,
 ) -> int:
     def opened(result: Result, _log: JobLog) -> int:
         with _desk(settings, output, command, place, result) as desk:
@@ -142,7 +146,7 @@ def _at_desk(  # noqa: PLR0913, PLR0917 - a command: its options, its work, its 
 
 
 @contextmanager
-def _desk(settings: Settings, output: Output, command: Command, place: Place | None, result: Result) -> Iterator[Desk]:
+def _desk(settings: Arguments, output: Output, command: Command, place: Place | None, result: Result) -> Iterator[Desk]:
     """Open a desk, in a repository and on a branch that have a dashboard."""
     with open_desk(settings, output, command, place, result) as desk:
         if why := refused_here(desk.facts, desk.home):
@@ -150,7 +154,7 @@ def _desk(settings: Settings, output: Output, command: Command, place: Place | N
         yield desk
 
 
-def _ended(settings: Settings, command: Command, given: Asked, work: Work) -> int:
+def _ended(settings: Arguments, command: Command, given: Asked, work: Work) -> int:
     """Do ``work``; whatever came of it, write the outputs and the result file."""
     result, code = Result(), int(Exit.FAILED)
     with JobLog(sys.stderr, github=settings.github) as log:

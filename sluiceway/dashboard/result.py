@@ -7,8 +7,8 @@ from typing import Annotated, Any, Literal, NotRequired
 
 from typing_extensions import TypedDict
 
-from sluiceway.commands.report_files import write_whole
-from sluiceway.commands.settings import Exit, Settings
+from sluiceway.commands.arguments import Arguments, Exit
+from sluiceway.commands.output import write_whole
 from sluiceway.reports.json import Says
 
 Command = Literal["scan", "resolve", "apply", "settle", "auto"]
@@ -115,7 +115,7 @@ class Result:
         return document
 
 
-def write_result(settings: Settings, document: ResultDocument, file: Path | None) -> list[str]:
+def write_result(settings: Arguments, document: ResultDocument, file: Path | None) -> list[str]:
     """Write the outputs of the step (``GITHUB_OUTPUT``) and the JSON file; return what could not be written."""
     problems = []
     try:

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from itertools import chain
 from pathlib import Path
 
+from sluiceway.commands.arguments import Exit, UsageProblem
+from sluiceway.commands.context import CommandContext
 from sluiceway.commands.reporting import report
-from sluiceway.commands.session import Session
-from sluiceway.commands.settings import Exit, UsageProblem
 from sluiceway.dashboard import issues
 from sluiceway.dashboard.body import WORKING, Board, OpenReason, Part, Repeated, load, merged, parse
 from sluiceway.dashboard.errors import Halt
@@ -24,9 +24,8 @@ from sluiceway.model.results import Failure
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import number, visible
-from sluiceway.runs.diff import diff_stack
 from sluiceway.runs.job import Job
-from sluiceway.runs.preview import preview_stack, preview_stacks
+from sluiceway.runs.preview import diff_stack, preview_stack, preview_stacks
 
 LARGEST_MIB = 256
 TRIES = 3
@@ -110,7 +109,7 @@ def _over(board: Board, records: Mapping[int, Standing]) -> set[str]:
 
 
 def looked_at(
-    session: Session, job: Job, stacks: Sequence[Stack], drift: bool | None, before: Sequence[Row] = ()
+    session: CommandContext, job: Job, stacks: Sequence[Stack], drift: bool | None, before: Sequence[Row] = ()
 ) -> list[Row]:
     """Preview ``stacks`` and report their rows.
 
@@ -124,7 +123,7 @@ def looked_at(
     return rows
 
 
-def previews(session: Session, job: Job, stacks: Sequence[Stack], drift: bool | None = None) -> Iterator[Row]:
+def previews(session: CommandContext, job: Job, stacks: Sequence[Stack], drift: bool | None = None) -> Iterator[Row]:
     """Return the fresh rows of ``stacks``; those that check for drift come behind the others."""
     checked = {stack.id for stack in stacks if (stack.drift_enabled if drift is None else drift)}
     session.progress.expect(len(stacks))
@@ -145,7 +144,7 @@ def previews(session: Session, job: Job, stacks: Sequence[Stack], drift: bool | 
     )
 
 
-def _log_diffs(session: Session, job: Job, rows: Sequence[Row]) -> None:
+def _log_diffs(session: CommandContext, job: Job, rows: Sequence[Row]) -> None:
     if not session.project.config.scan.log_diff:
         return
     by_id = {stack.id: stack for stack in job.stacks}

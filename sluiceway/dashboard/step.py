@@ -9,11 +9,11 @@ from functools import cached_property
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
+from sluiceway.commands.arguments import Arguments
+from sluiceway.commands.context import CommandContext, open_context
 from sluiceway.commands.github_run import Facts, Home, facts, home
 from sluiceway.commands.output import Output
 from sluiceway.commands.project import Project
-from sluiceway.commands.session import Session, session
-from sluiceway.commands.settings import Settings
 from sluiceway.config import Config
 from sluiceway.dashboard import body
 from sluiceway.dashboard.errors import Halt, sure
@@ -44,7 +44,7 @@ class Place:
 class Desk:
     """A session, GitHub, and the workflow run. ``result`` collects what the run's end says."""
 
-    session: Session
+    session: CommandContext
     github: GitHub
     facts: Facts
     now: Callable[[], datetime]
@@ -78,7 +78,7 @@ class Desk:
     @cached_property
     def project(self) -> str:
         """The directory of ``sluiceway.yaml``, from the top of the repo; empty where it is there."""
-        top = self.session.settings.environ.get("GITHUB_WORKSPACE")
+        top = self.session.args.environ.get("GITHUB_WORKSPACE")
         own = os.path.realpath(self.session.project.place.root)
         place = os.path.relpath(own, os.path.realpath(top)) if top else "."
         return "" if place == "." else place
@@ -145,11 +145,11 @@ def need_file(project: Project) -> None:
 
 
 @contextmanager
-def open_desk(settings: Settings, output: Output, act: str, place: Place | None, result: Result) -> Iterator[Desk]:
+def open_desk(settings: Arguments, output: Output, act: str, place: Place | None, result: Result) -> Iterator[Desk]:
     """Open a session and GitHub for the command ``act``. Raises as :func:`session` does, and ``Halt``."""
     found = facts(settings)
     here = place or Place(sure(connect({**settings.environ, "GITHUB_REPOSITORY": found.repository})))
-    with session(replace(settings, by_tick=True), output, act) as opened:
+    with open_context(replace(settings, by_tick=True), output, act) as opened:
         need_file(opened.project)
         # No tool gets it; should one learn it some other way, it must not print it.
         opened.concealed.add(token for name in _TOKENS if (token := settings.environ.get(name)))

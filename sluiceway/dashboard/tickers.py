@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from sluiceway.config.settings import Tickers
+from sluiceway.config.model import Tickers
 from sluiceway.dashboard.body import Edit
 from sluiceway.dashboard.errors import sure
 from sluiceway.dashboard.github import Kind, NotFound, Permission, Role

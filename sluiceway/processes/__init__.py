@@ -8,8 +8,8 @@ pay for the means to.
 
 from typing import TYPE_CHECKING, Any
 
-from sluiceway.processes.commands import STDOUT_LIMIT_MIB, Command, End, Outcome, Runner, Running
-from sluiceway.processes.interrupts import interrupt_all, interrupted_by
+from sluiceway.processes.protocol import STDOUT_LIMIT_MIB, Command, End, Outcome, Runner, Running
+from sluiceway.processes.signals import interrupt_all, interrupted_by
 
 if TYPE_CHECKING:
     from sluiceway.processes.runner import ProcessRunner, tool_environment

@@ -9,8 +9,8 @@ from pathlib import Path
 from types import MappingProxyType, TracebackType
 from typing import Self
 
-from sluiceway.processes.commands import Command, Outcome
-from sluiceway.processes.places import placed
+from sluiceway.processes.environment import placed
+from sluiceway.processes.protocol import Command, Outcome
 from sluiceway.processes.supervision import Supervised, Terms
 
 _HERE = Path()
@@ -99,7 +99,7 @@ def tool_environment(
     """Return the environment of a stack's tools: ``environ`` without what is for us alone, and ``extra`` on top.
 
     Relative paths of ``environ`` count from the working directory, and those of ``extra`` from ``root``; what is found
-    only in the stack's ``directory`` stays as it is (:func:`~sluiceway.processes.places.placed`).
+    only in the stack's ``directory`` stays as it is (:func:`~sluiceway.processes.environment.placed`).
     """
     passed = {name: value for name, value in environ.items() if not _is_any(name, ("INPUT_*", SEAL_KEY))}
     return placed(passed, _HERE, directory) | placed(extra, root, directory)

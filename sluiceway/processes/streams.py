@@ -6,9 +6,9 @@ import threading
 from collections.abc import Callable
 
 from sluiceway.job_log.escapes import without_escapes
-from sluiceway.job_log.omissions import ALL, REST, Gap, Gapped
-from sluiceway.processes import commands
-from sluiceway.processes.commands import Command, with_originals
+from sluiceway.job_log.masking import ALL, REST, Gap, Gapped
+from sluiceway.processes import protocol
+from sluiceway.processes.protocol import Command, with_originals
 
 MIB = 1 << 20
 _LINE_ENDS = re.compile(rb"\r\n|\n|\r")
@@ -19,7 +19,7 @@ class Kept:
 
     def __init__(self) -> None:
         self._buffer = io.BytesIO()
-        self._limit = commands.STDOUT_LIMIT_MIB * MIB
+        self._limit = protocol.STDOUT_LIMIT_MIB * MIB
         self.too_large = False
 
     def feed(self, chunk: bytes) -> None:

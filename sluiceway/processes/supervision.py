@@ -15,8 +15,8 @@ from contextlib import ExitStack, suppress
 from dataclasses import dataclass, field
 from functools import partial
 
-from sluiceway.processes import interrupts
-from sluiceway.processes.commands import STDOUT_LIMIT_MIB, Command, End, Outcome
+from sluiceway.processes import signals
+from sluiceway.processes.protocol import STDOUT_LIMIT_MIB, Command, End, Outcome
 from sluiceway.processes.streams import MIB, Ends, Held, Kept, Lines
 
 POLL = 0.05
@@ -44,7 +44,7 @@ class Terms:
 
     def cause_to_end(self) -> End | None:
         """Return why no command of this runner may run now, or None."""
-        if interrupts.interrupted_by() or self.closing.is_set():
+        if signals.interrupted_by() or self.closing.is_set():
             return "interrupted"
         if self.deadline is not None and time.monotonic() >= self.deadline:
             return "timed-out"
@@ -210,7 +210,7 @@ class Watch:
             self._cause = cause
             self._kill_at = now + (self._terms.write_grace if self._command.writes else self._terms.grace)
             self._signal(signal.SIGINT)
-        if self._cause is not None and self._killed is None and (now >= self._kill_at or interrupts.at_once()):
+        if self._cause is not None and self._killed is None and (now >= self._kill_at or signals.at_once()):
             self._killed = now
             self._signal(signal.SIGKILL)
 

@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
-from sluiceway.processes.commands import with_originals
+from sluiceway.processes.protocol import with_originals
 
 ROOT = "<root>"
 TMP = "<tmp>"

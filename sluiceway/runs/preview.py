@@ -11,11 +11,28 @@ from sluiceway.model.changes import Change, Diff, repeated_address, sort_changes
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.reasons import Reason, unreadable
-from sluiceway.model.results import CannotCheck, DriftFound, Failure
+from sluiceway.model.results import CannotCheck, DriftFound, Failure, ToolDiff
 from sluiceway.model.rows import Row, State, without_secrets
 from sluiceway.model.sealing import NOT_COVERED
 from sluiceway.model.stacks import Stack
 from sluiceway.runs.job import Job
+
+
+def diff_stack(job: Job, stack: Stack) -> ToolDiff | Failure:
+    """Let the adapter of ``stack`` show its tool's diff, within ``previewTimeout``; the runner passes it on, live.
+
+    Never raises for what an adapter does: an exception becomes a failure.
+    """
+    failure = job.readiness.failure(job, stack)
+    if job.interrupted():
+        return Failure(interrupted())
+    if failure is not None:
+        return failure
+    try:
+        with job.open_private() as private, job.open_runner(stack, stack.preview_timeout, private) as runner:
+            return job.adapter(stack).tool_diff(job.place(stack, runner, private))
+    except Exception as error:  # noqa: BLE001 - a bug in an adapter is this stack's failure
+        return job.broken(stack, error)
 
 
 class Progress(Protocol):

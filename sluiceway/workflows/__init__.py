@@ -8,9 +8,8 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import NamedTuple
 
-from sluiceway.config.document import parse
+from sluiceway.config.document import Finding, parse, problems_of
 from sluiceway.config.file import decode
-from sluiceway.config.findings import Finding, problems_of
 from sluiceway.model.stacks import Problem
 from sluiceway.workflows.files import Candidate, candidates, is_ours
 

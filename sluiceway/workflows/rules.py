@@ -4,8 +4,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 
-from sluiceway.config.document import position_of
-from sluiceway.config.findings import Finding, printable
+from sluiceway.config.document import Finding, position_of, printable
 from sluiceway.model.paths import Path
 from sluiceway.workflows.steps import STARTS, Step, Workflow, mapping
 

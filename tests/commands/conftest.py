@@ -15,7 +15,7 @@ from jsonschema import Draft202012Validator
 
 from sluiceway.adapters import registry
 from sluiceway.cli import run
-from sluiceway.commands import asking
+from sluiceway.commands import deploy
 from sluiceway.reports.schema import output_schema
 from tests import fakes
 from tests.fakes import FakeAdapter
@@ -105,7 +105,7 @@ class Terminal:
                 os.write(self.master, left.pop())
             return select.select(*arguments)
 
-        self.patch.setattr(asking, "select", SimpleNamespace(select=waits))
+        self.patch.setattr(deploy, "select", SimpleNamespace(select=waits))
 
 
 @pytest.fixture

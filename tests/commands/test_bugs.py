@@ -1,6 +1,6 @@
 import errno
 
-from sluiceway.commands.bugs import explained, frames, told
+from sluiceway.commands.errors import explained, frames, told
 from sluiceway.commands.output import Output
 from tests.fakes import CANARY
 

@@ -4,9 +4,9 @@ from pathlib import Path
 import pytest
 
 from sluiceway.commands import demo
-from sluiceway.commands.conclusion import concluded
+from sluiceway.commands.arguments import Act, Arguments, Exit
 from sluiceway.commands.demo import Stop
-from sluiceway.commands.settings import Act, Exit, Settings
+from sluiceway.commands.errors import exit_code_of
 from sluiceway.model.changes import Diff
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.results import Deployed, DriftFound, ToolDiff
@@ -29,14 +29,14 @@ def tour(program: Program, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> T
     record(tmp_path / "recordings" / "one")
     program.adapter.previews = {"web": (UPDATE,)}
     program.adapter.drifts = {"web": DriftFound((DRIFT,))}
-    program.adapter.deploys = {"web": Deployed(("applied ConfigMap/shop/settings",))}
+    program.adapter.deploys = {"web": Deployed(("applied ConfigMap/shop/args",))}
     program.adapter.diffs = {"web": ToolDiff(differs=True)}
     monkeypatch.setattr(demo, "TOUR", STOPS)
-    settings = Settings(quiet=True)
+    args = Arguments(quiet=True)
 
     def shown(act: Act | None = None, recordings: Path = tmp_path / "recordings") -> Ended:
         program.capsys.readouterr()
-        code = concluded(settings, lambda output: demo.run(settings, output, act, recordings))
+        code = exit_code_of(args, lambda output: demo.run(args, output, act, recordings))
         captured = program.capsys.readouterr()
         return Ended(code, captured.out, captured.err)
 
@@ -73,16 +73,16 @@ def test_one_command_of_it(tour: Tour, act: Act) -> None:
 
 
 def test_it_shows_times_where_a_recording_holds_stand_ins(capsys: pytest.CaptureFixture[str]) -> None:
-    settings = Settings(quiet=True)
-    assert concluded(settings, lambda output: demo.run(settings, output, Act.DRIFT)) == 0
+    args = Arguments(quiet=True)
+    assert exit_code_of(args, lambda output: demo.run(args, output, Act.DRIFT)) == 0
     shown = capsys.readouterr().out
     assert "by kubectl-patch (Update, 2026-11-30T12:30:04Z)" in shown
     assert "<time-step" not in shown
 
 
 def test_it_shows_a_new_image_and_the_name_of_a_variable(capsys: pytest.CaptureFixture[str]) -> None:
-    settings = Settings(quiet=True)
-    assert concluded(settings, lambda output: demo.run(settings, output, Act.PREVIEW)) == 0
+    args = Arguments(quiet=True)
+    assert exit_code_of(args, lambda output: demo.run(args, output, Act.PREVIEW)) == 0
     shown = capsys.readouterr().out
     assert "~ containers[web].image: nginx:1.29 → 1.30\n" in shown
     assert "+ containers[web].env[LOG_LEVEL]\n" in shown

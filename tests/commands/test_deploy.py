@@ -15,7 +15,7 @@ OTHER = "0123456789abcdef"
 @pytest.fixture(autouse=True)
 def pending(program: Program) -> None:
     program.adapter.previews = {"web": (UPDATE,)}
-    program.adapter.deploys = {"web": Deployed(("applied ConfigMap/shop/settings",))}
+    program.adapter.deploys = {"web": Deployed(("applied ConfigMap/shop/args",))}
 
 
 def test_what_was_approved_is_deployed(program: Program) -> None:
@@ -23,7 +23,7 @@ def test_what_was_approved_is_deployed(program: Program) -> None:
     assert ended.code == 0
     lines = ended.out.splitlines()
     assert lines[0].startswith("DEPLOYED  web  1 update  (")
-    assert lines[1:] == ["  applied ConfigMap/shop/settings"]
+    assert lines[1:] == ["  applied ConfigMap/shop/args"]
 
 
 @pytest.mark.parametrize("typed", ["web/", "./web", "./web/"])
@@ -41,7 +41,7 @@ def test_another_path_is_no_stack(program: Program, typed: str) -> None:
 def test_json(program: Program) -> None:
     (row,) = program("deploy", "web", "--hash", HASH, "--format", "json").json["stacks"]
     assert (row["outcome"], row["state"], row["hash"]) == ("deployed", "pending", HASH)
-    assert row["done"] == {"applied": ["ConfigMap/shop/settings"], "deleted": []}
+    assert row["done"] == {"applied": ["ConfigMap/shop/args"], "deleted": []}
 
 
 def test_another_hash_ends_as_moved_and_shows_the_new_one(program: Program) -> None:

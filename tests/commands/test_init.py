@@ -7,11 +7,11 @@ from pathlib import Path
 import pytest
 import yaml
 
+from sluiceway.commands.arguments import Arguments, UsageProblem
 from sluiceway.commands.init import command
 from sluiceway.commands.init.command import ACTION, WORKFLOW, run, workflow_text
 from sluiceway.commands.output import Output
 from sluiceway.commands.project import open_project
-from sluiceway.commands.settings import Settings, UsageProblem
 from sluiceway.config.discovery import Discovered, discover
 from sluiceway.config.file import NAMES
 from sluiceway.model.show_values import USUAL
@@ -27,7 +27,7 @@ ROOT = Path(__file__).parents[2]
 
 def begun(root: Path, *, force: bool = False, action: str | None = None) -> dict[str, str]:
     """Write both files and return the tool of each stack of the new ``sluiceway.yaml``, which has no problem."""
-    assert run(Settings(root=root), Output(io.StringIO()), force=force, action=action) == 0
+    assert run(Arguments(root=root), Output(io.StringIO()), force=force, action=action) == 0
     found = discover(root)
     assert isinstance(found, Discovered), found
     assert not found.warnings
@@ -117,7 +117,7 @@ def test_nothing_is_written_over_without_force(tmp_path: Path, name: str) -> Non
     (tmp_path / name).write_text("mine: 1\n")
     before = sorted(tmp_path.rglob("*"))
     with pytest.raises(UsageProblem, match="is there already"):
-        run(Settings(root=tmp_path), Output(io.StringIO()), force=False, action=None)
+        run(Arguments(root=tmp_path), Output(io.StringIO()), force=False, action=None)
     assert sorted(tmp_path.rglob("*")) == before
     begun(tmp_path, force=True)
     assert "mine" not in (tmp_path / name).read_text()
@@ -131,7 +131,7 @@ def refused(root: Path, *, force: bool) -> str:
 
     before = held()
     with pytest.raises(UsageProblem) as why:
-        run(Settings(root=root), Output(io.StringIO()), force=force, action=None)
+        run(Arguments(root=root), Output(io.StringIO()), force=force, action=None)
     assert held() == before
     return str(why.value)
 
@@ -196,7 +196,7 @@ def test_of_two_config_files_one_has_to_go_first(tmp_path: Path) -> None:
 def branches(root: Path) -> tuple[list[str], bool]:
     """Return the branches whose pushes the workflow scans, and whether it is said that this is a guess."""
     said = io.StringIO()
-    assert run(Settings(root=root), Output(said), force=True, action=None) == 0
+    assert run(Arguments(root=root), Output(said), force=True, action=None) == 0
     workflow = read_workflow(root / WORKFLOW)
     return workflow["on"]["push"]["branches"], "can't be told" in said.getvalue()
 
@@ -235,7 +235,7 @@ def test_a_project_below_the_top_of_the_repo_has_its_workflow_where_github_reads
 
 def test_what_check_would_refuse_is_to_be_mended_before_it_is_run(tmp_path: Path) -> None:
     said = io.StringIO()
-    run(Settings(root=tmp_path), Output(said), force=False, action=None)
+    run(Arguments(root=tmp_path), Output(said), force=False, action=None)
     assert said.getvalue().index(f"in place of {ACTION}") < said.getvalue().index("`sluiceway check")
 
 
@@ -244,14 +244,14 @@ def test_a_workflow_above_is_named_as_it_is_seen_from_here(tmp_path: Path, monke
     (tmp_path / "deploy").mkdir()
     monkeypatch.chdir(tmp_path / "deploy")
     said = io.StringIO()
-    run(Settings(), Output(said), force=False, action=None)
+    run(Arguments(), Output(said), force=False, action=None)
     assert said.getvalue().count(f"../{WORKFLOW}") == said.getvalue().count(WORKFLOW) > 1
     assert refused(Path(), force=False).startswith(f"../{WORKFLOW} and sluiceway.yaml are there already: move them")
 
 
 def test_a_root_that_is_not_there_is_not_made(tmp_path: Path) -> None:
     with pytest.raises(UsageProblem, match="there is no such directory"):
-        run(Settings(root=tmp_path / "nowhere"), Output(io.StringIO()), force=False, action=None)
+        run(Arguments(root=tmp_path / "nowhere"), Output(io.StringIO()), force=False, action=None)
     assert not (tmp_path / "nowhere").exists()
 
 
@@ -266,7 +266,7 @@ def test_the_action_is_named_where_it_was_given(tmp_path: Path) -> None:
     text = (tmp_path / WORKFLOW).read_text()
     assert (text.count("acme/sluiceway@v1"), ACTION in text) == (2, False)
     with pytest.raises(UsageProblem, match="OWNER/NAME@REF"):
-        run(Settings(root=tmp_path), Output(io.StringIO()), force=True, action="a b")
+        run(Arguments(root=tmp_path), Output(io.StringIO()), force=True, action="a b")
 
 
 def test_the_example_is_what_init_writes() -> None:
@@ -315,8 +315,8 @@ def test_the_repo_is_named_after_its_origin(tmp_path: Path, url: str, name: str)
     write(tmp_path, ".git/config", f'[remote "fork"]\n\turl = host:a/b\n[remote "origin"]\n\turl = {url}\n')
     write(tmp_path, "k8s/all.yaml")
     said = io.StringIO()
-    run(Settings(root=tmp_path), Output(said), force=False, action=None)
-    assert open_project(Settings(root=tmp_path, environ={})).place.repository == name
+    run(Arguments(root=tmp_path), Output(said), force=False, action=None)
+    assert open_project(Arguments(root=tmp_path, environ={})).place.repository == name
     assert ("`repository: OWNER/NAME`" in said.getvalue()) == (not name)
     assert "CANARY" not in said.getvalue() + (tmp_path / "sluiceway.yaml").read_text("utf-8")
 
@@ -324,5 +324,5 @@ def test_the_repo_is_named_after_its_origin(tmp_path: Path, url: str, name: str)
 @pytest.mark.parametrize(("flag", "variable", "name"), [("a/b", "c/d", "a/b"), (None, "c/d", "c/d"), (None, "", "e/f")])
 def test_the_name_in_the_file_counts_last(tmp_path: Path, flag: str | None, variable: str, name: str) -> None:
     write(tmp_path, "sluiceway.yaml", "repository: e/f\n")
-    settings = Settings(root=tmp_path, repository=flag, environ={"GITHUB_REPOSITORY": variable})
+    settings = Arguments(root=tmp_path, repository=flag, environ={"GITHUB_REPOSITORY": variable})
     assert open_project(settings).place.repository == name

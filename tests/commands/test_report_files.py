@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from junitparser import JUnitXml
 
-from sluiceway.commands import report_files as module
+from sluiceway.commands import output as module
 from tests.commands.conftest import Program
 from tests.fakes import CONFLICT, DELETE, UPDATE
 

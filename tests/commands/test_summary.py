@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.commands import summary as module
+from sluiceway.commands import reporting as module
 from sluiceway.model.changes import Diff
 from sluiceway.model.hashing import diff_hash
 from tests.commands.conftest import Program

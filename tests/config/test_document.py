@@ -7,8 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sluiceway.config.document import DEEPEST, node_at, parse, position_of, scalar
-from sluiceway.config.findings import Position
+from sluiceway.config.document import DEEPEST, Position, node_at, parse, position_of, scalar
 
 
 def data(text: str) -> Any:

@@ -3,8 +3,8 @@ from pathlib import Path
 
 import pytest
 
+from sluiceway.config.document import Finding
 from sluiceway.config.file import LARGEST, Refused, Source, decode, read_source
-from sluiceway.config.findings import Finding
 
 
 def refusal(root: Path) -> str:

@@ -1,4 +1,4 @@
-from sluiceway.config.findings import LONGEST, Finding, Position, printable, problems_of
+from sluiceway.config.document import LONGEST, Finding, Position, printable, problems_of
 from sluiceway.model.stacks import Problem
 
 

@@ -16,8 +16,7 @@ from sluiceway.adapters.options import Line, Maybe, Misfits, Options, Text, Whol
 from sluiceway.adapters.registry import BUILT_IN, find_adapter
 from sluiceway.config import Config, load_config, rules, shapes
 from sluiceway.config.checking import check
-from sluiceway.config.document import Node
-from sluiceway.config.findings import Position
+from sluiceway.config.document import Node, Position
 from sluiceway.config.reading import Reading, config_by_shape
 from sluiceway.config.shaping import Unshapable, shape_of, shapes_text
 from tests.config.test_config import ENTRY_PROBLEMS, FILE_PROBLEMS
@@ -363,9 +362,9 @@ def test_a_model_that_checks_more_than_a_shape_can_say_gets_no_shape(model: type
 @pytest.mark.parametrize(
     ("run", "code"),
     [
-        ("check.run(settings, output)", 0),
-        ("stacks.run(settings, output)", 0),
-        ("preview.run(settings, output, [], drift=False, exit_code=False)", 1),  # without kubectl and helm
+        ("check.run(args, output)", 0),
+        ("stacks.run(args, output)", 0),
+        ("preview.run(args, output, [], drift=False, exit_code=False)", 1),  # without kubectl and helm
     ],
 )
 def test_a_right_file_needs_no_pydantic(run: str, code: int, tmp_path: Path) -> None:
@@ -381,9 +380,9 @@ def test_a_right_file_needs_no_pydantic(run: str, code: int, tmp_path: Path) -> 
     program = (
         "import sys\n"
         "from sluiceway.commands import check, conclusion, preview, stacks\n"
-        "from sluiceway.commands.settings import Settings\n"
-        "settings = Settings()\n"
-        f"code = conclusion.concluded(settings, lambda output: {run})\n"
+        "from sluiceway.commands.arguments import Arguments\n"
+        "args = Arguments()\n"
+        f"code = conclusion.exit_code_of(args, lambda output: {run})\n"
         "print(code, 'pydantic' in sys.modules, file=sys.stderr)\n"
     )
     ended = subprocess.run(

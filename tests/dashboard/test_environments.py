@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from sluiceway.commands.settings import Exit
+from sluiceway.commands.arguments import Exit
 from sluiceway.dashboard import entry
 from tests.dashboard.github.standin import Person
 from tests.dashboard.test_story import applied

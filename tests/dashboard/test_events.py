@@ -3,8 +3,8 @@ from typing import Any
 
 import pytest
 
+from sluiceway.commands.arguments import Arguments, UsageProblem
 from sluiceway.commands.github_run import Facts, attempt_of, facts
-from sluiceway.commands.settings import Settings, UsageProblem
 from sluiceway.dashboard import entry
 from sluiceway.dashboard.body import Board, Built, build
 from sluiceway.dashboard.body import Settings as BodySettings
@@ -147,7 +147,7 @@ def test_outside_of_a_workflow_run_no_record_is_opened(world: World) -> None:
 
 
 def test_a_page_of_an_attempt_is_read_back() -> None:
-    found = facts(Settings(environ={"GITHUB_RUN_ID": "12", "GITHUB_RUN_ATTEMPT": "3", "GITHUB_REPOSITORY": "o/n"}))
+    found = facts(Arguments(environ={"GITHUB_RUN_ID": "12", "GITHUB_RUN_ATTEMPT": "3", "GITHUB_REPOSITORY": "o/n"}))
     assert found.run_page == "https://github.com/o/n/actions/runs/12/attempts/3"
     assert attempt_of(found.run_page) == found.attempt
     assert attempt_of("https://github.com/o/n/actions/runs/12") is None
@@ -155,6 +155,6 @@ def test_a_page_of_an_attempt_is_read_back() -> None:
 
 def test_an_event_that_can_not_be_read_is_said() -> None:
     with pytest.raises(UsageProblem, match="GITHUB_EVENT_PATH"):
-        facts(Settings(environ={"GITHUB_EVENT_PATH": "/nowhere.json"}))
+        facts(Arguments(environ={"GITHUB_EVENT_PATH": "/nowhere.json"}))
     with pytest.raises(UsageProblem, match="numbers"):
-        facts(Settings(environ={"GITHUB_RUN_ID": "x"}))
+        facts(Arguments(environ={"GITHUB_RUN_ID": "x"}))

@@ -2,8 +2,8 @@ from typing import Any
 
 import pytest
 
+from sluiceway.commands.arguments import Arguments
 from sluiceway.commands.output import Output
-from sluiceway.commands.settings import Settings
 from sluiceway.dashboard import entry
 from sluiceway.dashboard.entry import Asked
 from sluiceway.dashboard.github import Deployment, GitHub, Problem
@@ -147,7 +147,7 @@ def test_who_was_refused_is_told_though_the_body_can_not_be_written(world: World
 def test_a_comment_about_very_many_ticks_fits(world: World) -> None:
     names = {f"{number:03}" + "x" * 200: "No." * 50 for number in range(300)}
 
-    def told(settings: Settings, output: Output, _given: Asked, place: Place) -> int:
+    def told(settings: Arguments, output: Output, _given: Asked, place: Place) -> int:
         with open_desk(settings, output, "resolve", place, Result()) as desk:
             comment(desk, 1, "Not deployed", names)
         return 0

@@ -10,9 +10,9 @@ from typing import Any
 
 from sluiceway.adapters import registry
 from sluiceway.adapters.base import Workplace
-from sluiceway.commands.conclusion import concluded
+from sluiceway.commands.arguments import Arguments
+from sluiceway.commands.errors import exit_code_of
 from sluiceway.commands.output import Output
-from sluiceway.commands.settings import Settings
 from sluiceway.dashboard import entry
 from sluiceway.dashboard.body import Board, DashboardRow, parse
 from sluiceway.dashboard.entry import Asked
@@ -27,7 +27,7 @@ from tests.dashboard.github.standin import TOKEN, GitHubServer, StandInTime
 from tests.dashboard.github.standin.state import Issue, Run
 from tests.fakes import CONFLICT, FakeAdapter
 
-Command = Callable[[Settings, Output, Asked, Place], int]
+Command = Callable[[Arguments, Output, Asked, Place], int]
 
 
 @dataclass
@@ -223,12 +223,12 @@ class World:
         }
         given = given or Asked()
         asked = Asked(here / "result.json", given.drift, given.shard, given.rows, given.merge)
-        settings = Settings(root=self.root, environ=environ, concurrency=1)
+        settings = Arguments(root=self.root, environ=environ, concurrency=1)
         out, log = io.StringIO(), io.StringIO()
         place = Place(self.github, lambda: self.server.state.clock.at)
         checkout, adapter = self._at(environ["GITHUB_SHA"]), installed(self.cluster.adapter)
         with redirect_stdout(out), redirect_stderr(log), adapter, checkout:
-            code = concluded(settings, lambda output: command(settings, output, asked, place))
+            code = exit_code_of(settings, lambda output: command(settings, output, asked, place))
         return Came(code, out.getvalue(), log.getvalue(), self._outputs(here / "output"), _read(here / "result.json"))
 
     @contextmanager

@@ -4,7 +4,7 @@ from pathlib import Path
 import pytest
 
 from sluiceway.processes import tool_environment
-from sluiceway.processes.places import placed
+from sluiceway.processes.environment import placed
 
 
 @pytest.fixture(autouse=True)

@@ -22,8 +22,8 @@ from sluiceway.processes import (
     supervision,
     tool_environment,
 )
-from sluiceway.processes import commands as commands_module
-from sluiceway.processes.interrupts import forget_interrupt
+from sluiceway.processes import protocol as commands_module
+from sluiceway.processes.signals import forget_interrupt
 from sluiceway.processes.streams import MIB, Kept
 
 CANARY = "c4n4ry-v4lue"

@@ -11,7 +11,7 @@ from recorder.admin import Admin, Kind
 from recorder.clusters import api
 from recorder.clusters.base import ClusterError
 from recorder.kube import AdminError
-from sluiceway.processes.interrupts import forget_interrupt, interrupt_all
+from sluiceway.processes.signals import forget_interrupt, interrupt_all
 
 GIVEN: dict[str, dict[str, Any]] = {"configmaps/kube-root-ca.crt": {}, "serviceaccounts/default": {}}
 RESOURCES = {

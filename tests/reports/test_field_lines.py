@@ -6,8 +6,7 @@ import pytest
 
 from sluiceway.adapters.kubernetes.errors.conflicts import told
 from sluiceway.dashboard.body import draw
-from sluiceway.job_log.log import Concealed
-from sluiceway.job_log.omissions import Setting
+from sluiceway.job_log.masking import Concealed, Setting
 from sluiceway.model.changes import Change, Diff, Edit, Holder, ShownValue
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.reasons import Reason

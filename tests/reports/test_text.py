@@ -5,7 +5,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sluiceway.commands.approval import hashes
+from sluiceway.commands.deploy import hashes
 from sluiceway.model.changes import Change, Holder, ShownValue
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row

@@ -8,7 +8,7 @@ from sluiceway.adapters.kubernetes.errors.quoted_values import Quoted
 from sluiceway.adapters.kubernetes.errors.table import Match
 from sluiceway.adapters.kubernetes.refusals import INVALID
 from sluiceway.adapters.kubernetes.wording import listed
-from sluiceway.job_log.omissions import without
+from sluiceway.job_log.masking import without
 
 _FIELD = (
     r"([A-Za-z](?:[A-Za-z0-9_./-]|\[[^\[\]]{0,400}+\]){0,300}+): "

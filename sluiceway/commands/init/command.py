@@ -12,11 +12,10 @@ from pathlib import Path
 
 import yaml
 
+from sluiceway.commands.arguments import Arguments, Exit, UsageProblem
 from sluiceway.commands.init.config_text import config_text
 from sluiceway.commands.init.proposals import Proposed, proposed
-from sluiceway.commands.output import Output
-from sluiceway.commands.report_files import write_whole
-from sluiceway.commands.settings import Exit, Settings, UsageProblem
+from sluiceway.commands.output import Output, write_whole
 from sluiceway.config.file import NAMES
 from sluiceway.config.rules import REPOSITORY
 from sluiceway.git_checkout import default_branch, origin_name, top_of
@@ -34,9 +33,9 @@ _PATTERN = re.compile(r"[!+?*\[\]\\]")
 """What a filter of branches doesn't take as it is."""
 
 
-def run(settings: Settings, output: Output, *, force: bool, action: str | None) -> int:
+def run(args: Arguments, output: Output, *, force: bool, action: str | None) -> int:
     """Write both files, or none: one that is there and no ``force`` raise :class:`UsageProblem`."""
-    root = settings.root or Path()
+    root = args.root or Path()
     if action is not None and not _ACTION.fullmatch(action):
         raise UsageProblem(f"--action {visible(action)}: it takes OWNER/NAME@REF")
     if not root.is_dir():

@@ -13,8 +13,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from sluiceway.adapters.kubernetes.errors.quoted_values import Quoted
-from sluiceway.job_log.log import Concealed
-from sluiceway.job_log.omissions import ALL, REST
+from sluiceway.job_log.masking import ALL, REST, Concealed
 from sluiceway.processes import Command
 from sluiceway.processes.streams import Relayable
 

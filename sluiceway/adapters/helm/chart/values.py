@@ -12,7 +12,7 @@ from sluiceway.adapters.helm.chart.sources import Unread, mapping_in, text_of
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.secrets import as_go_prints
-from sluiceway.job_log.omissions import Setting
+from sluiceway.job_log.masking import Setting
 from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import Float
 

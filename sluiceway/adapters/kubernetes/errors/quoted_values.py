@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import Literal
 
-from sluiceway.job_log.omissions import ALL, REST, Gap
+from sluiceway.job_log.masking import ALL, REST, Gap
 
 # Expressions are made when they are first needed: most commands write nothing to stderr.
 _TEXT = r'"(?:[^"\\]|\\.)*+"'

@@ -7,8 +7,7 @@ from pydantic import BaseModel, ValidationError
 from pydantic.fields import FieldInfo
 
 from sluiceway.adapters.options import found
-from sluiceway.config.document import Node, node_at, position_of
-from sluiceway.config.findings import Finding, nearest
+from sluiceway.config.document import Finding, Node, nearest, node_at, position_of
 from sluiceway.config.keys import LIST, MAPPING, TEXT
 from sluiceway.model.paths import Path, Segment
 

@@ -47,7 +47,7 @@ class UsageProblem(Exception):
 
 
 @dataclass(frozen=True, slots=True)
-class Settings:
+class Arguments:
     """The options that all commands share. None stands for an option that was not given.
 
     ``environ`` is the environment of the process. ``output`` holds ``FORMAT=FILE`` as it was typed. ``replay`` is

@@ -1,4 +1,4 @@
-"""A session: the tools, files and streams of one command that works on stacks, from its start to its end."""
+"""A context: the tools, files and streams of one command that works on stacks, from its start to its end."""
 
 import os
 import sys
@@ -13,13 +13,13 @@ from typing import TYPE_CHECKING, cast
 from sluiceway import __version__
 from sluiceway.adapters.base import working_directory
 from sluiceway.adapters.registry import find_adapter
-from sluiceway.commands.annotations import annotate
-from sluiceway.commands.bugs import explained, told
+from sluiceway.commands.arguments import Arguments, UsageProblem
+from sluiceway.commands.errors import explained, told
 from sluiceway.commands.output import Output
 from sluiceway.commands.progress import Live, Plain, Quiet, Shown
-from sluiceway.commands.project import Project, open_project
-from sluiceway.commands.settings import Settings, UsageProblem
-from sluiceway.job_log.log import Concealed, JobLog, without_logins
+from sluiceway.commands.project import Project, annotate, open_project
+from sluiceway.job_log.log import JobLog
+from sluiceway.job_log.masking import Concealed, without_logins
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.show_values import ShowValues
@@ -27,7 +27,7 @@ from sluiceway.model.stacks import Stack
 from sluiceway.model.text import visible
 from sluiceway.processes import ProcessRunner, Runner, interrupted_by, tool_environment
 from sluiceway.processes.env_files import EnvFileProblem, read_env_file
-from sluiceway.processes.places import missing_kubeconfig
+from sluiceway.processes.environment import missing_kubeconfig
 from sluiceway.processes.runner import SEAL_KEY
 from sluiceway.processes.signals import Ending, ending_on_signals
 from sluiceway.processes.temp_dirs import keep_no_core, private_directory, sweep
@@ -43,10 +43,10 @@ _SHORTEST_KEY = 32
 
 
 @dataclass(frozen=True)
-class Session:
+class CommandContext:
     """What one command works with. ``ending`` holds signals back while results are made and reported."""
 
-    settings: Settings
+    args: Arguments
     project: Project
     output: Output
     log: JobLog
@@ -72,7 +72,7 @@ class Session:
             open_private=private_directory,
             private=self.private,
             conceal=self.concealed.add,
-            concurrency=self.settings.concurrency or cores(),
+            concurrency=self.args.concurrency or cores(),
             interrupted=lambda: interrupted_by() is not None,
             hindrance=self._hindrance,
             report_bug=self._report_bug,
@@ -83,13 +83,13 @@ class Session:
             shared=self._shared,
             environment=self._environment,
             # A recording answers for an environment that is not here.
-            seal_key=_seal_key(self.settings.environ) if place.replay is None else "",
+            seal_key=_seal_key(self.args.environ) if place.replay is None else "",
         )
 
     def show(self, line: str) -> None:
         """Show a line of a tool's stdout that is meant for a person."""
         clean = self.concealed.clean_coloured(line)
-        if self.settings.github:
+        if self.args.github:
             self.log.say(clean)
         else:
             self.output.text(f"{clean}\n")
@@ -102,7 +102,7 @@ class Session:
     def _environment(self, stack: Stack) -> dict[str, str]:
         root = self.project.place.root
         added = self._added.get(stack.id, {})
-        return tool_environment(self.settings.environ, added, root=root, directory=working_directory(stack, root))
+        return tool_environment(self.args.environ, added, root=root, directory=working_directory(stack, root))
 
     def _shared(self, stack: Stack) -> dict[object, str]:
         """Return what the stacks share that surely reach one cluster as one account. A recording answers for each."""
@@ -161,7 +161,7 @@ class Session:
     def _report_bug(self, stack: Stack, error: Exception) -> None:
         if self._is_unanswered(error):
             self.log.say(str(error))
-        elif self.settings.verbose:
+        elif self.args.verbose:
             self.log.say(f"{stack.id}: {told(error)}")
 
 
@@ -205,39 +205,39 @@ def cores() -> int:
 
 
 @contextmanager
-def session(settings: Settings, output: Output, does: str) -> Iterator[Session]:
+def open_context(args: Arguments, output: Output, does: str) -> Iterator[CommandContext]:
     """Open the project, and give what a command works with; on every way out nothing is left running or on disk.
 
     ``does`` is the command's step in a recording. Main thread only: it takes the signals. Raises what
     :func:`open_project` raises, and ``PrivateDirectoryError`` where there is no safe place for private files.
     """
     with ending_on_signals() as ending:
-        project = open_project(settings, does)
+        project = open_project(args, does)
         keep_no_core()
         sweep()
-        live = _live(settings)
+        live = _live(args)
         # What a tool wrote must stand in one stream: in a job's log, `diff` itself is a tool's words.
-        stream = sys.stdout if settings.github and does == "diff" else sys.stderr
+        stream = sys.stdout if args.github and does == "diff" else sys.stderr
         with (
             closing(project.place.replay) if project.place.replay else nullcontext(),
             private_directory() as private,
-            JobLog(cast("TextIO", live or stream), github=settings.github) as log,
-            closing(live or (Quiet() if settings.quiet else Plain(log))) as progress,
+            JobLog(cast("TextIO", live or stream), github=args.github) as log,
+            closing(live or (Quiet() if args.quiet else Plain(log))) as progress,
         ):
-            _begin(settings, project, log)
-            yield Session(settings, project, output, log, progress, ending, private)
+            _begin(args, project, log)
+            yield CommandContext(args, project, output, log, progress, ending, private)
 
 
-def _live(settings: Settings) -> Live | None:
-    dumb = settings.quiet or settings.github or settings.environ.get("TERM") == "dumb"
-    return None if dumb or not sys.stderr.isatty() else Live(sys.stderr, no_color=settings.no_color)
+def _live(args: Arguments) -> Live | None:
+    dumb = args.quiet or args.github or args.environ.get("TERM") == "dumb"
+    return None if dumb or not sys.stderr.isatty() else Live(sys.stderr, no_color=args.no_color)
 
 
-def _begin(settings: Settings, project: Project, log: JobLog) -> None:
-    if settings.verbose:
+def _begin(args: Arguments, project: Project, log: JobLog) -> None:
+    if args.verbose:
         name = project.place.repository or "a repository without a name"
         log.say(f"sluiceway {__version__}, {name} in {project.place.root}")
-    if not settings.quiet:
-        annotate(log, settings, "warning", project.warnings)
-    if not project.stacks and (project.config.file is None or not settings.quiet):
+    if not args.quiet:
+        annotate(log, args, "warning", project.warnings)
+    if not project.stacks and (project.config.file is None or not args.quiet):
         log.say(project.nothing())
