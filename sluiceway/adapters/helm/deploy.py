@@ -74,7 +74,7 @@ def _flags(session: Session, plan: HelmPlan, before: Standing, *, undo: bool, re
     if isinstance(force, Reason):
         return force
     target = session.target
-    has_namespace = bool(before.history.states) or namespaces.is_there(target, before.live)
+    has_namespace = bool(before.history.states) or namespaces.has_namespace(target, before.live)
     wanted = {
         "--rollback-on-failure" if major >= _SERVER_SIDE else "--atomic": undo,  # Helm 4 warns of the old name
         "--wait": target.wait and not undo,

@@ -37,7 +37,7 @@ def drift(place: Workplace, preview: HelmPreview) -> DriftFound | Failure:
     if isinstance(ours, Reason):
         return Failure(ours)
     if isinstance(found, Failure):
-        return refused_repair.drift(found, ours)
+        return refused_repair._despite_refusal(found, ours)
     found = _with_ours(session, readings, ours, found, changes)
     if isinstance(found, Failure) or not found.drift:
         return found
@@ -62,7 +62,7 @@ def _with_ours(
     if isinstance(hooked, Reason):
         objects = listed([change.address for change in found.drift])
         return Failure(hooked, notes=(f"changed outside the code, and a repair would run the hooks: {objects}",))
-    notes = (*notes, *ours.on_fields, *hooked.notes, *outlook.notes(session, readings, ours))
+    notes = (*notes, *ours.on_fields, *hooked.notes, *outlook.deploy_notes(session, readings, ours))
     return replace(found, changes=hooked.changes, notes=notes)
 
 

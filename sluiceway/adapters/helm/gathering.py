@@ -42,7 +42,7 @@ def take(session: Session) -> Readings | Failure:
     """Read the release, render the chart and let the plugin compare them, side by side."""
     runner, commands = session.place.runner, session.commands
     diff, version, stored = runner.start(commands.diff()), _which_helm(session), runner.start(commands.release())
-    chart = references.start(session)
+    chart = references.ask_chart(session)
     revisions = _revisions(session, stored.wait())
     if isinstance(revisions, Reason):
         return Failure(revisions)
@@ -54,7 +54,7 @@ def take(session: Session) -> Readings | Failure:
     # The plugin can't render for kinds that are not served yet.
     entries = () if ours.way.ahead else _entries(session, diff, has_twice=has_twice)
     if isinstance(entries, Reason):
-        return Failure(unmarked.of_an_upgrade(session, _unnamed(entries, ours.items), ours.compared, ours.live))
+        return Failure(unmarked.failed_upgrade(session, _unnamed(entries, ours.items), ours.compared, ours.live))
     readings = replace(ours, entries=entries)
     return readings if readings.same_start else as_upgrade(session, readings)
 
@@ -82,7 +82,7 @@ def _ours(session: Session, version: Outcome, chart: Running | None, revisions: 
     outcome, way, brought = rendered
     render = _rendered(session, outcome)
     if isinstance(render, Reason):
-        return unmarked.of_an_install(session, custom_kinds.explained(session, render, way), way)
+        return unmarked.failed_install(session, custom_kinds.explained(session, render, way), way)
     items = references.other_version(session, chart) or _items(session, render)
     if isinstance(items, Reason):
         return items

@@ -18,15 +18,15 @@ from sluiceway.model.paths import write_path
 from sluiceway.model.trees import MISSING, at_path, leaves
 
 
-def notes(session: Session, readings: Readings, ahead: Forecast) -> Iterator[str]:
+def deploy_notes(session: Session, readings: Readings, ahead: Forecast) -> Iterator[str]:
     """Yield the notes of a row that has something to deploy."""
     if readings.release is None:
-        yield from namespaces.notes(session, readings.live)
+        yield from namespaces.missing_namespace(session, readings.live)
     elif not readings.same_start:
         yield _state(session, readings.release, readings.start)
         yield from _loose_ends(readings, readings.release)
     if readings.start is not None:
-        yield from given_values.notes(session, readings.start, helm_3=readings.way.validate)
+        yield from given_values.dropped_values(session, readings.start, helm_3=readings.way.validate)
     yield from rollback.notes(session.target, plan_of(readings, ahead).objection(session.target.left))
 
 

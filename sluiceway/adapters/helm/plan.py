@@ -60,7 +60,7 @@ class HelmPlan:
         lost = self.forecast.lost_by_rollback
         return (
             rollback.objection(self.history, self.stored, self.items, self.live)
-            or leaving.objection(left, self.stored, self.items, self.live, helm_3=self.way.validate)
+            or leaving.reset_by_rollback(left, self.stored, self.items, self.live, helm_3=self.way.validate)
             or (f"helm's rollback would take away what others put into {listed(lost)}" if lost else None)
         )
 

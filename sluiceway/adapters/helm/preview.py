@@ -74,7 +74,7 @@ def _row(session: Session, readings: Readings, merged: Merged, *, keep: bool) ->
         drawn = readings.drawn.notes(readings.event, readings.stored, readings.live, session.target.left)
         changes, notes = (
             kinds.marked(with_holders(from_live(_with_stored_hooks(hooked.changes, readings), ahead.held), ahead.held)),
-            [*hooked.notes, *drawn, *ahead.notes(), *outlook.notes(session, readings, ahead), *notes],
+            [*hooked.notes, *drawn, *ahead.notes(), *outlook.deploy_notes(session, readings, ahead), *notes],
         )
     return HelmPreview(
         Diff(session.place.stack.id, changes),
@@ -100,9 +100,9 @@ def _in_the_cluster(changes: Sequence[Change], readings: Readings, ahead: Foreca
 def _hopeless(session: Session, readings: Readings, kinds: CustomKinds) -> Reason | None:
     """Return why a deploy can't do what the row says, or None."""
     return (
-        stored_versions.refusal(session.target, readings.stored, readings.items, readings.live)
+        stored_versions.unserved_version(session.target, readings.stored, readings.items, readings.live)
         or kinds.refusal()
-        or size.refusal(session)
+        or size.too_large(session)
     )
 
 

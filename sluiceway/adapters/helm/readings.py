@@ -91,8 +91,8 @@ def _wanted(session: Session, readings: Readings) -> Iterator[Named]:
     sides = (side for it in readings.compared for side in (it.before, it.after) if side)
     yield from (Named.of(item.object) for item in (*readings.items, *stored, *sides) if not item.only_a_test)
     yield from custom_kinds.wanted(readings.compared, readings.crds)
-    yield from (*claims.deleted(stored, readings.items), *claims.deleted(readings.items, stored))
-    yield namespaces.witness(session.target)
+    yield from (*claims.deleted_claims(stored, readings.items), *claims.deleted_claims(readings.items, stored))
+    yield namespaces.key_ref(session.target)
     if readings.release is not None:
         yield from (Named.of(item.object) for item in readings.release.items if not item.hook)
         yield recovery.next_record(session.target, readings.history)

@@ -11,7 +11,7 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure
 
 
-def drift(failure: Failure, ours: Forecast) -> DriftFound | Failure:
+def _despite_refusal(failure: Failure, ours: Forecast) -> DriftFound | Failure:
     """Return the drift of all objects where the diff failed on one that has some; else the failure."""
     held = (*ours.outside, *ours.unseen, *ours.conflicts, *ours.in_the_way)
     changed = list(with_holders(joined(held), held))

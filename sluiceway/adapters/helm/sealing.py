@@ -23,11 +23,11 @@ def seals(session: Session, readings: Readings, changes: Sequence[Change]) -> Se
     The uid of a live Secret is its salt, but only in the release's namespace: whoever runs helm may read those.
     """
     target, live, inputs = session.target, readings.live, readings.drawn.inputs
-    key = session.place.seal_key or live.uid(namespaces.witness(target))
+    key = session.place.seal_key or live.uid(namespaces.key_ref(target))
     if not key:
         return NO_KEY
     session.place.conceal([key])
-    stated, deleted = _stated(readings, changes), going(readings.compared, changes)
+    stated, deleted = _objects_at(readings, changes), going(readings.compared, changes)
     plain = (item.object for items in stated.values() for item in items if not item.hook)
     secrets = {it.address: Named.of(it) for it in plain if it.is_secret and it.namespace == target.namespace}
     if not live.denied.keys().isdisjoint([*deleted.values(), *secrets.values()]):
@@ -56,7 +56,7 @@ def _uids(live: Live, names: Mapping[str, Named]) -> dict[str, str]:
     return {address: live.uid(named) for address, named in names.items()}
 
 
-def _stated(readings: Readings, changes: Sequence[Change]) -> dict[str, list[Item]]:
+def _objects_at(readings: Readings, changes: Sequence[Change]) -> dict[str, list[Item]]:
     """Return what a deploy puts out at each address: a hook may have the name of a plain object.
 
     Where the release itself is on the row, that is all of its objects.

@@ -99,7 +99,7 @@ def test_only_a_stack_without_a_release_is_told_to_name_the_other_one(session: S
     assert "set `release: web` and `namespace: mall`" in seen(session, None, config(), other).next_step
     assert seen(session, config(), config(a="b"), other).next_step == OF_ANOTHER
     of_helm = Reason("tool-error", "", OF_ANOTHER, names={"owner": "old"})
-    assert "set `release: old` and `namespace: shop`" in unmarked.of_an_install(session, of_helm, Way()).next_step
+    assert "set `release: old` and `namespace: shop`" in unmarked.failed_install(session, of_helm, Way()).next_step
 
 
 @BOTH
@@ -117,7 +117,7 @@ def test_drift_for_which_the_cluster_refuses_the_chart_has_its_holder(session: S
     live = there(by_hand, hand='spec.ports.k:{"port":81}.port spec.ports.k:{"port":81}.name')
     ours = seen(session, chart, chart, live, server_side)
     found, of_another = (
-        refused_repair.drift(
+        refused_repair._despite_refusal(
             Failure(Reason("tool-error", "", "", names={"kind": "Service", "object": name, "field": "spec"})), ours
         )
         for name in "ab"

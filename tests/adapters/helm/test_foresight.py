@@ -3,7 +3,7 @@
 import pytest
 
 from sluiceway.adapters.helm.manifests import read
-from sluiceway.adapters.helm.render.foresight import merged
+from sluiceway.adapters.helm.render.foresight import merge_renders
 from tests.adapters.helm.made import Tree, config, manifest
 
 A, B = config("a"), config("b")
@@ -27,4 +27,4 @@ CASES = {
 @pytest.mark.parametrize("sides", CASES.values(), ids=CASES)
 def test_three_renders_make_one(sides: tuple[list[Tree], ...]) -> None:
     asking, before, after, wanted = (manifest(*side) for side in sides)
-    assert read(merged(asking, before, after), "shop") == read(wanted, "shop")
+    assert read(merge_renders(asking, before, after), "shop") == read(wanted, "shop")

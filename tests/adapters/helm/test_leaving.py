@@ -4,7 +4,7 @@ from pathlib import Path
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.comparison import compare
 from sluiceway.adapters.helm.left import post_rendering
-from sluiceway.adapters.helm.left.leaving import Leaving, by_address, objection
+from sluiceway.adapters.helm.left.leaving import Leaving, by_address, reset_by_rollback
 from sluiceway.adapters.helm.left.post_renderer import Task
 from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Item
@@ -56,5 +56,7 @@ def test_what_helm_4_rewrites_is_as_approved_and_what_is_drawn_is_helms() -> Non
 
 
 def test_no_rollback_to_a_revision_that_states_a_left_field() -> None:
-    assert str(objection(LEFT, read(text("theirs: live")), read(CODE), LIVE, helm_3=True)).endswith("ConfigMap/shop/a")
-    assert objection(LEFT, read(text("ours: one")), read(CODE), LIVE, helm_3=True) is None
+    assert str(reset_by_rollback(LEFT, read(text("theirs: live")), read(CODE), LIVE, helm_3=True)).endswith(
+        "ConfigMap/shop/a"
+    )
+    assert reset_by_rollback(LEFT, read(text("ours: one")), read(CODE), LIVE, helm_3=True) is None

@@ -18,7 +18,7 @@ def told(root: Path, files: dict[str, bytes], listed: Outcome | None = None) -> 
     for name, content in files.items():
         (place.directory / "web" / name).parent.mkdir(exist_ok=True)
         (place.directory / "web" / name).write_bytes(content)
-    reason = size.refusal(Session.at(place))
+    reason = size.too_large(Session.at(place))
     return reason.what if reason else ""
 
 

@@ -72,13 +72,13 @@ def _build(chart: Chart, root: Path, runner: Runner, private: Path, built: Mappi
         return Failure(needs)
     if not needs.missing and not needs.stale:
         return None
-    copy = copies.begin(private, (_from_anywhere(it, directory, root, built) for it in needs.missing))
+    copy = copies._begin_copy(private, (_from_anywhere(it, directory, root, built) for it in needs.missing))
     if needs.missing:
         originals = {str(made): str(root / path) for path, made in {**built, chart.path: copy}.items()}
         outcome = runner.run(commands.build_dependencies(copy, originals))
         if not succeeded(outcome):
             return _failure(chart, outcome)
-    copies.finish(copy, directory, needs.stale)
+    copies._finish_copy(copy, directory, needs.stale)
     return copy
 
 

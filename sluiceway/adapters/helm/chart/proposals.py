@@ -64,13 +64,15 @@ def _with_values(root: Path, releases: dict[str, str], samples: set[str]) -> Ite
 
     Whose the values outside of a chart are is clear only where there is one chart.
     """
-    outside = values_files.above(root, list(releases))
+    outside = values_files._values_above(root, list(releases))
     deployed = releases.keys() - samples
     seen, used = set(outside), set[str]()
     for path, release in releases.items():
-        files = values_files.inside(root, path) | (values_files.plainly_named(outside) if deployed == {path} else {})
+        files = values_files._values_inside(root, path) | (
+            values_files._plainly_named(outside) if deployed == {path} else {}
+        )
         seen.update(files)
-        environments = values_files.by_environment(files, path)
+        environments = values_files._by_environment(files, path)
         for name, values in environments.items():
             used.update(values)
             if len(environments) > 1:

@@ -10,7 +10,7 @@ from sluiceway.processes import Running
 _LONGEST = 128
 
 
-def start(session: Session) -> Running | None:
+def ask_chart(session: Session) -> Running | None:
     """Ask which chart helm takes for a reference; None for a local chart, which is the one that is there."""
     return None if session.target.is_local else session.place.runner.start(session.commands.chart())
 

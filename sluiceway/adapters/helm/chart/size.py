@@ -18,13 +18,13 @@ _SURELY = _ROOM * 11 // 10
 _NOT_AS_FILES = ("/charts", "/Chart.*", "/values.yaml", "/requirements.*", "templates/.?*")
 
 
-def refusal(session: Session) -> Reason | None:
+def too_large(session: Session) -> Reason | None:
     """Return the reason where the chart's own files alone are too much. In doubt it is left to the deploy."""
     if not session.target.is_local:
         return None
     chart = session.place.directory / session.target.chart
     try:
-        files = dict(_stored(chart, "", _rules(chart)))
+        files = dict(_stored_files(chart, "", _ignore_rules(chart)))
         if sum(files.values()) < _ROOM or not _too_much([chart / name for name in files]):
             return None
     except (OSError, UnicodeError):
@@ -39,7 +39,7 @@ def refusal(session: Session) -> Reason | None:
     return Reason("preparation-failed", what, MAKE_SMALLER)
 
 
-def _rules(chart: Path) -> list[str]:
+def _ignore_rules(chart: Path) -> list[str]:
     """Return patterns that match at least what helm leaves out: everything, where a rule is not a plain one."""
     file = chart / ".helmignore"
     lines = map(str.strip, file.read_text(encoding="utf-8-sig").split("\n") if file.is_file() else ())
@@ -47,14 +47,14 @@ def _rules(chart: Path) -> list[str]:
     return ["*"] if any(sign in rule for rule in rules for sign in "!^\\") else [*rules, *_NOT_AS_FILES]
 
 
-def _stored(chart: Path, below: str, rules: Sequence[str]) -> Iterator[tuple[str, int]]:
+def _stored_files(chart: Path, below: str, rules: Sequence[str]) -> Iterator[tuple[str, int]]:
     """Yield name and size of the files, in helm's order. No link is followed."""
     for entry in sorted(os.scandir(chart / below), key=lambda entry: entry.name):
         name = below + entry.name
         if any(fnmatchcase(name if "/" in rule else entry.name, rule.removeprefix("/")) for rule in rules):
             continue
         if entry.is_dir(follow_symlinks=False):
-            yield from _stored(chart, f"{name}/", rules)
+            yield from _stored_files(chart, f"{name}/", rules)
         elif entry.is_file(follow_symlinks=False):
             yield name, entry.stat().st_size
 

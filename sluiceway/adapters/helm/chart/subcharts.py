@@ -10,7 +10,7 @@ from sluiceway.adapters.helm.chart import charts
 from sluiceway.adapters.helm.chart.sources import LARGEST_MIB
 from sluiceway.adapters.kubernetes import goyaml
 
-DIRECTORY = "charts"
+SUBCHARTS = "charts"
 _PACKAGE = ".tgz"
 
 
@@ -28,14 +28,14 @@ class Subchart:
         return self.file.endswith(_PACKAGE)
 
 
-def entries(chart: Path) -> list[Path]:
+def subchart_files(chart: Path) -> list[Path]:
     """Return all that lies in the ``charts`` directory of ``chart``, which need not have one."""
-    return sorted((chart / DIRECTORY).iterdir()) if os.path.isdir(chart / DIRECTORY) else []  # noqa: PTH112 - Path's raises
+    return sorted((chart / SUBCHARTS).iterdir()) if os.path.isdir(chart / SUBCHARTS) else []  # noqa: PTH112 - Path's raises
 
 
 def held_by(chart: Path) -> list[Subchart]:
     """Return the subcharts of ``chart``. One that can't be read is left to helm, which says so."""
-    found = {entry.name: _says(entry) for entry in entries(chart) if not entry.name.startswith(("_", "."))}
+    found = {entry.name: _says(entry) for entry in subchart_files(chart) if not entry.name.startswith(("_", "."))}
     return [
         Subchart(file, charts.stated(says, "name"), charts.stated(says, "version"))
         for file, says in found.items()

@@ -9,28 +9,28 @@ from sluiceway.adapters.layout import and_above, environment_of, is_base, words_
 
 _PLACES = ("*values*.y*ml", "values/*.y*ml", "values/*/*.y*ml", "env*/*.y*ml", "env*/*/*values*.y*ml")
 
-Named = dict[str, str]
+_ValuesFiles = dict[str, str]
 """Files, by their paths from the root, with the words of each path that tell it from the others."""
 
 
-def inside(root: Path, chart: str) -> Named:
+def _values_inside(root: Path, chart: str) -> _ValuesFiles:
     """Return the values files in the directory of a chart, but for its defaults."""
     bare = {file: name for file, name in _at(root, chart, ("*.y*ml",)).items() if _is_environment(name)}
     return {file: name for file, name in (bare | _at(root, chart, _PLACES)).items() if name}
 
 
-def above(root: Path, charts: list[str]) -> Named:
+def _values_above(root: Path, charts: list[str]) -> _ValuesFiles:
     """Return the values files that belong to the directories above some charts."""
     places = {place for chart in charts for place in and_above(chart)}.difference(charts)
     return {file: name for place in sorted(places) for file, name in _at(root, place, _PLACES).items()}
 
 
-def plainly_named(files: Named) -> Named:
+def _plainly_named(files: _ValuesFiles) -> _ValuesFiles:
     """Return those that are named for an environment or for all, and nothing else: not ``redis-prod.yaml``."""
     return {file: name for file, name in files.items() if _is_environment(name) or is_base(name)}
 
 
-def by_environment(files: Named, chart: str) -> dict[str, list[str]]:
+def _by_environment(files: _ValuesFiles, chart: str) -> dict[str, list[str]]:
     """Return the files of each environment, behind those that are common to all."""
     common = [file for file, name in files.items() if is_base(name)]
     found: dict[str, list[str]] = {}
@@ -44,8 +44,8 @@ def _is_environment(name: str) -> bool:
     return bool(name) and all(map(environment_of, words_of(name)))
 
 
-def _at(root: Path, directory: str, patterns: tuple[str, ...]) -> Named:
-    found: Named = {}
+def _at(root: Path, directory: str, patterns: tuple[str, ...]) -> _ValuesFiles:
+    found: _ValuesFiles = {}
     for path in sorted(path for pattern in patterns for path in (root / directory).glob(pattern)):
         file = path.relative_to(root / directory)
         if re.fullmatch(r"\w[\w./-]*", file.as_posix(), re.ASCII) and _may_be_values(path, root):

@@ -34,7 +34,7 @@ def standing(session: Session, plan: HelmPlan) -> Standing | Reason:
     if isinstance(history, Reason):
         return history
     live = lookup.read(
-        session, [*_touched(session, plan), *plan.hooks.wanted(session), namespaces.witness(session.target)]
+        session, [*_touched(session, plan), *plan.hooks.wanted(session), namespaces.key_ref(session.target)]
     )
     return live if isinstance(live, Reason) else Standing(history, live)
 
@@ -42,22 +42,22 @@ def standing(session: Session, plan: HelmPlan) -> Standing | Reason:
 def _touched(session: Session, plan: HelmPlan) -> Iterator[Named]:
     target = session.target
     aside = (
-        namespaces.witness(target),
+        namespaces.key_ref(target),
         recovery.next_record(target, plan.history),
         recovery.record(target, plan.history.last),
     )
     yield from (named for named in (*plan.live.objects, *plan.live.denied) if named not in aside)
     yield from (Named.of(item.object) for item in (*plan.items, *plan.stored) if not item.only_a_test)
-    yield from claims.of(plan.items)
-    if target.create_namespace and not plan.history.states and not namespaces.is_there(target, plan.live):
-        yield namespaces.itself(target)
+    yield from claims.claims_of(plan.items)
+    if target.create_namespace and not plan.history.states and not namespaces.has_namespace(target, plan.live):
+        yield namespaces.namespace_ref(target)
 
 
 def result(session: Session, plan: HelmPlan, before: Standing, outcome: Outcome) -> Deployed | Failure:
     """Return what the upgrade did that ended so."""
     if succeeded(outcome):
         found = _went_through(session, plan, before)
-        return replace(found, notes=(*found.notes, *unknown_fields.notes(outcome.stderr)))
+        return replace(found, notes=(*found.notes, *unknown_fields.dropped_fields(outcome.stderr)))
     reason = session.failed(outcome, "helm upgrade")
     if outcome.exit_code is None or reason.detail == "release-pending":  # helm never started, or refused to
         return Failure(reason, notes=(NOTHING,))

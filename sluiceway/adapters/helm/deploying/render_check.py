@@ -30,7 +30,7 @@ def other_render(session: Session, plan: HelmPlan) -> Failure | None:
     objects = _differing(plan.items, plan.drawn.marked([manifests.placed(it, plan.way.cluster_kinds) for it in items]))
     if not objects and plan.drawn.paths and plan.drawn.inputs != inputs.digest(session):
         objects = sorted_unique(address for address, _ in plan.drawn.paths)
-    return Failure(_moved(objects), moved=True) if objects else None
+    return Failure(_other_objects(objects), moved=True) if objects else None
 
 
 def chance(place: Workplace, plan: HelmPlan) -> Failure | None:
@@ -48,7 +48,7 @@ def _differing(planned: Iterable[Item], rendered: Iterable[Item]) -> tuple[str, 
     return sorted_unique(address for address, _ in (*other, *left))
 
 
-def _moved(objects: tuple[str, ...]) -> Reason:
+def _other_objects(objects: tuple[str, ...]) -> Reason:
     return Reason(
         "preparation-failed",
         f"the chart renders something else than it did for the preview: {listed(objects)}",

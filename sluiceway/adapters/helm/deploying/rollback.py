@@ -27,7 +27,8 @@ def objection(history: History, stored: Sequence[Item], items: Sequence[Item], l
     # What the deploy's own hooks do to their objects is on the row.
     approved = {item.key for item in items if item.hook and item.made_by("upgrade" if history.states else "install")}
     lost = at_risk(
-        [*(Named.of(it.object) for it in deleted if it.key not in approved), *claims.deleted(items, stored)], live
+        [*(Named.of(it.object) for it in deleted if it.key not in approved), *claims.deleted_claims(items, stored)],
+        live,
     )
     return f"helm's {undoing} could delete what was there before: {listed(lost)}" if lost else None
 

@@ -9,7 +9,7 @@ from sluiceway.model.order import sorted_unique
 _UNKNOWN = re.compile(r'\bunknown field \\?"([A-Za-z0-9_.\[\]/-]{1,200})\\?"')
 
 
-def notes(stderr: str) -> Iterator[str]:
+def dropped_fields(stderr: str) -> Iterator[str]:
     """Name them, from what a deploy that went well wrote. The warnings name no object."""
     fields = sorted_unique(_UNKNOWN.findall(stderr))
     if fields:

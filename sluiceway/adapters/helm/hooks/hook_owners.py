@@ -20,7 +20,7 @@ _HOOK_FIELD = ("fieldsV1", "f:metadata", "f:annotations", f"f:{HOOK}")
 _KEPT_REVISIONS = 10
 
 
-def foreign(session: Session, hooks: Iterable[Item], live: Live, last: Release | None) -> list[LiveObject]:
+def foreign_objects(session: Session, hooks: Iterable[Item], live: Live, last: Release | None) -> list[LiveObject]:
     """Return the objects of the hooks' names of which nothing shows that they are this release's."""
     ended = (
         live.get(recovery.record(session.target, last.revision)) if last and last.state == release.DEPLOYED else None
@@ -34,11 +34,11 @@ def foreign(session: Session, hooks: Iterable[Item], live: Live, last: Release |
     unsure = {found.address for found, ours in there if ours is None}
     revisions = _revisions(session, last)
     while unsure and (revision := next(revisions, None)):
-        unsure -= made_by(revision)
+        unsure -= _hooks_run_by(revision)
     return [found for found, ours in there if ours is False or found.address in unsure]
 
 
-def made_by(revision: Release) -> set[str]:
+def _hooks_run_by(revision: Release) -> set[str]:
     """Return the addresses of the hooks that may have run up to a revision: the first one is an install."""
     first = revision.revision == 1
     return {item.address for item in revision.items if item.hook and (item.made_by("install") or not first)}
@@ -49,7 +49,7 @@ def was_applied(found: LiveObject) -> bool:
     return any(entry.get("operation") == "Apply" for entry in _of_helm(found))
 
 
-def refusal(target: Target, objects: Sequence[LiveObject]) -> Reason:
+def _not_ours(target: Target, objects: Sequence[LiveObject]) -> Reason:
     """Return why a deploy does not start whose hooks have the names of these objects."""
     addresses = [found.address for found in objects]
     free = [found for found in objects if not any(release_of(found))]

@@ -51,8 +51,8 @@ class Hooks:
         denied = (live.denied.get(Named.of(hook.object)) for hook in self._running)
         if reason := next(filter(None, denied), None):
             return reason
-        if foreign := hook_owners.foreign(session, self._running, live, self.last):
-            return hook_owners.refusal(session.target, foreign)
+        if foreign := hook_owners.foreign_objects(session, self._running, live, self.last):
+            return hook_owners._not_ours(session.target, foreign)
         runs = list(self._runs(live))
         if reason := _in_the_way(runs):
             return reason
@@ -74,7 +74,7 @@ class Hooks:
         stored, rendered = (
             {item.key for item in side} for side in (self.start.items if self.start else (), self.items)
         )
-        earlier = hook_owners.made_by(self.last) if self.last else set()
+        earlier = hook_owners._hooks_run_by(self.last) if self.last else set()
         for hook in self._running:
             named, plain = Named.of(hook.object), (hook.address, False)
             if live.knows(named) or ANY in named.name:

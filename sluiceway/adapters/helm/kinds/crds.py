@@ -71,7 +71,7 @@ def finish(session: Session, asked: Running | None, way: Way) -> Crds | Reason:
     cluster = unchecked.capabilities(session, way)
     if not isinstance(cluster, Capabilities):
         return cluster or Crds()
-    files = unchecked.crds(session, way, lambda: _serving(cluster, _specs(shown.stdout)))
+    files = unchecked.crd_files(session, way, lambda: _serving(cluster, _specs(shown.stdout)))
     if isinstance(files, Outcome):
         return session.failed(files, "helm template")
     found: dict[str, Item] = {}

@@ -16,7 +16,7 @@ from sluiceway.adapters.helm.session import Session
 _APPLY = "kubectl apply --server-side --force-conflicts"
 
 
-def applying(session: Session, items: Iterable[Item], way: Way) -> str:
+def apply_command(session: Session, items: Iterable[Item], way: Way) -> str:
     """Return the command, in backticks."""
     names = sorted({item.source for item in items})
     files = [_in_the_repo(session, name) for name in names]

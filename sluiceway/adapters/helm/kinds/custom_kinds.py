@@ -7,7 +7,7 @@ from sluiceway.adapters.helm.commands import Way
 from sluiceway.adapters.helm.comparison import Compared
 from sluiceway.adapters.helm.kinds import crds
 from sluiceway.adapters.helm.kinds.crds import Crds
-from sluiceway.adapters.helm.kinds.crds_command import applying
+from sluiceway.adapters.helm.kinds.crds_command import apply_command
 from sluiceway.adapters.helm.live.lookup import Live, Named
 from sluiceway.adapters.helm.manifests import Event, Item
 from sluiceway.adapters.helm.session import Session
@@ -52,7 +52,7 @@ def _with_command(session: Session, reason: Reason, brought: Crds, way: Way) -> 
     if definition is None or version not in crd.schemas(definition):
         return reason
     needed = [it for it in brought.items if it.address == definition.address]
-    command = applying(session, [*needed, *brought.missing(Live())], way)
+    command = apply_command(session, [*needed, *brought.missing(Live())], way)
     return replace(reason, next_step=f"The chart's crds have it, and helm upgrades none. Apply them first: {command}.")
 
 
@@ -176,7 +176,7 @@ class CustomKinds:
         if not found:
             return None
         needed = {brought[it.item.group_kind].address for it in found}
-        command = applying(self.session, (item for item in self.brought.items if item.address in needed), self.way)
+        command = apply_command(self.session, (item for item in self.brought.items if item.address in needed), self.way)
         return Reason(
             "preparation-failed",
             f"the chart's crds are newer than the cluster's, which would drop or refuse {found[0].at(found[0].newer)}",
@@ -203,7 +203,7 @@ class CustomKinds:
             if there and (differences := crd.differences(item.object, there)):
                 other.append((item, listed(differences, 3)))
         if other:
-            command = applying(self.session, (item for item, _ in other[:_MOST]), self.way)
+            command = apply_command(self.session, (item for item, _ in other[:_MOST]), self.way)
             yield (
                 "the cluster differs from the chart's crds, and the deploy leaves it so: "
                 f"{listed([f'{item.object.name} ({how})' for item, how in other], 3)}. If the chart's are the newer "

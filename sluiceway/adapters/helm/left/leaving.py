@@ -47,7 +47,7 @@ def concerned(left: IgnoreRules, items: Iterable[Item]) -> list[Item]:
     return [item for item in items if not item.hook and left.of(item.object)]
 
 
-def objection(
+def reset_by_rollback(
     left: IgnoreRules, stored: Sequence[Item], items: Iterable[Item], live: Live, *, helm_3: bool
 ) -> str | None:
     """Return why helm must not roll back to ``stored``: it puts that out as it stands, past any post-renderer.

@@ -11,9 +11,9 @@ from sluiceway.model.trees import at_path
 _MOST_REPLICAS = 100
 
 
-def of(rendered: Iterable[Item]) -> Iterator[Named]:
+def claims_of(rendered: Iterable[Item]) -> Iterator[Named]:
     """Yield the claims of the StatefulSets among some objects."""
-    for live in (item.object for item in _sets(rendered).values()):
+    for live in (item.object for item in _stateful_sets(rendered).values()):
         spec = mapping(live.tree.get("spec"))
         first, count = _number(mapping(spec.get("ordinals")).get("start"), 0), _number(spec.get("replicas"), 1)
         for template in items(spec.get("volumeClaimTemplates")):
@@ -22,18 +22,18 @@ def of(rendered: Iterable[Item]) -> Iterator[Named]:
                 yield Named("v1", "PersistentVolumeClaim", live.namespace or "", f"{name}-{live.name}-{number}")
 
 
-def deleted(before: Iterable[Item], after: Iterable[Item]) -> Iterator[Named]:
+def deleted_claims(before: Iterable[Item], after: Iterable[Item]) -> Iterator[Named]:
     """Yield the claims that the cluster deletes when a release goes from one of these to the other."""
-    later = _sets(after)
-    for address, old in _sets(before).items():
+    later = _stateful_sets(after)
+    for address, old in _stateful_sets(before).items():
         new = later.get(address)
         policy = ("spec", "persistentVolumeClaimRetentionPolicy", "whenScaled" if new else "whenDeleted")
         if at_path((new or old).tree, policy) == "Delete":
-            staying = set(of([new] if new else []))
-            yield from (claim for claim in of([old]) if claim not in staying)
+            staying = set(claims_of([new] if new else []))
+            yield from (claim for claim in claims_of([old]) if claim not in staying)
 
 
-def _sets(rendered: Iterable[Item]) -> dict[str, Item]:
+def _stateful_sets(rendered: Iterable[Item]) -> dict[str, Item]:
     return {item.address: item for item in rendered if item.group_kind == ("apps", "StatefulSet")}
 
 

@@ -80,7 +80,7 @@ class Forecast:
 def forecast(session: Session, compared: Sequence[Compared], live: Live, method: Method) -> Forecast | Reason:
     """Hold what the code changes against the cluster. Returns a reason where helm must not start."""
     plain = [it for it in compared if not it.either.hook]
-    if refusal := ownership.refusal(plain, live, session.target):
+    if refusal := ownership.ownership_refusal(plain, live, session.target):
         return refusal
     settled = [ownership.settled(it, live) for it in plain]
     shows, objects = session.place.shows, list(_objects(session, plain, live, method))
@@ -151,7 +151,7 @@ def _of_objects(settled: Sequence[Compared], live: Live) -> Iterator[str]:
     for one in (it for it in settled if it.op == "forget"):
         yield f"{one.address} is no longer in the chart and stays in the cluster: its annotation {POLICY} says so"
     stored = [it.before for it in settled if it.before and it.op != "forget"]
-    going = claims.deleted(stored, [it.after for it in settled if it.after])
+    going = claims.deleted_claims(stored, [it.after for it in settled if it.after])
     if lost := [named.address for named in going if not live.lacks(named)]:
         yield f"DATA IS LOST: the persistentVolumeClaimRetentionPolicy of a StatefulSet deletes {', '.join(lost)}"
     if unread := [it.address for it in settled if Named.of(it.either.object) in live.denied]:

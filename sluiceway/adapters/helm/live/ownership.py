@@ -23,7 +23,7 @@ from sluiceway.model.text import number
 from sluiceway.model.trees import at_path
 
 
-def refusal(
+def ownership_refusal(
     compared: Sequence[Compared], live: Live, target: Target, hooks: Sequence[LiveObject] = ()
 ) -> Reason | None:
     """Return why helm must not start: an object is another release's, or the chart adds some that are nobody's.

@@ -17,7 +17,7 @@ def stand_ins(one: Applying) -> list[Field]:
     """Return them as fields that the chart lacks, each with its holders."""
     tree = one.live.tree
     lost = (it for it in one.outside if it.live is MISSING and not it.in_whole_list)
-    places = dict.fromkeys(path for it in lost for path in _beside(it, tree) if path not in one.stated)
+    places = dict.fromkeys(path for it in lost for path in _next_to(it, tree) if path not in one.stated)
     held = [(entry, Held.of(entry, one.live)) for entry in others(entries_of(one.live))] if places else []
     found = []
     for path in places:
@@ -28,7 +28,7 @@ def stand_ins(one: Applying) -> list[Field]:
     return found
 
 
-def _beside(lost: Field, tree: Tree) -> Iterator[Path]:
+def _next_to(lost: Field, tree: Tree) -> Iterator[Path]:
     """Yield the items that have the name of a lost item, or the fields beside one that an item has lost."""
     above = lost.there
     while (node := at_path(tree, above)) is MISSING:

@@ -16,7 +16,7 @@ from sluiceway.adapters.kubernetes.helm_ownership import HAND_OVER, OF_ANOTHER, 
 from sluiceway.model.reasons import Reason
 
 
-def of_an_install(session: Session, reason: Reason, way: Way) -> Reason:
+def failed_install(session: Session, reason: Reason, way: Way) -> Reason:
     """Return why a render failed. Where such an object is why, render without the cluster to find the others."""
     if reason.next_step == OF_ANOTHER:
         namespace = reason.names.get("owner_namespace", session.target.namespace)
@@ -37,14 +37,16 @@ def of_an_install(session: Session, reason: Reason, way: Way) -> Reason:
     live = lookup.read(session, (Named.of(item.object) for item in items))
     if isinstance(live, Reason):
         return reason
-    hooks = hook_owners.foreign(session, (item for item in items if item.hook), live, None)
+    hooks = hook_owners.foreign_objects(session, (item for item in items if item.hook), live, None)
     free = [found for found in hooks if not any(release_of(found))]
-    return _in_place_of(reason, ownership.refusal(compare((), items), live, session.target, free))
+    return _in_place_of(reason, ownership.ownership_refusal(compare((), items), live, session.target, free))
 
 
-def of_an_upgrade(session: Session, reason: Reason, compared: Sequence[Compared], live: Live) -> Reason:
+def failed_upgrade(session: Session, reason: Reason, compared: Sequence[Compared], live: Live) -> Reason:
     """Return why the plugin's diff failed. Where such an object is why, the others have been read already."""
-    whole = ownership.refusal(compared, live, session.target) if reason.next_step.startswith(HAND_OVER) else None
+    whole = (
+        ownership.ownership_refusal(compared, live, session.target) if reason.next_step.startswith(HAND_OVER) else None
+    )
     return _in_place_of(reason, whole)
 
 

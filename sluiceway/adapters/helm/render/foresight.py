@@ -23,7 +23,7 @@ class _Part(NamedTuple):
         return (self.documents[0].source, *(str(tree.get("kind")) for tree in self.trees))
 
 
-def merged(asking: str, before: str, after: str) -> str:
+def merge_renders(asking: str, before: str, after: str) -> str:
     """Return ``asking`` with the changes from ``before`` to ``after``, which are renders without a cluster.
 
     Where ``asking`` is not as ``before``, it counts: the chart has that from the cluster, or by chance.

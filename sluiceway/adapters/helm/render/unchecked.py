@@ -43,7 +43,7 @@ def capabilities(session: Session, way: Way) -> Capabilities | Reason | None:
     return Capabilities(version, tuple(served))
 
 
-def crds(session: Session, way: Way, then: Callable[[], Capabilities]) -> dict[str, str] | Outcome:
+def crd_files(session: Session, way: Way, then: Callable[[], Capabilities]) -> dict[str, str] | Outcome:
     """Return the files in the ``crds`` of the chart and of the subcharts that are switched on, the chart's first."""
     files = _files(session, way, "--include-crds")
     if isinstance(files, Outcome):  # the chart may insist on its kinds, or `lookup` one
@@ -64,7 +64,7 @@ def render(session: Session, way: Way, now: Capabilities, then: Capabilities) ->
         return after if succeeded(after) else _in_earnest(session, way, asking)
     printed = "".join(asking[name] for name in sorted(asking))
     if succeeded(before) and succeeded(after) and before.stdout != after.stdout:
-        printed = foresight.merged(printed, manifests.decoded(before.stdout), manifests.decoded(after.stdout))
+        printed = foresight.merge_renders(printed, manifests.decoded(before.stdout), manifests.decoded(after.stdout))
     return Outcome("exited", 0, printed.encode(), after.stderr)
 
 

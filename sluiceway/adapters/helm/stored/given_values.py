@@ -15,10 +15,10 @@ from sluiceway.model.paths import write_path
 from sluiceway.model.trees import MISSING, at_path, leaves
 
 
-def notes(session: Session, start: Release, *, helm_3: bool) -> Iterator[str]:
+def dropped_values(session: Session, start: Release, *, helm_3: bool) -> Iterator[str]:
     """Name the values of revision ``start`` that no values file of the stack sets."""
     given = [path for path in leaves(start.given) if at_path(start.given, path) != {}]
-    files = list(_files(session, helm_3=helm_3)) if given else []
+    files = list(_values_documents(session, helm_3=helm_3)) if given else []
     lost = [path for path in given if all(at_path(file, path) is MISSING for file in files)]
     if not lost:
         return
@@ -32,7 +32,7 @@ def notes(session: Session, start: Release, *, helm_3: bool) -> Iterator[str]:
     )
 
 
-def _files(session: Session, *, helm_3: bool) -> Iterator[Any]:
+def _values_documents(session: Session, *, helm_3: bool) -> Iterator[Any]:
     for file in session.target.values_files:
         text = text_of(session.place.directory / file, session.place.root)
         if not isinstance(text, Unread):

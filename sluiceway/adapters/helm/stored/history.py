@@ -67,10 +67,10 @@ def read_history(session: Session) -> History | Reason:
         return History()
     if not succeeded(outcome):
         return session.failed(outcome, "helm history")
-    return parse(outcome.stdout) if outcome.stdout else History(told=False)
+    return parse_history(outcome.stdout) if outcome.stdout else History(told=False)
 
 
-def parse(printed: bytes) -> History | Reason:
+def parse_history(printed: bytes) -> History | Reason:
     """Read what ``helm history`` printed."""
     try:
         entries = json.loads(printed)

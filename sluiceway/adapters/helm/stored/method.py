@@ -22,11 +22,11 @@ class Method:
     def ask(self, session: Session) -> bool | Reason:
         """Return the answer; helm is asked once."""
         if self.answer is None:
-            self.answer = _asked(session)
+            self.answer = _applies_server_side(session)
         return self.answer
 
 
-def _asked(session: Session) -> bool | Reason:
+def _applies_server_side(session: Session) -> bool | Reason:
     outcome = session.place.runner.run(session.commands.metadata())
     if not succeeded(outcome):
         return session.failed(outcome, "helm get metadata")

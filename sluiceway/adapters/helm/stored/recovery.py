@@ -67,7 +67,7 @@ def _way_on(session: Session, last: Release) -> str:
 
 def _lost(session: Session, last: Release, back: Release) -> list[str]:
     deleted = [Named.of(item.object) for item in rollback.deleted_by_rollback(last.items, back.items)]
-    deleted += claims.deleted(last.items, back.items)
+    deleted += claims.deleted_claims(last.items, back.items)
     live = lookup.read(session, deleted)
     return [named.address for named in deleted] if isinstance(live, Reason) else rollback.at_risk(deleted, live)
 

@@ -9,7 +9,7 @@ from sluiceway.adapters.kubernetes.objects import is_built_in
 from sluiceway.model.reasons import Reason
 
 
-def refusal(target: Target, stored: Iterable[Item], rendered: Iterable[Item], live: Live) -> Reason | None:
+def unserved_version(target: Target, stored: Iterable[Item], rendered: Iterable[Item], live: Live) -> Reason | None:
     """Return why helm can't read the revision that an upgrade starts from, or None. It does not read its hooks."""
     old = next((item for item in stored if not item.hook and Named.of(item.object) in live.unserved), None)
     if old is None:
