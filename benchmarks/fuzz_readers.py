@@ -17,14 +17,13 @@ from typing import Any
 
 from recorder.writing import dump
 from sluiceway.adapters.helm import errors as helm_failures
-from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm import manifests, release
 from sluiceway.adapters.helm import stderr as helm_said
-from sluiceway.adapters.helm.chart import charts, ranges
-from sluiceway.adapters.helm.chart.sources import Unread
-from sluiceway.adapters.helm.plugin import diff_output as helm_diff
-from sluiceway.adapters.helm.plugin import structured
-from sluiceway.adapters.helm.plugin.paths import resolve
-from sluiceway.adapters.helm.stored import release
+from sluiceway.adapters.helm.chart import charts, semver
+from sluiceway.adapters.helm.chart.charts import Unread
+from sluiceway.adapters.helm.diff_plugin import structured
+from sluiceway.adapters.helm.diff_plugin import text as helm_diff
+from sluiceway.adapters.helm.diff_plugin.names import resolve
 from sluiceway.adapters.kubectl import errors as kubectl_failures
 from sluiceway.adapters.kubectl.cluster import diff_output, json_output
 from sluiceway.adapters.kubectl.manifests import documents, rendering
@@ -289,7 +288,7 @@ def _proposal_seeds() -> Iterator[bytes]:
 
 def _version_range(data: bytes) -> Iterator[str]:
     wanted, _, version = data.decode("utf-8", "replace").partition("\n")
-    yield str(ranges.allows(wanted, version))
+    yield str(semver.allows(wanted, version))
 
 
 def _path_glob(data: bytes) -> Iterator[str]:

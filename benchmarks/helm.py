@@ -19,9 +19,10 @@ from sets import deployments
 from recorder import tools
 from recorder.clusters.base import open_cluster
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm import drift, preview
-from sluiceway.adapters.helm.plugin.structured import read_structured
-from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.helm import drift
+from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.diff_plugin.structured import read_structured
+from sluiceway.adapters.helm.preview import row as preview
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, ProcessRunner
 from tests.recorded import HELMS
@@ -69,7 +70,7 @@ def write_chart(root: Path, objects: int, version: str) -> None:
 
 
 def _compare(place: Workplace, objects: int, rounds: int) -> None:
-    session = Session.at(place)
+    session = HelmClient.at(place)
     commands, run = session.commands, place.runner.run
 
     def diff_alone() -> None:

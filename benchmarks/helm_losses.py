@@ -29,7 +29,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from sluiceway.adapters.helm.commands import Commands, Way
+from sluiceway.adapters.helm.commands import Commands, RenderMode
 from sluiceway.adapters.helm.target import Target
 from sluiceway.processes import Command
 
@@ -83,7 +83,9 @@ class Case:
                 self._keep(kept, "release.yaml", self.commands.release())
             self._keep(kept, "render.yaml", self.commands.render())
             if installed:
-                self._keep_if_other(kept, "render.yaml", "render-upgrade.yaml", self.commands.render(Way(upgrade=True)))
+                self._keep_if_other(
+                    kept, "render.yaml", "render-upgrade.yaml", self.commands.render(RenderMode(upgrade=True))
+                )
             if self._has("live.yaml") or self._has("gone.yaml"):
                 self._keep(kept, "three-way.json", self.commands.three_way())
                 self._keep(kept, "three-way.txt", self.commands.three_way("diff"))

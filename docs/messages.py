@@ -34,9 +34,9 @@ SAID = ROOT / "tests" / "adapters"
 """What tools wrote on real servers."""
 
 PROBLEMS = (
-    "adapters/helm/chart/files.py",
+    "adapters/helm/chart/check.py",
     "adapters/helm/rules.py",
-    "adapters/helm/chart/sources.py",
+    "adapters/helm/chart/charts.py",
     "adapters/kubectl/manifests/paths.py",
     "adapters/options.py",
     "config/checking.py",

@@ -27,9 +27,9 @@ class HelmAdapter:
 
     def check_files(self, stack: Stack, root: Path) -> list[FileProblem]:
         """Return what is wrong with the stack's chart and its values files."""
-        from sluiceway.adapters.helm.chart import files
+        from sluiceway.adapters.helm.chart import check
 
-        return files.check(stack, root)
+        return check.check(stack, root)
 
     def check_version(self, runner: Runner, root: Path) -> Reason | None:
         """Return why helm or its diff plugin can't serve, or None."""
@@ -43,20 +43,20 @@ class HelmAdapter:
 
     def build(self, stacks: Sequence[Stack], root: Path, runner: Runner, private: Path) -> dict[str, Path | Failure]:
         """Build the local charts that lack dependencies, each once, lowest level first."""
-        from sluiceway.adapters.helm.chart import preparation
+        from sluiceway.adapters.helm.chart import build
 
-        return preparation.build(stacks, root, runner, private)
+        return build.build(stacks, root, runner, private)
 
     def preview(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:
         """Return what a deploy would change of what helm stored for the release."""
-        from sluiceway.adapters.helm.preview import preview
+        from sluiceway.adapters.helm.preview.row import preview
 
         return preview(place, keep=keep)
 
     def drift(self, place: Workplace, preview: Preview) -> DriftFound | CannotCheck | Failure:
         """Return what was changed outside the code."""
         from sluiceway.adapters.helm.drift import drift
-        from sluiceway.adapters.helm.preview import HelmPreview
+        from sluiceway.adapters.helm.preview.row import HelmPreview
 
         if not isinstance(preview, HelmPreview):
             raise TypeError("a preview of another adapter")
@@ -70,8 +70,8 @@ class HelmAdapter:
 
     def deploy(self, place: Workplace, plan: Plan, *, repair_drift: bool = False) -> Deployed | Failure:
         """Put out exactly ``plan``. A repair takes fields back from other field managers where that is needed."""
-        from sluiceway.adapters.helm.deploy import deploy
-        from sluiceway.adapters.helm.plan import HelmPlan
+        from sluiceway.adapters.helm.deploy.upgrade import deploy
+        from sluiceway.adapters.helm.preview.plan import HelmPlan
 
         if not isinstance(plan, HelmPlan):
             raise TypeError("a plan of another adapter")
@@ -79,8 +79,8 @@ class HelmAdapter:
 
     def chance(self, place: Workplace, plan: Plan) -> Failure | None:
         """Return what the chart renders otherwise than a moment ago, or None."""
-        from sluiceway.adapters.helm.deploying.render_check import chance
-        from sluiceway.adapters.helm.plan import HelmPlan
+        from sluiceway.adapters.helm.deploy.preflight import chance
+        from sluiceway.adapters.helm.preview.plan import HelmPlan
 
         if not isinstance(plan, HelmPlan):
             raise TypeError("a plan of another adapter")

@@ -65,7 +65,7 @@ class Capabilities:
 
 
 @dataclass(frozen=True, slots=True)
-class Way:
+class RenderMode:
     """How a chart is rendered. ``upgrade``: as for a release that is there already.
 
     ``validate`` makes Helm 3 tell the chart the ``.Capabilities`` of the cluster and not its own; Helm 4 refuses it
@@ -91,7 +91,7 @@ class Way:
         return tuple(flag for flag, given in asked.items() if given)
 
 
-PLAIN = Way()
+PLAIN = RenderMode()
 
 
 def helm_version(root: Path) -> Command:
@@ -134,14 +134,14 @@ class Commands:
         argv = self._diff_argv("--output=diff", *anew, *(("--disable-validation", *told.flags()) if told else ()))
         return replace(self._run(argv, without=("HELM_DEBUG",)), shown=True)
 
-    def render(self, way: Way = PLAIN) -> Command:
+    def render(self, mode: RenderMode = PLAIN) -> Command:
         """Render the chart."""
-        flags = (*self.target.chart_flags(), *way.flags(), "--dry-run=server", *self._values())
+        flags = (*self.target.chart_flags(), *mode.flags(), "--dry-run=server", *self._values())
         return replace(self._command("template", *flags), answers=frozenset({_OF_CRDS}))
 
-    def second_render(self, way: Way) -> Command:
+    def second_render(self, mode: RenderMode) -> Command:
         """Render the chart once more, to see what it draws. The first render has held the values against its schema."""
-        command = self.render(way)
+        command = self.render(mode)
         return _newer(replace(command, argv=(*command.argv, "--skip-schema-validation")))
 
     def dry_upgrade(self) -> Command:
@@ -161,9 +161,9 @@ class Commands:
         """Read the files in the ``crds`` directories of the chart and its subcharts."""
         return _newer(self._show("crds"))
 
-    def unchecked(self, way: Way, *flags: str, told: Capabilities | None = None) -> Command:
+    def unchecked(self, mode: RenderMode, *flags: str, told: Capabilities | None = None) -> Command:
         """Render the chart, asking the cluster or ``told`` of one. Where one such render fails, another stands in."""
-        how = (*replace(way, validate=False).flags(), *told.flags()) if told else way.flags()
+        how = (*replace(mode, validate=False).flags(), *told.flags()) if told else mode.flags()
         asks = ("--dry-run=server",) if told is None else ()
         command = self._command("template", *self.target.chart_flags(), *how, *asks, *flags, *self._values())
         return replace(command, tried=True)
@@ -174,7 +174,11 @@ class Commands:
 
     def served(self, chart: Path, *, validate: bool) -> Command:
         """Render the chart of ours that prints what the cluster serves."""
-        flags = (self.target.namespace_flag(), *Way(validate=validate, schemas=False).flags(), "--dry-run=server")
+        flags = (
+            self.target.namespace_flag(),
+            *RenderMode(validate=validate, schemas=False).flags(),
+            "--dry-run=server",
+        )
         return _newer(self._command("template", "served", str(chart), *flags))
 
     def make_crds(self, chart: Path, *, helm_3: bool) -> Command:

@@ -4,13 +4,16 @@ It shares nothing with the diff plugin's reading but helm itself, so that what o
 (decision 0087).
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass, replace
 from typing import Any, Literal
 
-from sluiceway.adapters.helm.manifests import Item, Key, clusterwide, decoded_secret, placed
+from sluiceway.adapters.helm.manifests import Key, Manifest, clusterwide, decoded_secret, placed
+from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoreRules, keep_ignored
-from sluiceway.adapters.kubernetes.objects import TEXT_MAPS
+from sluiceway.adapters.kubernetes.managed_fields import with_entries
+from sluiceway.adapters.kubernetes.objects import TEXT_MAPS, LiveObject
+from sluiceway.model.changes import Change
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import changed_paths
 
@@ -18,21 +21,21 @@ Op = Literal["create", "update", "delete", "forget", "same"]
 
 
 @dataclass(frozen=True, slots=True)
-class Compared:
+class ObjectDiff:
     """One object on both sides. ``paths`` are those that differ, of an update only; a Secret's are not cut yet.
 
     ``forget``: the chart no longer has it, and helm leaves it in the cluster.
     """
 
     op: Op
-    before: Item | None
-    after: Item | None
+    before: Manifest | None
+    after: Manifest | None
     paths: tuple[Path, ...] = ()
     for_a_hook: bool = False
     """A hook takes the place of the object before it is deleted, and of what that said of being kept."""
 
     @property
-    def either(self) -> Item:
+    def either(self) -> Manifest:
         """The object on the side that has it; the new one where both have."""
         item = self.after or self.before
         assert item is not None  # noqa: S101  # a comparison has a side
@@ -44,7 +47,9 @@ class Compared:
         return self.either.address
 
 
-def compare(before: Iterable[Item], after: Iterable[Item], left: IgnoreRules = NO_IGNORE_RULES) -> list[Compared]:
+def compare(
+    before: Iterable[Manifest], after: Iterable[Manifest], left: IgnoreRules = NO_IGNORE_RULES
+) -> list[ObjectDiff]:
     """Compare what helm stored with what the chart renders now: an entry for each object of either.
 
     Hooks that only ``helm test`` runs are left out: no deploy makes them. Of two objects with one key the last counts.
@@ -56,7 +61,7 @@ def compare(before: Iterable[Item], after: Iterable[Item], left: IgnoreRules = N
         {item.key: item for item in (placed(item, cluster_kinds) for item in side) if not item.only_a_test}
         for side in (before, after)
     )
-    gone: dict[Key, Compared] = {}
+    gone: dict[Key, ObjectDiff] = {}
     for address, hook in [key for key in old if key not in new]:
         other = (address, not hook)
         if other in old or other not in new:
@@ -68,23 +73,23 @@ def compare(before: Iterable[Item], after: Iterable[Item], left: IgnoreRules = N
         if turned.outlives_upgrade:
             new[address, hook] = turned
         elif turned.made_by("upgrade"):
-            gone[address, hook] = Compared("delete", old[address, hook], None, for_a_hook=True)
+            gone[address, hook] = ObjectDiff("delete", old[address, hook], None, for_a_hook=True)
     if left:
         new |= {key: _as_stored(old[key], new[key], left) for key in old.keys() & new.keys()}
     keys = [*old, *(key for key in new if key not in old)]
     return [gone.get(key) or _compared(old.get(key), new.get(key)) for key in keys]
 
 
-def stands_twice(items: Iterable[Item]) -> Iterator[tuple[Item, Item]]:
+def stands_twice(items: Iterable[Manifest]) -> Iterator[tuple[Manifest, Manifest]]:
     """Yield each object that stands twice, with the first one of its name."""
-    seen: dict[tuple[str, bool], Item] = {}
+    seen: dict[tuple[str, bool], Manifest] = {}
     for item in (item for item in items if not item.only_a_test):
         first = seen.setdefault(item.key, item)
         if first is not item:
             yield first, item
 
 
-def _as_stored(before: Item, after: Item, left: IgnoreRules) -> Item:
+def _as_stored(before: Manifest, after: Manifest, left: IgnoreRules) -> Manifest:
     """Return an object of the render with the fields that are left to others as helm stored them: they are no change.
 
     Nor are empty annotations, which Helm 4 drops behind a post-renderer.
@@ -95,17 +100,17 @@ def _as_stored(before: Item, after: Item, left: IgnoreRules) -> Item:
     return replace(after, tree=tree)
 
 
-def _compared(before: Item | None, after: Item | None) -> Compared:
+def _compared(before: Manifest | None, after: Manifest | None) -> ObjectDiff:
     if before is None:
-        return Compared("create", None, after)
+        return ObjectDiff("create", None, after)
     if after is None:
         # helm deletes no hook because the chart dropped it, and nothing that says it is to be kept.
-        return Compared("forget" if before.kept or before.hook else "delete", before, None)
+        return ObjectDiff("forget" if before.kept or before.hook else "delete", before, None)
     paths = tuple(changed_paths(comparable(before), comparable(after)))
-    return Compared("update" if paths else "same", before, after, paths)
+    return ObjectDiff("update" if paths else "same", before, after, paths)
 
 
-def comparable(item: Item) -> Any:
+def comparable(item: Manifest) -> Any:
     """Return the object as far as two of them are compared: null says nothing, a Secret's data is decoded."""
     tree = stated(item.tree)
     return decoded_secret(tree) if item.object.is_secret else tree
@@ -129,3 +134,31 @@ def _texts(node: Any) -> Any:
     if not isinstance(node, dict):
         return stated(node)
     return {key: child if child is None else stated(child) for key, child in node.items()}
+
+
+def covers(printed: Collection[Path], path: Path) -> bool:
+    """Tell whether ``path`` is one of the printed paths or lies below one: an added item is printed as one path.
+
+    A set answers fastest.
+    """
+    return any(path[:length] in printed for length in range(len(path) + 1))
+
+
+def changed(
+    item: ObjectDiff, paths: Iterable[Path], shows: Callable[[str], bool], there: LiveObject | None = None
+) -> Change:
+    """Return the change of an object in our reading. The managed fields of the one ``there`` name its list items."""
+    live = item.either.object
+    if item.op == "create":
+        return object_changes.create(live)
+    if item.op == "delete":
+        return object_changes.delete(live)
+    if item.op == "forget":
+        return Change(live.address, live.kind, live.place, "none", tracking="forget")
+    before = with_entries(LiveObject(comparable(_present(item.before))), there and there.metadata.get("managedFields"))
+    return object_changes.update(before, comparable(_present(item.after)), paths, shows)
+
+
+def _present(item: Manifest | None) -> Manifest:
+    assert item is not None  # noqa: S101  # an update has both sides
+    return item

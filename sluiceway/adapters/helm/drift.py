@@ -1,68 +1,100 @@
 """The drift check: what the plugin's three-way diff finds, and what we find in the live objects where it is blind."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm import outlook, refused_repair
-from sluiceway.adapters.helm.joining import beyond, beyond_lines, joined, with_holders
+from sluiceway.adapters.helm.changes import beyond, beyond_lines, joined, with_holders
+from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.diff_plugin import structured, text
+from sluiceway.adapters.helm.diff_plugin.structured import Entry
+from sluiceway.adapters.helm.diff_plugin.text import ObjectSides
+from sluiceway.adapters.helm.diff_plugin.three_way import Diffs, drift_in
+from sluiceway.adapters.helm.ignore_differences import set_up
 from sluiceway.adapters.helm.live.forecast import Forecast, forecast
-from sluiceway.adapters.helm.plugin import three_way
-from sluiceway.adapters.helm.preview import HelmPreview
-from sluiceway.adapters.helm.readings import Readings, with_live
-from sluiceway.adapters.helm.sealing import seals
-from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.helm.preview.notes import deploy_notes
+from sluiceway.adapters.helm.preview.plan import seals
+from sluiceway.adapters.helm.preview.readings import Readings, with_live
+from sluiceway.adapters.helm.preview.row import HelmPreview
 from sluiceway.adapters.kubernetes.errors.conflicts import told
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.helm_ownership import MANAGER
 from sluiceway.adapters.kubernetes.object_changes import as_drift
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure
+from sluiceway.processes import Outcome, Running
+
+
+def _despite_refusal(failure: Failure, ours: Forecast) -> DriftFound | Failure:
+    """Return the drift of all objects where the diff failed on one that has some; else the failure."""
+    held = (*ours.outside, *ours.unseen, *ours.conflicts, *ours.in_the_way)
+    changed = list(with_holders(joined(held), held))
+    if not changed:
+        return failure
+    refused = next((it for it in changed if _is_refused(it, failure.reason)), None)
+    if refused is None:
+        note = f"changed outside the code; if the cluster refuses the chart for that, undo it by hand: {told(changed)}"
+        return replace(failure, notes=(note,))
+    field = failure.reason.names.get("field", "a field that can't be changed in place")
+    note = (
+        f"no deploy can repair this: the cluster refuses what helm would make of {refused.address} ({field}). Undo the "
+        "change with `kubectl edit`, or make it in the chart too, then check again. If the chart itself is what the "
+        "cluster refuses, the job log says why"
+    )
+    gone = (replace(it, op="delete") for it in ours.gone)
+    return DriftFound(sort_changes([*gone, *map(as_drift, changed)]), (note,), repairable=False)
+
+
+def _is_refused(change: Change, reason: Reason) -> bool:
+    is_invalid = "field" in reason.names or reason.detail == "immutable-field"
+    named = reason.names.get("kind"), reason.names.get("object")
+    return is_invalid and named == (change.type, change.name.rpartition("/")[2])
 
 
 def drift(place: Workplace, preview: HelmPreview) -> DriftFound | Failure:
     """Return what was changed outside the code. A release that is not installed has none; no value leaves the check."""
-    session, changes = Session.at(place), preview.diff.changes
+    client, changes = HelmClient.at(place), preview.diff.changes
     if preview.readings.start is None:
         return DriftFound()
-    diffs = three_way.start(session, preview.readings)
+    diffs = _start(client, preview.readings)
     if isinstance(diffs, Reason):
         return Failure(diffs)
-    readings = with_live(session, preview.readings)
+    readings = with_live(client, preview.readings)
     if isinstance(readings, Reason):
         return Failure(readings)
-    found = three_way.finish(session, readings, diffs, changes)
-    ours = forecast(session, readings.compared, readings.live, readings.method)
+    found = _finish(client, readings, diffs, changes)
+    ours = forecast(client, readings.compared, readings.live, readings.method)
     if isinstance(ours, Reason):
         return Failure(ours)
     if isinstance(found, Failure):
-        return refused_repair._despite_refusal(found, ours)
-    found = _with_ours(session, readings, ours, found, changes)
+        return _despite_refusal(found, ours)
+    found = _with_ours(client, readings, ours, found, changes)
     if isinstance(found, Failure) or not found.drift:
         return found
-    return replace(found, seals=seals(session, readings, (*changes, *found.drift, *found.changes)))
+    return replace(found, seals=seals(client, readings, (*changes, *found.drift, *found.changes)))
 
 
 def _with_ours(
-    session: Session, readings: Readings, ours: Forecast, found: DriftFound, changes: Sequence[Change]
+    client: HelmClient, readings: Readings, ours: Forecast, found: DriftFound, changes: Sequence[Change]
 ) -> DriftFound | Failure:
     found = replace(found, drift=tuple(beyond_lines(beyond(found.drift, ours.spared), changes)))
     unseen = list(beyond(ours.unseen, joined(changes, found.drift)))
     lasting = list(beyond(unseen, joined(ours.outside, ours.conflicts)))
     drifted = joined(found.drift, unseen, beyond(ours.conflicts, found.drift), _shifted(ours.outside, changes))
-    notes = (*found.notes, *_not_repaired(session, readings, lasting))
+    notes = (*found.notes, *_not_repaired(client, readings, lasting))
     found = DriftFound(sort_changes([as_drift(it) for it in with_holders(drifted, ours.held)]), notes)
     if changes or not drifted:
         return found
     if not any(beyond(drifted, lasting)):
         return replace(found, repairable=False)
     # Nothing but drift calls for a deploy, and a repair is an upgrade like any other.
-    hooked = readings.hooks.foresee(session, readings.live, ())
+    hooked = readings.hooks.foresee(client, readings.live, ())
     if isinstance(hooked, Reason):
         objects = listed([change.address for change in found.drift])
         return Failure(hooked, notes=(f"changed outside the code, and a repair would run the hooks: {objects}",))
-    notes = (*notes, *ours.on_fields, *hooked.notes, *outlook.deploy_notes(session, readings, ours))
+    notes = (*notes, *ours.on_fields, *hooked.notes, *deploy_notes(client, readings, ours))
     return replace(found, changes=hooked.changes, notes=notes)
 
 
@@ -71,14 +103,51 @@ def _shifted(outside: Sequence[Change], changes: Sequence[Change]) -> Iterator[C
     return beyond_lines(beyond(outside, list(beyond(outside, changes))), changes)
 
 
-def _not_repaired(session: Session, readings: Readings, lasting: Sequence[Change]) -> Iterator[str]:
-    namespace = session.target.namespace_flag()
+def _not_repaired(client: HelmClient, readings: Readings, lasting: Sequence[Change]) -> Iterator[str]:
+    namespace = client.target.namespace_flag()
     way_out = (
-        f"This does, with all that the release has: `helm get manifest {session.target.release} {namespace} | "
+        f"This does, with all that the release has: `helm get manifest {client.target.release} {namespace} | "
         f"kubectl apply {namespace} --server-side --force-conflicts --field-manager={MANAGER} -f -`"
     )
-    elsewhere = {item.object.namespace for item in readings.stored} - {None, session.target.namespace}
-    if elsewhere or session.target.left:  # kubectl would refuse the one, and reset the other
+    elsewhere = {item.object.namespace for item in readings.stored} - {None, client.target.namespace}
+    if elsewhere or client.target.left:  # kubectl would refuse the one, and reset the other
         way_out = "Set it by hand, with `kubectl patch --type=json`"
     if lasting:
         yield f"no deploy puts back {told(lasting)}: helm patches this release client-side. {way_out}"
+
+
+def _start(client: HelmClient, readings: Readings) -> Sequence[Running] | Reason:
+    """Start the diff in both of its forms. Its dry runs leave what a deploy leaves: the cluster may refuse else."""
+    stored = readings.release.items if readings.release else ()
+    leaving = set_up(client, stored, readings.items, helm_3=readings.mode.validate)
+    if isinstance(leaving, Reason):
+        return leaving
+    return [client.place.runner.start(leaving.on(client.commands.three_way(it))) for it in ("structured", "diff")]
+
+
+def _finish(
+    client: HelmClient, readings: Readings, diffs: Sequence[Running], changes: Sequence[Change]
+) -> DriftFound | Failure:
+    """Return what a deploy would put back, as far as the plugin sees it."""
+    live = _entries(client, diffs[0].wait(), "helm diff upgrade --three-way-merge")
+    if isinstance(live, Reason):
+        return Failure(live)
+    sides = _sides(client, diffs[1].wait())
+    if isinstance(sides, Reason):
+        return Failure(sides)
+    plain, stored = {it.address: it for it in readings.entries}, readings.release.items if readings.release else ()
+    return drift_in(Diffs(plain, live, sides, stored, client.target.left, readings.live), changes)
+
+
+def _entries(client: HelmClient, outcome: Outcome, doing: str) -> Mapping[str, Entry] | Reason:
+    if not succeeded(outcome):
+        return client.failed(outcome, doing)
+    entries = structured.read_structured(outcome.stdout, client.target.namespace)
+    return entries if isinstance(entries, Reason) else {entry.address: entry for entry in entries}
+
+
+def _sides(client: HelmClient, outcome: Outcome) -> Mapping[str, ObjectSides] | Reason:
+    if not succeeded(outcome):
+        return client.failed(outcome, "helm diff upgrade --three-way-merge --output=diff")
+    found = text.read_diff_output(outcome.stdout, client.target.namespace)
+    return found if isinstance(found, Reason) else {sides.address: sides for sides in found}

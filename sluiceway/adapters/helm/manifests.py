@@ -3,11 +3,19 @@
 import re
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field, replace
-from typing import Any, Literal
+from typing import Any, Literal, NamedTuple
 
 from sluiceway.adapters.helm.stderr import FILE
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.objects import LiveObject, is_of_the_cluster, items, mapping, text
+from sluiceway.adapters.kubernetes.objects import (
+    LiveObject,
+    address_of,
+    group_of,
+    is_of_the_cluster,
+    items,
+    mapping,
+    text,
+)
 from sluiceway.adapters.kubernetes.secrets import from_base64, values_of_secret
 
 HOOK, HOOK_DELETE, POLICY = "helm.sh/hook", "helm.sh/hook-delete-policy", "helm.sh/resource-policy"
@@ -15,6 +23,9 @@ HOOK, HOOK_DELETE, POLICY = "helm.sh/hook", "helm.sh/hook-delete-policy", "helm.
 
 BEFORE, SUCCEEDED, FAILED = "before-hook-creation", "hook-succeeded", "hook-failed"
 """The times at which helm may delete the object of a hook."""
+
+MARK, ANY = "(drawn)", "*"
+"""What stands for a drawn value, and for the drawn end of a name."""
 
 Key = tuple[str, bool]
 """An address, and whether it is that of a hook."""
@@ -47,8 +58,27 @@ class Document:
     text: str = field(repr=False)
 
 
+class ObjectRef(NamedTuple):
+    """What names a live object; ``namespace`` is empty for one of the cluster."""
+
+    api_version: str
+    kind: str
+    namespace: str
+    name: str
+
+    @classmethod
+    def of(cls, live: LiveObject) -> "ObjectRef":
+        """Return the name of an object."""
+        return cls(live.api_version, live.kind, live.namespace or "", live.name)
+
+    @property
+    def address(self) -> str:
+        """The address in a diff."""
+        return address_of(group_of(self.api_version), self.kind, self.namespace, self.name)
+
+
 @dataclass(frozen=True, slots=True)
-class Item:
+class Manifest:
     """One object of a render or a release. ``tree`` has the namespace in which helm puts the object."""
 
     source: str
@@ -122,12 +152,12 @@ class Item:
         return policy in self.policies and self.object.kind != "CustomResourceDefinition"
 
 
-def clusterwide(items: Iterable[Item]) -> frozenset[tuple[str, str]]:
+def clusterwide(items: Iterable[Manifest]) -> frozenset[tuple[str, str]]:
     """Return group and kind of the custom kinds that belong to the cluster, as far as ``items`` define them."""
     return frozenset(kind for kind, of_the_cluster in _scopes(item.tree for item in items) if of_the_cluster)
 
 
-def placed(item: Item, cluster_kinds: Collection[tuple[str, str]]) -> Item:
+def placed(item: Manifest, cluster_kinds: Collection[tuple[str, str]]) -> Manifest:
     """Return the object without a namespace where its kind is one of ``cluster_kinds``."""
     if item.group_kind not in cluster_kinds:
         return item
@@ -143,7 +173,7 @@ def split(printed: str) -> Iterator[Document]:
             yield Document(_source_of(part), part.strip("\n") + "\n")
 
 
-def read(printed: str, namespace: str) -> list[Item]:
+def read(printed: str, namespace: str) -> list[Manifest]:
     """Return the objects of a text, in order; those that write no namespace are in ``namespace``.
 
     Raises :class:`UnreadableManifest`.
@@ -194,14 +224,14 @@ def _source_of(part: str) -> str:
     return written if written != first and _SOURCE_NAME.fullmatch(written) else ""
 
 
-def _objects(document: Document) -> Iterator[Item]:
+def _objects(document: Document) -> Iterator[Manifest]:
     try:
         tree = goyaml.load(document.text)
     except goyaml.UnreadableYAML as error:
         raise UnreadableManifest(document.source or "a document", f"YAML (line {error.line})") from None
     if not isinstance(tree, dict):
         raise UnreadableManifest(document.source or "a document", "an object")
-    yield from (Item(document.source, HOOK in _annotations(tree), one, tree) for one in _flat(tree))
+    yield from (Manifest(document.source, HOOK in _annotations(tree), one, tree) for one in _flat(tree))
 
 
 def _flat(tree: dict[str, Any]) -> Iterator[dict[str, Any]]:
@@ -228,7 +258,7 @@ def _scopes(trees: Iterable[dict[str, Any]]) -> Iterator[tuple[tuple[str, str], 
             )
 
 
-def _named(item: Item, namespace: str, scopes: dict[tuple[str, str], bool]) -> Item:
+def _named(item: Manifest, namespace: str, scopes: dict[tuple[str, str], bool]) -> Manifest:
     live = item.object
     of_the_cluster = is_of_the_cluster(live.group, live.kind) or scopes.get((live.group, live.kind), False)
     place = None if of_the_cluster else live.namespace or namespace

@@ -9,13 +9,12 @@ from typing import Any
 from sluiceway.adapters.base import Preview
 from sluiceway.adapters.helm import drift as drifts
 from sluiceway.adapters.helm import manifests
-from sluiceway.adapters.helm import preview as previews
 from sluiceway.adapters.helm.comparison import compare
-from sluiceway.adapters.helm.live.lookup import Named
-from sluiceway.adapters.helm.plugin.structured import read_structured
-from sluiceway.adapters.helm.readings import Readings
-from sluiceway.adapters.helm.stored.method import Method
-from sluiceway.adapters.helm.stored.release import Release
+from sluiceway.adapters.helm.diff_plugin.structured import read_structured
+from sluiceway.adapters.helm.manifests import ObjectRef
+from sluiceway.adapters.helm.preview import row as previews
+from sluiceway.adapters.helm.preview.readings import Readings
+from sluiceway.adapters.helm.release import ApplyMethod, Release
 from sluiceway.model.changes import Change, Diff
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure
@@ -46,7 +45,7 @@ def cluster(*there: Tree, gone: Iterable[Tree] = ()) -> Outcome:
 
     def line(tree: Tree, *, found: bool) -> str:
         (item,) = manifests.read(manifest(tree), "shop")
-        return f"    {json.dumps({'name': Named.of(item.object), 'object': item.tree if found else {}})}\n"
+        return f"    {json.dumps({'name': ObjectRef.of(item.object), 'object': item.tree if found else {}})}\n"
 
     return printed("".join([*(line(it, found=True) for it in there), *(line(it, found=False) for it in gone)]))
 
@@ -161,7 +160,9 @@ class DriftScene:
         entries = read_structured(structured(*self.plain).encode(), "shop")
         assert not isinstance(entries, Reason)
         start = None if self.state == "uninstalled" else last
-        readings = Readings(entries, compare(items, items), last, start, items, b"", method=Method(self.server_side))
+        readings = Readings(
+            entries, compare(items, items), last, start, items, b"", method=ApplyMethod(self.server_side)
+        )
         preview = previews.HelmPreview(Diff("shop/web", tuple(self.code)), readings=readings)
         return drifts.drift(replace(there.place, conceal=conceal), preview)
 

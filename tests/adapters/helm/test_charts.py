@@ -3,8 +3,7 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.helm.chart.charts import Chart, read, tree
-from sluiceway.adapters.helm.chart.sources import LARGEST_MIB, Unread
+from sluiceway.adapters.helm.chart.charts import LARGEST_MIB, Chart, Unread, read, tree
 
 
 @pytest.fixture

@@ -7,35 +7,36 @@ from pathlib import Path
 import pytest
 
 from sluiceway.adapters.helm import manifests
-from sluiceway.adapters.helm.commands import Capabilities, Way
+from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.commands import Capabilities, RenderMode
 from sluiceway.adapters.helm.comparison import compare
-from sluiceway.adapters.helm.kinds.crds import Crds
-from sluiceway.adapters.helm.kinds.custom_kinds import CustomKinds
-from sluiceway.adapters.helm.live.lookup import Live, Named
-from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.helm.stored.method import Method
+from sluiceway.adapters.helm.crds.custom_objects import CustomKinds
+from sluiceway.adapters.helm.crds.directory import Crds
+from sluiceway.adapters.helm.live.lookup import ClusterState
+from sluiceway.adapters.helm.manifests import ObjectRef
+from sluiceway.adapters.helm.release import ApplyMethod
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from tests.adapters.helm.answering import world
 from tests.adapters.helm.kinds import custom, definition
 from tests.adapters.helm.made import Tree, hook, kept, manifest
 
 OLD, NEW = definition("size"), definition("size", "colour")
-UNSERVED = Live(unserved=frozenset({Named("example.com/v1", "Widget", "shop", "gear")}))
+UNSERVED = ClusterState(unserved=frozenset({ObjectRef("example.com/v1", "Widget", "shop", "gear")}))
 
 
 def deploy(root: Path, stored: Sequence[Tree], rendered: Sequence[Tree], crds: Sequence[Tree] = ()) -> CustomKinds:
     """Return a deploy by Helm 4 to a cluster that has ``OLD``."""
     before, after, brought = (manifests.read(manifest(*side), "shop") for side in (stored, rendered, crds))
-    live = Live({Named.of(LiveObject(OLD)): LiveObject(OLD)})
-    session = Session.at(world(root, {}).place)
+    live = ClusterState({ObjectRef.of(LiveObject(OLD)): LiveObject(OLD)})
+    session = HelmClient.at(world(root, {}).place)
     return CustomKinds(
         session,
-        Way(),
+        RenderMode(),
         "upgrade" if stored else "install",
         compare(before, after),
         Crds(brought),
         live,
-        Method(not stored),
+        ApplyMethod(not stored),
     )
 
 
@@ -52,7 +53,7 @@ def test_only_a_first_install_makes_definitions_and_only_missing_ones(tmp_path: 
 
 
 def test_a_served_kind_is_not_made_by_who_may_not_read_its_definition(tmp_path: Path) -> None:
-    kinds = replace(deploy(tmp_path, [], [], [NEW]), live=Live())
+    kinds = replace(deploy(tmp_path, [], [], [NEW]), live=ClusterState())
     served = replace(kinds.brought, cluster=Capabilities("v1.37.0", ("example.com/v2/Widget",)))
     assert (len(kinds.made), replace(kinds, brought=served).made) == (1, [])
 
@@ -60,7 +61,7 @@ def test_a_served_kind_is_not_made_by_who_may_not_read_its_definition(tmp_path: 
 def test_a_field_of_no_schema_fails_only_a_server_side_apply(tmp_path: Path) -> None:
     kinds = deploy(tmp_path, [], [custom("color")])
     assert told(kinds).startswith("refused: the cluster would refuse spec.color of Widget")
-    assert told(replace(kinds, method=Method(False))).startswith("the cluster drops spec.color of Widget")
+    assert told(replace(kinds, method=ApplyMethod(False))).startswith("the cluster drops spec.color of Widget")
 
 
 def test_a_definition_of_the_templates_may_come_too_late(tmp_path: Path) -> None:
@@ -79,7 +80,7 @@ def test_but_none_that_the_row_lets_stay(tmp_path: Path, rendered: list[Tree]) -
 def test_the_live_definition_says_whether_it_is_kept(tmp_path: Path) -> None:
     kinds = deploy(tmp_path, [kept(OLD), custom()], [custom()])
     assert told(kinds).startswith("refused: the chart's templates drop")
-    assert told(replace(kinds, live=Live({Named.of(LiveObject(OLD)): LiveObject(kept(OLD))}))) == ""
+    assert told(replace(kinds, live=ClusterState({ObjectRef.of(LiveObject(OLD)): LiveObject(kept(OLD))}))) == ""
 
 
 def test_a_kind_that_nothing_brings(tmp_path: Path) -> None:

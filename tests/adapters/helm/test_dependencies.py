@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from sluiceway.adapters.helm.chart import dependencies
-from sluiceway.adapters.helm.chart.subcharts import Subchart, held_by
+from sluiceway.adapters.helm.chart.dependencies import Subchart, held_by
 from sluiceway.model.reasons import Reason
 
 FAR = "https://example.com"

@@ -6,10 +6,10 @@ from pathlib import Path
 import pytest
 
 from sluiceway.adapters.helm import manifests
-from sluiceway.adapters.helm.commands import Way
-from sluiceway.adapters.helm.deploy import deploy
-from sluiceway.adapters.helm.deploying.render_check import chance
-from sluiceway.adapters.helm.plan import HelmPlan
+from sluiceway.adapters.helm.commands import RenderMode
+from sluiceway.adapters.helm.deploy.preflight import chance
+from sluiceway.adapters.helm.deploy.upgrade import deploy
+from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.model.changes import Change
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.processes import End, Outcome
@@ -133,7 +133,7 @@ def test_a_repair_with_helm_3_reads_no_metadata(tmp_path: Path) -> None:
 
 def test_a_chart_that_was_rendered_for_the_clusters_version_is_again(tmp_path: Path) -> None:
     here = at(tmp_path, "v3.18.0")
-    assert isinstance(deploy(here.place, replace(plan(), way=Way(validate=True)), repair_drift=False), Deployed)
+    assert isinstance(deploy(here.place, replace(plan(), mode=RenderMode(validate=True)), repair_drift=False), Deployed)
     assert here.runner.lines[0] == TEMPLATE.replace(" --dry-run", " --validate --dry-run")
 
 
@@ -268,7 +268,7 @@ def test_a_metadata_that_cannot_be_read_deploys_nothing(tmp_path: Path, found: O
     [(printed(RENDER.replace(CANARY, "drawn")), "random-render"), (printed(RENDER), None), (exited(), None)],
 )
 def test_only_two_unlike_renders_are_chance(tmp_path: Path, render: Outcome, detail: str | None) -> None:
-    found = chance(at(tmp_path, template=render).place, replace(plan(), way=Way(schemas=False)))
+    found = chance(at(tmp_path, template=render).place, replace(plan(), mode=RenderMode(schemas=False)))
     assert (found.reason.detail if found else None, found is None) == (detail, detail is None)
 
 

@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from sluiceway.adapters.helm.plugin.diff_output import ObjectSides, read_diff_output
-from sluiceway.adapters.helm.plugin.structured import read_structured
+from sluiceway.adapters.helm.diff_plugin.structured import read_structured
+from sluiceway.adapters.helm.diff_plugin.text import ObjectSides, read_diff_output
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import write_path

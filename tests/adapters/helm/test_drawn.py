@@ -10,14 +10,15 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sluiceway.adapters.helm.chart import inputs
-from sluiceway.adapters.helm.commands import Way
-from sluiceway.adapters.helm.deploying.render_check import other_render
-from sluiceway.adapters.helm.live.lookup import Live, Named
-from sluiceway.adapters.helm.plan import HelmPlan
-from sluiceway.adapters.helm.render.drawn import MARK, Drawn, between
-from sluiceway.adapters.helm.render.second_render import SecondRender
-from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.commands import RenderMode
+from sluiceway.adapters.helm.deploy.preflight import other_render
+from sluiceway.adapters.helm.live.lookup import ClusterState
+from sluiceway.adapters.helm.manifests import MARK, ObjectRef
+from sluiceway.adapters.helm.preview.plan import HelmPlan
+from sluiceway.adapters.helm.render import inputs
+from sluiceway.adapters.helm.render.random_values import DrawnValues, between
+from sluiceway.adapters.helm.render.template import SecondRender
 from sluiceway.model.reasons import Reason
 from tests.adapters.helm.answering import printed, world
 from tests.adapters.helm.made import Tree, config, hook, made, manifest, said, stored, structured
@@ -36,23 +37,23 @@ def job(name: str) -> Tree:
     return hook(made("Job", name, "batch/v1"))
 
 
-def drawn(first: list[Tree], second: list[Tree], revision: int = 1) -> Drawn:
+def drawn(first: list[Tree], second: list[Tree], revision: int = 1) -> DrawnValues:
     found = between(read(*first), read(*second), revision)
-    assert isinstance(found, Drawn), found
+    assert isinstance(found, DrawnValues), found
     return found
 
 
-def stack(root: Path, files: dict[str, str], *renders: Tree) -> Session:
+def stack(root: Path, files: dict[str, str], *renders: Tree) -> HelmClient:
     place = world(root, {RENDER: [printed(manifest(tree)) for tree in renders]}, valuesFiles=["prod.yaml"]).place
     for name, text in {"prod.yaml": "", **files}.items():
         (place.directory / name).parent.mkdir(parents=True, exist_ok=True)
         (place.directory / name).write_text(text)
-    return Session.at(place)
+    return HelmClient.at(place)
 
 
-def finished(session: Session, first: Tree, *, pending: bool = True) -> Drawn:
-    found = SecondRender.start(session, read(first), Way(upgrade=True), pending=pending).finish()
-    assert isinstance(found, Drawn), found
+def finished(session: HelmClient, first: Tree, *, pending: bool = True) -> DrawnValues:
+    found = SecondRender.start(session, read(first), RenderMode(upgrade=True), pending=pending).finish()
+    assert isinstance(found, DrawnValues), found
     return found
 
 
@@ -92,10 +93,13 @@ def test_a_new_name_of_a_hook_or_a_draw_that_no_upgrade_makes_is_no_change() -> 
 
 def test_the_notes_tell_a_first_draw_from_one_over_a_value_and_name_no_key() -> None:
     found = drawn([login("a")], [login("b")])
-    (new,), (anew,) = found.notes("install", (), Live()), found.notes("upgrade", read(login("c")), Live())
+    (new,), (anew,) = (
+        found.notes("install", (), ClusterState()),
+        found.notes("upgrade", read(login("c")), ClusterState()),
+    )
     assert (new.startswith("drawn by"), anew.startswith("DRAWN ANEW")) == (True, True)
     assert all("Secret/shop/login (data)" in note and "key-name" not in note for note in (new, anew))
-    gone = Live({Named("v1", "Secret", "shop", "login"): None})
+    gone = ClusterState({ObjectRef("v1", "Secret", "shop", "login"): None})
     assert list(found.notes("upgrade", read(login("c")), gone)) == [anew]
 
 
@@ -130,14 +134,14 @@ def test_only_a_chart_that_may_draw_is_rendered_twice(tmp_path: Path, files: dic
 )
 def test_a_chart_from_elsewhere_waits_only_if_it_writes_a_time(tmp_path: Path, text: str, waits: int) -> None:
     place, waited = world(tmp_path, {RENDER: printed()}, chart="repo/web", version="1.0.0").place, list[None]()
-    finished(Session.at(replace(place, next_second=lambda: waited.append(None))), config(at=text))
+    finished(HelmClient.at(replace(place, next_second=lambda: waited.append(None))), config(at=text))
     assert len(waited) == waits
 
 
 def test_a_hook_that_is_named_after_the_revision_gets_the_next_one(tmp_path: Path) -> None:
     release = {"version": 5, "hooks": [{"manifest": json.dumps(job("migrate-5"))}]}
     here = world(tmp_path, {"helm upgrade": printed(json.dumps(release))}, chart="repo/web", version="1.0.0")
-    assert finished(Session.at(here.place), job("migrate-1")).items == read(job("migrate-5"))
+    assert finished(HelmClient.at(here.place), job("migrate-1")).items == read(job("migrate-5"))
     assert ["--dry-run=server" in line for line in here.runner.lines] == [True]
 
 

@@ -6,12 +6,13 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.helm import manifests
-from sluiceway.adapters.helm.deploy import deploy
-from sluiceway.adapters.helm.deploying import remains, rollback
-from sluiceway.adapters.helm.live.lookup import Live, Named
-from sluiceway.adapters.helm.plan import HelmPlan
-from sluiceway.adapters.helm.stored.history import History
+from sluiceway.adapters.helm import manifests, rollback
+from sluiceway.adapters.helm.deploy.result import Leftovers
+from sluiceway.adapters.helm.deploy.upgrade import deploy
+from sluiceway.adapters.helm.live.lookup import ClusterState
+from sluiceway.adapters.helm.manifests import ObjectRef
+from sluiceway.adapters.helm.preview.plan import HelmPlan
+from sluiceway.adapters.helm.release import History
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import Deployed, Failure
@@ -25,7 +26,7 @@ UNDO = "--rollback-on-failure"
 DELETE = (Change("ConfigMap/shop/b", "ConfigMap", "shop/b", "delete"),)
 
 
-def items(*trees: Tree) -> list[manifests.Item]:
+def items(*trees: Tree) -> list[manifests.Manifest]:
     return manifests.read(manifest(*trees), "shop")
 
 
@@ -93,16 +94,16 @@ def test_helm_may_undo_a_deploy_only_where_that_loses_nothing(tmp_path: Path, up
 
 
 def test_an_object_that_may_not_be_read_is_at_risk_and_not_called_gone() -> None:
-    named = Named("v1", "ConfigMap", "shop", "a")
-    live = Live(denied={named: unreadable("", "")})
+    named = ObjectRef("v1", "ConfigMap", "shop", "a")
+    live = ClusterState(denied={named: unreadable("", "")})
     assert str(rollback.objection(History(), (), items(A), live)).endswith("ConfigMap/shop/a (may not be read)")
-    found = remains.Remains.between(Live({named: items(A)[0].object}), live, [named])
-    assert found == remains.Remains(unread={"ConfigMap/shop/a"})
+    found = Leftovers.between(ClusterState({named: items(A)[0].object}), live, [named])
+    assert found == Leftovers(unread={"ConfigMap/shop/a"})
 
 
 def test_a_hook_that_the_deploy_replaces_anyway_does_not_stop_a_rollback() -> None:
     both = items(hook(A, "pre-upgrade,pre-rollback"))
-    live = Live({Named.of(both[0].object): both[0].object})
+    live = ClusterState({ObjectRef.of(both[0].object): both[0].object})
     assert rollback.objection(History({1: "deployed"}), both, both, live) is None
 
 

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.helm.chart import files
+from sluiceway.adapters.helm.chart import check
 from sluiceway.model.stacks import Stack
 
 
@@ -22,7 +22,7 @@ def root(tmp_path: Path) -> Path:
 def told(root: Path, **options: Any) -> list[str]:
     stack = Stack("web", "web", "helm", options)
     return [
-        f"{problem.file or ''}:{problem.line} {problem.key}: {problem.problem}" for problem in files.check(stack, root)
+        f"{problem.file or ''}:{problem.line} {problem.key}: {problem.problem}" for problem in check.check(stack, root)
     ]
 
 

@@ -9,18 +9,20 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sluiceway.adapters.helm import manifests, refused_repair
-from sluiceway.adapters.helm.commands import Way
+from sluiceway.adapters.helm import drift, manifests
+from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.commands import RenderMode
 from sluiceway.adapters.helm.comparison import compare
-from sluiceway.adapters.helm.deploying.ending import Standing
-from sluiceway.adapters.helm.deploying.last_look import last_look
-from sluiceway.adapters.helm.live import lookup, unmarked
-from sluiceway.adapters.helm.live.forecast import forecast, told
-from sluiceway.adapters.helm.live.lookup import Live, Named
-from sluiceway.adapters.helm.plan import HelmPlan
-from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.helm.stored.history import History
-from sluiceway.adapters.helm.stored.method import Method
+from sluiceway.adapters.helm.deploy.preflight import last_look
+from sluiceway.adapters.helm.deploy.result import ReleaseState
+from sluiceway.adapters.helm.live import lookup
+from sluiceway.adapters.helm.live.forecast import forecast
+from sluiceway.adapters.helm.live.lookup import ClusterState
+from sluiceway.adapters.helm.manifests import ObjectRef
+from sluiceway.adapters.helm.preview import refusals
+from sluiceway.adapters.helm.preview.plan import HelmPlan
+from sluiceway.adapters.helm.release import ApplyMethod, History
+from sluiceway.adapters.kubernetes.errors.conflicts import told
 from sluiceway.adapters.kubernetes.helm_ownership import OF_ANOTHER
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.stated_fields import beside
@@ -35,8 +37,8 @@ BOTH = pytest.mark.parametrize("server_side", [False, True])
 
 
 @pytest.fixture(scope="module")
-def session(tmp_path_factory: pytest.TempPathFactory) -> Session:
-    return Session.at(world(tmp_path_factory.mktemp("forecast"), {}).place)
+def session(tmp_path_factory: pytest.TempPathFactory) -> HelmClient:
+    return HelmClient.at(world(tmp_path_factory.mktemp("forecast"), {}).place)
 
 
 def held(*paths: str) -> Tree:
@@ -48,7 +50,7 @@ def held(*paths: str) -> Tree:
     return fields
 
 
-def there(tree: Tree, helm: str = "", hand: str = "", marks: Any = OURS, uid: str = "1") -> Live:
+def there(tree: Tree, helm: str = "", hand: str = "", marks: Any = OURS, uid: str = "1") -> ClusterState:
     """Return a cluster with that object, of which helm and a person hold some paths."""
     (item,) = manifests.read(manifest(tree), "shop")
     entries = [(HELM, "Apply", helm), (HAND, "Update", hand)]
@@ -60,15 +62,17 @@ def there(tree: Tree, helm: str = "", hand: str = "", marks: Any = OURS, uid: st
             {"manager": who, "operation": how, "fieldsV1": held(*it.split())} for who, how, it in entries
         ],
     }
-    return Live({Named.of(item.object): item.object})
+    return ClusterState({ObjectRef.of(item.object): item.object})
 
 
 def compared(before: Tree | None, after: Tree | None) -> Any:
     return compare(*(manifests.read(manifest(side), "shop") if side else [] for side in (before, after)))
 
 
-def seen(session: Session, before: Tree | None, after: Tree | None, live: Live, server_side: bool = True) -> Any:
-    return forecast(session, compared(before, after), live, Method(server_side))
+def seen(
+    session: HelmClient, before: Tree | None, after: Tree | None, live: ClusterState, server_side: bool = True
+) -> Any:
+    return forecast(session, compared(before, after), live, ApplyMethod(server_side))
 
 
 def lines(changes: Any) -> list[str]:
@@ -80,30 +84,34 @@ def workload(**spec: Any) -> Tree:
 
 
 @BOTH
-def test_what_is_there_is_taken_over_with_the_fields_that_change(session: Session, server_side: bool) -> None:
+def test_what_is_there_is_taken_over_with_the_fields_that_change(session: HelmClient, server_side: bool) -> None:
     live = there(config(a="hand", b="same", old="x", mine="x"), helm="data.b data.old", hand="data.a data.mine")
     found = seen(session, None, config(a="code", b="same"), live, server_side)
     assert lines(found.changes) == ["import data.a data.old" if server_side else "import data.a"]
     assert (lines(found.taken), found.hindrance) == (["update data.a"] * server_side, None)
 
 
-def test_what_is_not_the_releases_is_neither_taken_nor_deleted(session: Session) -> None:
+def test_what_is_not_the_releases_is_neither_taken_nor_deleted(session: HelmClient) -> None:
     other = there(config(), marks={**OURS, "meta.helm.sh/release-namespace": "mall"})
     assert "kubectl label configmap/a" in seen(session, None, config(), there(config(), marks={})).next_step
     for before, after in ((None, config()), (config(), config(a="b")), (config(), None)):
         assert "belongs to the release mall/web" in seen(session, before, after, other).what
 
 
-def test_only_a_stack_without_a_release_is_told_to_name_the_other_one(session: Session) -> None:
+def test_only_a_stack_without_a_release_is_told_to_name_the_other_one(session: HelmClient) -> None:
     other = there(config(), marks={**OURS, "meta.helm.sh/release-namespace": "mall"})
     assert "set `release: web` and `namespace: mall`" in seen(session, None, config(), other).next_step
     assert seen(session, config(), config(a="b"), other).next_step == OF_ANOTHER
     of_helm = Reason("tool-error", "", OF_ANOTHER, names={"owner": "old"})
-    assert "set `release: old` and `namespace: shop`" in unmarked.failed_install(session, of_helm, Way()).next_step
+    assert (
+        "set `release: old` and `namespace: shop`" in refusals.failed_install(session, of_helm, RenderMode()).next_step
+    )
 
 
 @BOTH
-def test_a_default_that_the_chart_begins_to_change_was_changed_by_nobody(session: Session, server_side: bool) -> None:
+def test_a_default_that_the_chart_begins_to_change_was_changed_by_nobody(
+    session: HelmClient, server_side: bool
+) -> None:
     live = there(workload(revisionHistoryLimit=10), helm="spec.paused")
     after = workload(revisionHistoryLimit=3, minReadySeconds=5)
     assert seen(session, workload(minReadySeconds=0), after, live, server_side).outside == ()
@@ -112,12 +120,12 @@ def test_a_default_that_the_chart_begins_to_change_was_changed_by_nobody(session
 
 
 @BOTH
-def test_drift_for_which_the_cluster_refuses_the_chart_has_its_holder(session: Session, server_side: bool) -> None:
+def test_drift_for_which_the_cluster_refuses_the_chart_has_its_holder(session: HelmClient, server_side: bool) -> None:
     chart, by_hand = (made("Service", spec={"ports": [{"name": "http", "port": port}]}) for port in (80, 81))
     live = there(by_hand, hand='spec.ports.k:{"port":81}.port spec.ports.k:{"port":81}.name')
     ours = seen(session, chart, chart, live, server_side)
     found, of_another = (
-        refused_repair._despite_refusal(
+        drift._despite_refusal(
             Failure(Reason("tool-error", "", "", names={"kind": "Service", "object": name, "field": "spec"})), ours
         )
         for name in "ab"
@@ -129,7 +137,7 @@ def test_drift_for_which_the_cluster_refuses_the_chart_has_its_holder(session: S
     assert [(it.manager, edit.op) for it in found.drift[0].holders for edit in it.edits] == [(HAND, "add")]
 
 
-def test_keep_is_read_from_the_live_object(session: Session) -> None:
+def test_keep_is_read_from_the_live_object(session: HelmClient) -> None:
     assert lines(seen(session, kept(config()), None, there(config())).changes) == ["delete"]
     assert lines(seen(session, config(), None, there(kept(config()))).changes) == ["forget"]
 
@@ -145,7 +153,7 @@ def test_keep_is_read_from_the_live_object(session: Session) -> None:
         ({}, {}, "hand", False),
     ],
 )
-def test_replicas_fall_to_one(session: Session, before: Tree, after: Tree, by: str, falls: bool) -> None:
+def test_replicas_fall_to_one(session: HelmClient, before: Tree, after: Tree, by: str, falls: bool) -> None:
     live = there(workload(replicas=10), **{by[:4]: "spec.replicas"})
     found = seen(session, workload(**before), workload(**after), live, "server-side" in by)
     assert (lines(found.changes), "becomes 1" in str(found.on_fields)) == (["update spec.replicas"] * falls, falls)
@@ -154,7 +162,7 @@ def test_replicas_fall_to_one(session: Session, before: Tree, after: Tree, by: s
 @BOTH
 @pytest.mark.parametrize("code", ["old", "hand", "new"])
 def test_a_field_that_somebody_holds_is_a_conflict_or_written_over(
-    session: Session, code: str, server_side: bool
+    session: HelmClient, code: str, server_side: bool
 ) -> None:
     found = seen(session, config(a="old"), config(a=code), there(config(a="hand"), hand="data.a"), server_side)
     assert ("has made this change there already" in str(found.on_fields)) == (code == "hand")
@@ -163,7 +171,7 @@ def test_a_field_that_somebody_holds_is_a_conflict_or_written_over(
 
 
 @BOTH
-def test_a_dropped_field_that_somebody_holds_stays_under_an_apply(session: Session, server_side: bool) -> None:
+def test_a_dropped_field_that_somebody_holds_stays_under_an_apply(session: HelmClient, server_side: bool) -> None:
     found = seen(
         session, config(a="1", b="1"), config(b="1"), there(config(a="2", b="1"), "data.b", "data.a"), server_side
     )
@@ -174,7 +182,7 @@ def test_a_dropped_field_that_somebody_holds_stays_under_an_apply(session: Sessi
 @pytest.mark.parametrize("kind", ["ConfigMap", "Secret"])
 @pytest.mark.parametrize("without", [{}, {"data": None}])
 def test_a_patch_that_drops_a_map_takes_the_keys_of_others_along(
-    session: Session, kind: str, without: Tree, server_side: bool
+    session: HelmClient, kind: str, without: Tree, server_side: bool
 ) -> None:
     filled, bare = made(kind, data={"a": "YQ=="}), made(kind, **without)
     live = there(made(kind, data={"a": "YQ==", "theirs": "YQ=="}), "data.a", "data.theirs")
@@ -185,19 +193,19 @@ def test_a_patch_that_drops_a_map_takes_the_keys_of_others_along(
 
 
 @BOTH
-def test_an_empty_map_that_is_written_as_a_whole_meets_who_filled_it(session: Session, server_side: bool) -> None:
+def test_an_empty_map_that_is_written_as_a_whole_meets_who_filled_it(session: HelmClient, server_side: bool) -> None:
     code, live = workload(selector={}), there(workload(selector={"a": "b"}), hand="spec.selector")
     found = seen(session, code, code, live, server_side)
     assert (lines(found.conflicts), found.outside) == (["update spec.selector.a"] * server_side, ())
 
 
-def test_what_a_failed_revision_left_in_a_custom_resource_is_drift(session: Session) -> None:
+def test_what_a_failed_revision_left_in_a_custom_resource_is_drift(session: HelmClient) -> None:
     code, live = (made("Widget", api_version="a.io/v1", spec={"size": it}) for it in (1, 2))
     assert lines(seen(session, code, code, there(live, helm="spec.size"), False).unseen) == ["update spec.size"]
 
 
 @pytest.mark.parametrize("policy", ["Delete", "Retain"])
-def test_a_claim_that_goes_with_its_set_is_named_and_never_left_to_a_rollback(session: Session, policy: str) -> None:
+def test_a_claim_that_goes_with_its_set_is_named_and_never_left_to_a_rollback(session: HelmClient, policy: str) -> None:
     spec = {
         "volumeClaimTemplates": [{"metadata": {"name": "d"}}],
         "persistentVolumeClaimRetentionPolicy": {"whenDeleted": policy},
@@ -208,13 +216,13 @@ def test_a_claim_that_goes_with_its_set_is_named_and_never_left_to_a_rollback(se
     assert ["d-db-0" in str(it) for it in said] == [policy == "Delete"] * 2
 
 
-def test_no_key_of_a_secret_is_named(session: Session) -> None:
+def test_no_key_of_a_secret_is_named(session: HelmClient) -> None:
     code, live = (made("Secret", data={"hidden": value}) for value in ("YQ==", "Yg=="))
     found = seen(session, code, code, there(live, hand="data.hidden"))
     assert (lines(found.conflicts), "hidden" in f"{found}{found.hindrance}") == (["update data"], False)
 
 
-def test_items_are_found_by_their_keys_and_a_lost_one_is_told(session: Session) -> None:
+def test_items_are_found_by_their_keys_and_a_lost_one_is_told(session: HelmClient) -> None:
     udp, tcp, web = {"port": 53, "protocol": "UDP"}, {"port": 53}, {"port": 80}
     code = made("Service", spec={"ports": [udp, tcp, web]})
     live = made("Service", spec={"ports": [{**web, "protocol": "TCP"}, udp]})
@@ -223,7 +231,7 @@ def test_items_are_found_by_their_keys_and_a_lost_one_is_told(session: Session) 
 
 
 @pytest.mark.parametrize(("by", "drift"), [("helm", []), ("hand", ["update spec.rules[0].more"])])
-def test_what_the_server_adds_to_a_custom_resource_is_no_drift(session: Session, by: str, drift: list[str]) -> None:
+def test_what_the_server_adds_to_a_custom_resource_is_no_drift(session: HelmClient, by: str, drift: list[str]) -> None:
     code, live = (made("Widget", api_version="a.io/v1", spec={"rules": [{"a": 1, **it}]}) for it in ({}, {"more": 1}))
     assert lines(seen(session, code, code, there(live, **{by: "spec.rules"})).unseen) == drift
 
@@ -236,12 +244,14 @@ def test_what_the_server_adds_to_a_custom_resource_is_no_drift(session: Session,
         (config(a="2"), there(config(a="3"), hand="data.a")),
     ],
 )
-def test_what_happens_while_a_person_thinks_moves_the_deploy(session: Session, after: Tree | None, now: Live) -> None:
+def test_what_happens_while_a_person_thinks_moves_the_deploy(
+    session: HelmClient, after: Tree | None, now: ClusterState
+) -> None:
     then = there(config(a="1"), helm="data.a")
     change = Change("ConfigMap/shop/a", "ConfigMap", "shop/a", "update" if after else "delete")
-    plan = HelmPlan((change,), compared=compared(config(a="1"), after), live=then, method=Method(True))
-    assert last_look(session, plan, Standing(History(), then)) == plan
-    assert last_look(session, plan, Standing(History(), now)).moved
+    plan = HelmPlan((change,), compared=compared(config(a="1"), after), live=then, method=ApplyMethod(True))
+    assert last_look(session, plan, ReleaseState(History(), then)) == plan
+    assert last_look(session, plan, ReleaseState(History(), now)).moved
 
 
 TREES = st.recursive(
@@ -253,7 +263,7 @@ TREES = st.recursive(
 
 @given(TREES, TREES, st.sampled_from(["", "spec", "spec.a", 'spec.k:{"a":1}.a']))
 def test_any_tree_is_like_itself_and_can_be_held_against_any_other(
-    session: Session, one: Any, other: Any, hand: str
+    session: HelmClient, one: Any, other: Any, hand: str
 ) -> None:
     code = made("Service", spec=one)
     assert not isinstance(seen(session, code, code, there(made("Service", spec=other), hand=hand)), Reason)
@@ -268,11 +278,11 @@ def test_a_quantity_is_alike_in_any_unit(number: int, units: tuple[str, int, str
 
 
 @given(st.text(), st.none() | TREES)
-def test_the_lookup_gives_any_text_back_and_refuses_other_lines(session: Session, text: str, other: Any) -> None:
-    named = Named("v1", "ConfigMap", "shop", "a")
+def test_the_lookup_gives_any_text_back_and_refuses_other_lines(session: HelmClient, text: str, other: Any) -> None:
+    named = ObjectRef("v1", "ConfigMap", "shop", "a")
     line = json.dumps({"name": named, "object": config(a=text)} if other is None else other, ensure_ascii=False)
     here = world(Path(mkdtemp(dir=session.place.root)), {LOOKUP: printed(f"    {line}\n")})
-    found = lookup.read(Session.at(here.place), [named])
+    found = lookup.read(HelmClient.at(here.place), [named])
     assert found.get(named).tree["data"] == {"a": text} if other is None else isinstance(found, Reason)
 
 
@@ -285,7 +295,7 @@ def test_the_lookup_gives_any_text_back_and_refuses_other_lines(session: Session
         (HAND, {"a": "live"}, False),
     ],
 )
-def test_what_a_former_deployer_left_takes_no_repair(session: Session, by: str, stored: Tree, taken: bool) -> None:
+def test_what_a_former_deployer_left_takes_no_repair(session: HelmClient, by: str, stored: Tree, taken: bool) -> None:
     live = there(config(a="live"), hand="data.a")
     (one,) = filter(None, live.objects.values())
     one.metadata["managedFields"][-1]["manager"] = by
@@ -293,12 +303,12 @@ def test_what_a_former_deployer_left_takes_no_repair(session: Session, by: str, 
     assert (bool(found.taken), found.hindrance is None, found.outside) == (taken, taken, ())
 
 
-def test_a_takeover_says_from_whom_although_nothing_changes(session: Session) -> None:
+def test_a_takeover_says_from_whom_although_nothing_changes(session: HelmClient) -> None:
     (change,) = seen(session, None, config(a="b"), there(config(a="b"), hand="data.a")).changes
     assert (change.op, [(it.manager, it.keys) for it in change.holders]) == ("none", [(HAND, ())])
 
 
-def test_a_takeover_names_items_wherever_the_live_object_has_them(session: Session) -> None:
+def test_a_takeover_names_items_wherever_the_live_object_has_them(session: HelmClient) -> None:
     def env(**values: str) -> Tree:
         return workload(env=[{"name": name, "value": value} for name, value in values.items()])
 

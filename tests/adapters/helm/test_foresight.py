@@ -2,8 +2,8 @@
 
 import pytest
 
+from sluiceway.adapters.helm.crds.unserved import merge_renders
 from sluiceway.adapters.helm.manifests import read
-from sluiceway.adapters.helm.render.foresight import merge_renders
 from tests.adapters.helm.made import Tree, config, manifest
 
 A, B = config("a"), config("b")

@@ -4,9 +4,9 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.helm.stored import given_values
-from sluiceway.adapters.helm.stored.release import Release, read_release
+from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.preview import notes
+from sluiceway.adapters.helm.release import Release, read_release
 from tests.adapters.helm.answering import printed, world
 from tests.adapters.helm.made import made, manifest
 
@@ -32,5 +32,5 @@ def test_what_no_values_file_sets_is_named(tmp_path: Path, given: str, file: str
     (place.directory / "ours.yaml").write_text(file)
     start = read_release(printed(f"deployed 3 {given}\n{manifest(made('Secret', stringData={'HIDDEN': 'x'}))}"), "shop")
     assert isinstance(start, Release)
-    said = "".join(given_values.dropped_values(Session.at(place), start, helm_3=helm_3))
+    said = "".join(notes.dropped_values(HelmClient.at(place), start, helm_3=helm_3))
     assert said.partition("lacks: ")[2].partition(". To keep")[0] == lost

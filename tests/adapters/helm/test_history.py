@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sluiceway.adapters.helm.stored.history import History, parse_history
+from sluiceway.adapters.helm.release import History, parse_history
 from sluiceway.model.reasons import Reason
 from tests.adapters.helm.answering import printed
 from tests.adapters.helm.scenes import CANARY

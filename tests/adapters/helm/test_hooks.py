@@ -7,16 +7,14 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.helm import manifests
-from sluiceway.adapters.helm.deploying.ending import Standing
-from sluiceway.adapters.helm.deploying.last_look import last_look
-from sluiceway.adapters.helm.hooks.hooks import Foreseen, Hooks
-from sluiceway.adapters.helm.live.lookup import Live, Named
-from sluiceway.adapters.helm.manifests import BEFORE, FAILED, HOOK, HOOK_DELETE, SUCCEEDED, Item
-from sluiceway.adapters.helm.plan import HelmPlan
-from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.helm.stored.history import History
-from sluiceway.adapters.helm.stored.recovery import record
-from sluiceway.adapters.helm.stored.release import Release
+from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.deploy.preflight import last_look
+from sluiceway.adapters.helm.deploy.result import ReleaseState
+from sluiceway.adapters.helm.hooks import HookEffects, Hooks
+from sluiceway.adapters.helm.live.lookup import ClusterState, record
+from sluiceway.adapters.helm.manifests import BEFORE, FAILED, HOOK, HOOK_DELETE, SUCCEEDED, Manifest, ObjectRef
+from sluiceway.adapters.helm.preview.plan import HelmPlan
+from sluiceway.adapters.helm.release import History, Release
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
@@ -54,7 +52,7 @@ def marked(tree: Tree, release: str = "web") -> Tree:
     return about(tree, annotations={"meta.helm.sh/release-name": release, "meta.helm.sh/release-namespace": "shop"})
 
 
-def read(*trees: Tree) -> list[Item]:
+def read(*trees: Tree) -> list[Manifest]:
     return manifests.read(manifest(*trees), "shop")
 
 
@@ -63,20 +61,20 @@ def upgrade(*chart: Tree, before: list[Tree] | None = None, revision: int = 1) -
     return Hooks(read(*chart), last, last)
 
 
-def foreseen(root: Path, hooks: Hooks, *there: Tree, earlier: Tree = OLD) -> Foreseen | Reason:
-    session = Session.at(world(root, {RELEASE: printed(stored(earlier, state="failed", revision=2))}).place)
-    objects = dict.fromkeys(hooks.wanted(session)) | {Named.of(item.object): item.object for item in read(*there)}
+def foreseen(root: Path, hooks: Hooks, *there: Tree, earlier: Tree = OLD) -> HookEffects | Reason:
+    session = HelmClient.at(world(root, {RELEASE: printed(stored(earlier, state="failed", revision=2))}).place)
+    objects = dict.fromkeys(hooks.wanted(session)) | {ObjectRef.of(item.object): item.object for item in read(*there)}
     if hooks.last:
         objects[record(session.target, hooks.last.revision)] = LiveObject(left(made("Secret"), at=ENDED))
-    return hooks.foresee(session, Live(objects), ())
+    return hooks.foresee(session, ClusterState(objects), ())
 
 
-def ops(found: Foreseen | Reason) -> list[str]:
-    assert isinstance(found, Foreseen), found
+def ops(found: HookEffects | Reason) -> list[str]:
+    assert isinstance(found, HookEffects), found
     return [change.op for change in found.changes]
 
 
-def words(found: Foreseen | Reason) -> str:
+def words(found: HookEffects | Reason) -> str:
     return f"refused: {found.text}" if isinstance(found, Reason) else "\n".join(found.notes)
 
 
@@ -102,7 +100,7 @@ def test_the_policy_decides_what_becomes_of_the_object(
 
 @pytest.mark.parametrize("events", ["pre-install", "test", "pre-delete"])
 def test_a_hook_that_this_deploy_does_not_run_touches_nothing(tmp_path: Path, events: str) -> None:
-    assert foreseen(tmp_path, upgrade(hook(SETTINGS, events=events)), SETTINGS) == Foreseen()
+    assert foreseen(tmp_path, upgrade(hook(SETTINGS, events=events)), SETTINGS) == HookEffects()
 
 
 @pytest.mark.parametrize(
@@ -159,7 +157,7 @@ KEPT_JOB = hook(job(), FAILED)
 
 def test_helm_4_does_not_run_a_job_that_is_left_over(tmp_path: Path) -> None:
     found = foreseen(tmp_path, upgrade(KEPT_JOB), left(KEPT_JOB))
-    assert isinstance(found, Foreseen)
+    assert isinstance(found, HookEffects)
     assert found.idle == ("Job.batch/shop/migrate",)
     assert words(found).startswith("does NOT run again: Job migrate.")
 
@@ -232,8 +230,8 @@ def test_the_hook_of_a_deploy_that_was_rolled_back_is_the_releases(tmp_path: Pat
 
 def test_what_may_not_be_read_is_not_deleted_unseen(tmp_path: Path) -> None:
     hooks, denied = upgrade(hook(SETTINGS)), Reason("tool-error", "may not get it")
-    live = Live(denied={Named.of(hooks.items[0].object): denied})
-    assert hooks.foresee(Session.at(world(tmp_path, {}).place), live, ()) is denied
+    live = ClusterState(denied={ObjectRef.of(hooks.items[0].object): denied})
+    assert hooks.foresee(HelmClient.at(world(tmp_path, {}).place), live, ()) is denied
 
 
 # right before helm starts
@@ -243,8 +241,8 @@ def checked(root: Path, tree: Tree, there: Tree) -> HelmPlan | Failure:
     """Check a plan that creates the hook, when an object of its name has come."""
     (item,) = read(tree)
     plan = HelmPlan((object_changes.create(item.object),), (item.address,), hooks=upgrade(tree))
-    now = Standing(History(), Live({Named.of(it.object): it.object for it in read(there)}))
-    return last_look(Session.at(world(root, {}).place), plan, now)
+    now = ReleaseState(History(), ClusterState({ObjectRef.of(it.object): it.object for it in read(there)}))
+    return last_look(HelmClient.at(world(root, {}).place), plan, now)
 
 
 @pytest.mark.parametrize(("there", "why"), [(SETTINGS, NOT_OURS), (marked(SETTINGS), "was not there at the preview")])

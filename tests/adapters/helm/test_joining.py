@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from sluiceway.adapters.helm.joining import beyond_lines, from_live, joined, with_holders
+from sluiceway.adapters.helm.changes import beyond_lines, from_live, joined, with_holders
 from sluiceway.model.changes import Change, Edit, Holder, ShownValue
 
 OF_THE_CODE = Edit("change", "env[A].value", ("env[0].value",), (ShownValue("env[A].value", "1", "2"),))

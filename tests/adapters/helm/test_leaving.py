@@ -1,13 +1,12 @@
 import subprocess
 from pathlib import Path
 
-from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm import ignore_differences, manifests
 from sluiceway.adapters.helm.comparison import compare
-from sluiceway.adapters.helm.left import post_rendering
-from sluiceway.adapters.helm.left.leaving import Leaving, by_address, reset_by_rollback
-from sluiceway.adapters.helm.left.post_renderer import Task
-from sluiceway.adapters.helm.live.lookup import Live, Named
-from sluiceway.adapters.helm.manifests import Item
+from sluiceway.adapters.helm.ignore_differences import by_address, reset_by_rollback
+from sluiceway.adapters.helm.live.lookup import ClusterState
+from sluiceway.adapters.helm.manifests import Manifest, ObjectRef
+from sluiceway.adapters.helm.post_renderer import IgnoredFields, Task
 from sluiceway.adapters.kubernetes.ignore_differences import IgnoreRules
 
 LEFT = IgnoreRules([{"kind": "ConfigMap", "name": "a", "paths": ["data.theirs"]}])
@@ -18,13 +17,13 @@ def text(data: str, more: str = "", name: str = "a") -> str:
     return f"---\napiVersion: v1\nkind: ConfigMap\nmetadata: {{name: {name}, {more}}}\ndata: {{{data}}}\n"
 
 
-def read(printed: str) -> list[Item]:
+def read(printed: str) -> list[Manifest]:
     return manifests.read(printed, "shop")
 
 
 CODE = text("theirs: code, ours: one")
-LIVE = Live({Named.of(item.object): item.object for item in read(text("theirs: live, ours: hand"))})
-LEAVING = Leaving(LEFT, by_address(read(CODE)), LIVE)
+LIVE = ClusterState({ObjectRef.of(item.object): item.object for item in read(text("theirs: live, ours: hand"))})
+LEAVING = IgnoredFields(LEFT, by_address(read(CODE)), LIVE)
 
 
 def test_a_left_field_is_no_change_but_in_a_hook() -> None:
@@ -38,7 +37,7 @@ def test_a_left_field_is_no_change_but_in_a_hook() -> None:
 def test_the_program_states_the_live_value_and_keeps_other_documents(tmp_path: Path) -> None:
     plugin, other = tmp_path / "it's $a plugin", text("theirs: code", name="b")
     (tmp_path / "pickle.py").write_text("raise SystemExit(1)")
-    post_rendering.write(plugin, Task(LEAVING, "shop", read(CODE)))
+    ignore_differences.write(plugin, Task(LEAVING, "shop", read(CODE)))
     done = subprocess.check_output(
         ["/bin/sh", plugin / "run.sh"], input=CODE + other, text=True, cwd=tmp_path, timeout=60
     )

@@ -9,13 +9,12 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm import manifests, release
 from sluiceway.adapters.helm.comparison import compare, stands_twice
-from sluiceway.adapters.helm.plugin import diff_output, structured
-from sluiceway.adapters.helm.plugin.merge import Merged, merge
-from sluiceway.adapters.helm.plugin.three_way import Checked, judge
-from sluiceway.adapters.helm.stored import release
-from sluiceway.adapters.helm.stored.release import UNINSTALLED, Release
+from sluiceway.adapters.helm.diff_plugin import structured, text
+from sluiceway.adapters.helm.diff_plugin.merge import Merged, merge
+from sluiceway.adapters.helm.diff_plugin.three_way import Diffs, drift_in
+from sluiceway.adapters.helm.release import UNINSTALLED, Release
 from sluiceway.model.changes import Change
 from sluiceway.model.results import DriftFound
 from sluiceway.processes import Outcome
@@ -57,7 +56,7 @@ class Case:
         return found
 
     @property
-    def items(self) -> list[manifests.Item]:
+    def items(self) -> list[manifests.Manifest]:
         return manifests.read((self.directory / "render.yaml").read_text(), self.namespace)
 
     def entries(self, name: str = "structured.json") -> list[structured.Entry]:
@@ -65,8 +64,8 @@ class Case:
         assert isinstance(found, list)
         return found
 
-    def sides(self) -> list[diff_output.ObjectSides]:
-        found = diff_output.read_diff_output((self.directory / "three-way.txt").read_bytes(), self.namespace)
+    def sides(self) -> list[text.ObjectSides]:
+        found = text.read_diff_output((self.directory / "three-way.txt").read_bytes(), self.namespace)
         assert isinstance(found, list)
         return found
 
@@ -78,7 +77,7 @@ class Case:
         plain = {entry.address: entry for entry in self.entries()}
         live = {entry.address: entry for entry in self.entries("three-way.json")}
         sides = {found.address: found for found in self.sides()}
-        found = judge(Checked(plain, live, sides, self.release.items), self.merged().changes)
+        found = drift_in(Diffs(plain, live, sides, self.release.items), self.merged().changes)
         assert isinstance(found, DriftFound)
         return found
 

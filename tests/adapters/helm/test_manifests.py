@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from sluiceway.adapters.helm import manifests
-from sluiceway.adapters.helm.manifests import Item, UnreadableManifest
+from sluiceway.adapters.helm.manifests import Manifest, UnreadableManifest
 
 CANARY = "CANARY-in-a-value"
 SECONDS = 3
@@ -28,11 +28,11 @@ metadata: {name: b, namespace: other}
 """
 
 
-def read(printed: str) -> list[Item]:
+def read(printed: str) -> list[Manifest]:
     return manifests.read(printed, "shop")
 
 
-def one(printed: str) -> Item:
+def one(printed: str) -> Manifest:
     (item,) = read(printed)
     return item
 

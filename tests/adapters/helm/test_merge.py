@@ -7,8 +7,8 @@ import pytest
 
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.comparison import compare
-from sluiceway.adapters.helm.plugin import structured
-from sluiceway.adapters.helm.plugin.merge import Merged, merge
+from sluiceway.adapters.helm.diff_plugin import structured
+from sluiceway.adapters.helm.diff_plugin.merge import Merged, merge
 from sluiceway.model.changes import ShownValue
 from sluiceway.model.reasons import Reason
 from tests.adapters.helm import made

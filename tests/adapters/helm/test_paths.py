@@ -7,8 +7,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sluiceway.adapters.helm.plugin.paths import covers, resolve
-from sluiceway.adapters.helm.plugin.structured import Entry, read_structured
+from sluiceway.adapters.helm.comparison import covers
+from sluiceway.adapters.helm.diff_plugin.names import resolve
+from sluiceway.adapters.helm.diff_plugin.structured import Entry, read_structured
 from sluiceway.model.paths import Path, Segment, write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import at_path, changed_paths, leaves, same

@@ -4,8 +4,8 @@ from pathlib import Path
 import pytest
 
 from sluiceway.adapters.helm.chart import charts
-from sluiceway.adapters.helm.chart.preparation import build
-from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.helm.chart.build import build
+from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome, Running
@@ -237,7 +237,7 @@ def test_a_copy_that_cannot_be_made_fails_only_who_needs_it(helm: Helm) -> None:
 
 def test_neither_log_nor_recording_names_the_copy(tmp_path: Path) -> None:
     place = replace(world(tmp_path, {}).place, built=Path("/private/chart-1"))
-    render = Session.at(place).commands.render()
+    render = HelmClient.at(place).commands.render()
     assert render.argv[3] == "/private/chart-1"
     assert Asked.of(render, Places(tmp_path, place.private, {}, render.originals)).argv[3] == "./web"
     assert Relayable(render)("Error: open /private/chart-1/values.yaml") == "Error: open ./web/values.yaml"

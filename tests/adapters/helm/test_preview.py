@@ -6,7 +6,7 @@ import pytest
 
 from sluiceway.adapters.base import Preview
 from sluiceway.adapters.helm.commands import RELEASE_TEMPLATE
-from sluiceway.adapters.helm.plan import HelmPlan
+from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.model.changes import Change, Edit
 from tests.adapters.helm.answering import exited, printed
 from tests.adapters.helm.made import (

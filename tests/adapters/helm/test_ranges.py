@@ -2,7 +2,7 @@ import random
 
 import pytest
 
-from sluiceway.adapters.helm.chart.ranges import allows, order
+from sluiceway.adapters.helm.chart.semver import allows, order
 
 
 @pytest.mark.parametrize(

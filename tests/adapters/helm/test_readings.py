@@ -6,7 +6,7 @@ import pytest
 
 from sluiceway.adapters.base import Preview
 from sluiceway.adapters.helm.commands import PLUGIN_VARIABLES, RELEASE_TEMPLATE
-from sluiceway.adapters.helm.plan import HelmPlan
+from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.model.reasons import Kind
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome
@@ -280,7 +280,7 @@ def test_helm_3_holds_a_charts_kube_version_against_its_own_and_is_told_the_clus
     found = scene.run(keep=True)
     assert isinstance(found, Preview)
     assert isinstance(found.plan, HelmPlan)
-    assert (found.diff.changes, found.plan.way.validate) == ((), True)
+    assert (found.diff.changes, found.plan.mode.validate) == ((), True)
     assert scene.started[4:] == ["version --template={{.Version}}", "template web"]
     assert [not_in_the_log(command, KUBE_VERSION) for command in (scene.runner.asked[3], scene.runner.asked[5])] == [
         True,

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sluiceway.adapters.helm.stored.release import Release, is_missing, read_release
+from sluiceway.adapters.helm.release import Release, is_missing, read_release
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
 from tests.adapters.helm.answering import exited, printed

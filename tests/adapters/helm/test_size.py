@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.helm.chart import size
-from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.preview import refusals
 from sluiceway.processes import Outcome
 from tests.adapters.helm.answering import exited, printed, world
 
@@ -18,7 +18,7 @@ def told(root: Path, files: dict[str, bytes], listed: Outcome | None = None) -> 
     for name, content in files.items():
         (place.directory / "web" / name).parent.mkdir(exist_ok=True)
         (place.directory / "web" / name).write_bytes(content)
-    reason = size.too_large(Session.at(place))
+    reason = refusals.too_large(HelmClient.at(place))
     return reason.what if reason else ""
 
 

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sluiceway.adapters.helm.plugin.structured import Entry, Field, read_structured
+from sluiceway.adapters.helm.diff_plugin.structured import Entry, Field, read_structured
 from sluiceway.model.reasons import Reason
 from tests.adapters.helm.loss_table import LOSSES, VERSIONS, Loss, losses, readme
 

@@ -1,6 +1,6 @@
 """The warnings of a deploy that lost fields."""
 
-from sluiceway.adapters.helm.deploying.unknown_fields import dropped_fields
+from sluiceway.adapters.helm.deploy.result import dropped_fields
 
 HELM_3 = r"""I1225 03:54:19.912210    1365 warnings.go:110] "Warning: unknown field \"datta\""
 I1225 03:54:19.933096    1365 warnings.go:110] "Warning: unknown field \"spec.zz\""

@@ -2,8 +2,8 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.helm.chart import files
-from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.helm.chart import check
+from sluiceway.adapters.helm.client import HelmClient
 from tests.adapters.helm.answering import exited, world
 
 
@@ -22,7 +22,7 @@ from tests.adapters.helm.answering import exited, world
 def test_the_check_names_line_and_cause(tmp_path: Path, text: str, line: int, cause: str) -> None:
     place = world(tmp_path, {}, valuesFiles=["v.yaml"]).place
     (place.directory / "v.yaml").write_text(text, "utf-8")
-    (problem,) = files.check(place.stack, tmp_path)
+    (problem,) = check.check(place.stack, tmp_path)
     assert (problem.line, cause in problem.problem) == (line, True)
 
 
@@ -32,5 +32,5 @@ def test_the_check_names_line_and_cause(tmp_path: Path, text: str, line: int, ca
 def test_so_does_the_reason_where_only_helm_reads_it(tmp_path: Path, file: str, said: str) -> None:
     place = world(tmp_path, {}, valuesFiles=["v.yaml"]).place
     (place.directory / file).write_text("a: 1\n---\nb:\n\tc: 1\n")
-    reason = Session.at(place).failed(exited(f"Error: {said}: error converting YAML to JSON: \n"), "helm template")
+    reason = HelmClient.at(place).failed(exited(f"Error: {said}: error converting YAML to JSON: \n"), "helm template")
     assert reason.next_step.startswith("Line 4 can't be read as YAML: a tab")

@@ -4,14 +4,67 @@ Helm renders whatever lies in ``charts``, and asks only that each listed name is
 """
 
 import os
+import zlib
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
+from typing import Any
 
-from sluiceway.adapters.helm.chart import charts, ranges, subcharts
-from sluiceway.adapters.helm.chart.charts import Dependency
-from sluiceway.adapters.helm.chart.subcharts import Subchart
+from sluiceway.adapters.helm.chart import charts, semver
+from sluiceway.adapters.helm.chart.charts import LARGEST_MIB, Dependency
+from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.model.reasons import Reason
+
+SUBCHARTS = "charts"
+_PACKAGE = ".tgz"
+
+
+@dataclass(frozen=True, slots=True)
+class Subchart:
+    """One of them. Helm goes by the ``name`` and ``version`` in its ``Chart.yaml``, whatever ``file`` is called."""
+
+    file: str
+    name: str
+    version: str
+
+    @property
+    def packed(self) -> bool:
+        """Whether it is a package, as a build writes them. ``helm pull --untar`` writes directories."""
+        return self.file.endswith(_PACKAGE)
+
+
+def subchart_files(chart: Path) -> list[Path]:
+    """Return all that lies in the ``charts`` directory of ``chart``, which need not have one."""
+    return sorted((chart / SUBCHARTS).iterdir()) if os.path.isdir(chart / SUBCHARTS) else []  # noqa: PTH112 - Path's raises
+
+
+def held_by(chart: Path) -> list[Subchart]:
+    """Return the subcharts of ``chart``. One that can't be read is left to helm, which says so."""
+    found = {entry.name: _says(entry) for entry in subchart_files(chart) if not entry.name.startswith(("_", "."))}
+    return [
+        Subchart(file, charts.stated(says, "name"), charts.stated(says, "version"))
+        for file, says in found.items()
+        if isinstance(says, dict)
+    ]
+
+
+def _says(entry: Path) -> Any:
+    if not entry.name.endswith(_PACKAGE):
+        return charts.read(entry, Path(entry.absolute().anchor))  # helm follows a link wherever it leads
+    return _packed(entry) if entry.is_file() else None
+
+
+def _packed(package: Path) -> Any:
+    """Read the ``Chart.yaml`` of a package, in which helm puts it first. Nothing is unpacked to disk."""
+    import tarfile  # noqa: PLC0415 - most charts hold no package
+
+    try:
+        with tarfile.open(package, "r:gz") as archive:
+            member = next((it for it in archive if it.isfile() and it.name.partition("/")[2] == charts.FILE), None)
+            file = archive.extractfile(member) if member else None
+            return goyaml.load(file.read(LARGEST_MIB * 1024 * 1024).decode("utf-8-sig")) if file else None
+    except (OSError, EOFError, UnicodeDecodeError, zlib.error, tarfile.TarError, goyaml.UnreadableYAML):
+        return None
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,7 +79,7 @@ def needs(path: str, root: Path) -> Needs | Reason:
     """Hold the subcharts of the chart at ``path`` against its list and its lock. One that neither names stays."""
     directory = root / path
     listed, lock = charts.listed(directory, root), charts.locked(directory, root)
-    held = subcharts.held_by(directory) if listed or lock else []
+    held = held_by(directory) if listed or lock else []
     for subchart in held:
         if _is_left_over(subchart, listed, lock):
             return left_over(path, subchart.file)
@@ -66,7 +119,7 @@ def _same_source(entry: Dependency, dependency: Dependency) -> bool:
 
 
 def _allows(dependency: Dependency, version: str) -> bool:
-    return dependency.version in ("", version) or ranges.allows(dependency.version, version)
+    return dependency.version in ("", version) or semver.allows(dependency.version, version)
 
 
 def _is_left_over(subchart: Subchart, listed: Sequence[Dependency], lock: Sequence[Dependency]) -> bool:
@@ -85,7 +138,7 @@ def _serving(dependency: Dependency, held: Sequence[Subchart], directory: Path) 
     if source is not None:
         held = [] if os.path.lexists(source) else [it for it in held if not it.packed]
     fitting = (it for it in held if it.name == dependency.name and _allows(dependency, it.version))
-    return max(fitting, key=lambda it: (ranges.order(it.version) or (), not it.packed), default=None)
+    return max(fitting, key=lambda it: (semver.order(it.version) or (), not it.packed), default=None)
 
 
 def left_over(chart: str, file: str) -> Reason:

@@ -8,7 +8,7 @@ from typing import Any
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm.chart import charts
-from sluiceway.adapters.helm.chart.sources import Unread, mapping_in, text_of
+from sluiceway.adapters.helm.chart.charts import Unread, mapping_in, text_of
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.secrets import as_go_prints

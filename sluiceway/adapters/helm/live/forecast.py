@@ -1,28 +1,110 @@
 """What a deploy does to the live objects, where that is not what the chart and the stored release suggest."""
 
+import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
-from sluiceway.adapters.helm.comparison import Compared
+from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.comparison import ObjectDiff, changed
 from sluiceway.adapters.helm.errors import TAKE_BACK
-from sluiceway.adapters.helm.live import claims, ownership
-from sluiceway.adapters.helm.live.applying import REPLICAS, Applying
-from sluiceway.adapters.helm.live.field_changes import setting, taken_over
-from sluiceway.adapters.helm.live.lookup import Live, Named
-from sluiceway.adapters.helm.live.stand_ins import stand_ins
-from sluiceway.adapters.helm.manifests import POLICY
-from sluiceway.adapters.helm.plugin.merge import changed
-from sluiceway.adapters.helm.render.drawn import MARK
-from sluiceway.adapters.helm.session import Session
-from sluiceway.adapters.helm.stored.method import Method
+from sluiceway.adapters.helm.live import lookup
+from sluiceway.adapters.helm.live.apply import REPLICAS, ObjectApply, setting, stand_ins, taken_over
+from sluiceway.adapters.helm.live.lookup import ClusterState
+from sluiceway.adapters.helm.manifests import MARK, POLICY, ObjectRef
+from sluiceway.adapters.helm.release import ApplyMethod
+from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.errors.conflicts import names_of, told
+from sluiceway.adapters.kubernetes.errors.table import NAME
+from sluiceway.adapters.kubernetes.helm_ownership import (
+    LABEL,
+    OF_ANOTHER,
+    by_hand,
+    hand_over,
+    name_the_release,
+    release_of,
+)
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
+from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.stated_fields import Field
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason, unreadable
-from sluiceway.model.trees import MISSING
+from sluiceway.model.text import number
+from sluiceway.model.trees import MISSING, at_path
+
+
+def ownership_refusal(
+    compared: Sequence[ObjectDiff], live: ClusterState, target: Target, hooks: Sequence[LiveObject] = ()
+) -> Reason | None:
+    """Return why helm must not start: an object is another release's, or the chart adds some that are nobody's.
+
+    The objects of ``hooks`` are handed over along with those.
+    """
+    unmarked = []
+    for one in compared:
+        there = live.get(ObjectRef.of(one.either.object))
+        if there is None or one.either.hook:
+            continue
+        owner = _other_release(there, target)
+        if owner and one.after is not None:
+            return _of_another(there, owner, installed=any(it.before for it in compared))
+        if owner and not _is_kept(one, there):
+            return _would_go(there, owner)
+        marked = release_of(there) == (target.release, target.namespace) and at_path(there.tree, LABEL) == "Helm"
+        if one.op == "create" and not marked:
+            unmarked.append(there)
+    return _unmarked([*unmarked, *hooks], target) if unmarked else None
+
+
+def _settled(one: ObjectDiff, live: ClusterState) -> ObjectDiff:
+    """Return a comparison as the cluster decides it: what the chart drops is kept or deleted as the live one says."""
+    there = live.get(ObjectRef.of(one.either.object))
+    return replace(one, op="forget" if _is_kept(one, there) else "delete") if there and one.after is None else one
+
+
+def _is_kept(one: ObjectDiff, there: LiveObject) -> bool:
+    return at_path(there.tree, ("metadata", "annotations", POLICY)) == "keep" and not one.for_a_hook
+
+
+def _other_release(there: LiveObject, target: Target) -> str:
+    release, namespace = release_of(there)
+    ours = (release, namespace) == (target.release, target.namespace)
+    return f"{namespace}/{release}" if not ours and all(re.fullmatch(NAME, it) for it in (release, namespace)) else ""
+
+
+def _of_another(there: LiveObject, owner: str, *, installed: bool) -> Reason:
+    return Reason(
+        "tool-error",
+        f"{there.kind} {there.name} is there already, and is not this release's: it belongs to the release {owner}",
+        OF_ANOTHER if installed else name_the_release(*release_of(there)),
+        names=_names(there, owner),
+    )
+
+
+def _unmarked(objects: Sequence[LiveObject], target: Target) -> Reason:
+    first, *rest = objects
+    more = f". The same goes for {number(len(rest), 'other object')} of the chart" if rest else ""
+    return Reason(
+        "tool-error",
+        f"{first.kind} {first.name} is there already, and is not this release's: it is not marked as helm's{more}",
+        hand_over(objects, target.release, target.namespace),
+        names=_names(first, ""),
+    )
+
+
+def _would_go(there: LiveObject, owner: str) -> Reason:
+    return Reason(
+        "preparation-failed",
+        f"the chart drops {there.address}, which belongs to the release {owner} now: helm would delete it all the same",
+        f"Let it stay: {by_hand('annotate', [there], '--overwrite', f'{POLICY}=keep')}.",
+        names=_names(there, owner),
+    )
+
+
+def _names(there: LiveObject, owner: str) -> dict[str, str]:
+    names = {"kind": there.kind, "object": there.name, "namespace": there.namespace, "owner": owner.partition("/")[2]}
+    return {key: name for key, name in names.items() if name}
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,13 +159,15 @@ class Forecast:
         )
 
 
-def forecast(session: Session, compared: Sequence[Compared], live: Live, method: Method) -> Forecast | Reason:
+def forecast(
+    client: HelmClient, compared: Sequence[ObjectDiff], live: ClusterState, method: ApplyMethod
+) -> Forecast | Reason:
     """Hold what the code changes against the cluster. Returns a reason where helm must not start."""
     plain = [it for it in compared if not it.either.hook]
-    if refusal := ownership.ownership_refusal(plain, live, session.target):
+    if refusal := ownership_refusal(plain, live, client.target):
         return refusal
-    settled = [ownership.settled(it, live) for it in plain]
-    shows, objects = session.place.shows, list(_objects(session, plain, live, method))
+    settled = [_settled(it, live) for it in plain]
+    shows, objects = client.place.shows, list(_objects(client, plain, live, method))
     own = [it for it in objects if it.before]
     turned = [changed(new, (), shows) for old, new in zip(plain, settled, strict=True) if new.op != old.op]
     try:
@@ -94,7 +178,7 @@ def forecast(session: Session, compared: Sequence[Compared], live: Live, method:
             gone=tuple(
                 object_changes.create(it.after.object)
                 for it in plain
-                if it.before and it.after and live.lacks(Named.of(it.after.object))
+                if it.before and it.after and live.lacks(ObjectRef.of(it.after.object))
             ),
             taken=_each(objects, lambda it: it.taken),
             conflicts=_each(own, lambda it: it.conflicts, shows),
@@ -109,29 +193,33 @@ def forecast(session: Session, compared: Sequence[Compared], live: Live, method:
     return method.answer if isinstance(method.answer, Reason) else found
 
 
-def not_arrived(session: Session, compared: Sequence[Compared], live: Live, method: Method) -> tuple[Change, ...]:
+def not_arrived(
+    client: HelmClient, compared: Sequence[ObjectDiff], live: ClusterState, method: ApplyMethod
+) -> tuple[Change, ...]:
     """Return what the cluster lacks of the objects that a deploy has just put out."""
-    objects = _objects(session, [it for it in compared if not it.either.hook], live, method)
+    objects = _objects(client, [it for it in compared if not it.either.hook], live, method)
     try:
         return _each(objects, lambda it: [one for one in it.differing if _is_lost(it, one)])
     except UnreadableFields:
         return ()
 
 
-def _is_lost(one: Applying, field: Field) -> bool:
+def _is_lost(one: ObjectApply, field: Field) -> bool:
     return field.stated != MARK and (field.live is MISSING or one.is_of_twins(field) or one.is_left_by_helm(field))
 
 
-def _objects(session: Session, compared: Sequence[Compared], live: Live, method: Method) -> Iterator[Applying]:
+def _objects(
+    client: HelmClient, compared: Sequence[ObjectDiff], live: ClusterState, method: ApplyMethod
+) -> Iterator[ObjectApply]:
     def server_side() -> bool:
-        return method.ask(session) is True
+        return method.ask(client) is True
 
     for one in compared:
-        if one.after and (there := live.get(Named.of(one.after.object))):
-            yield Applying(one.before, one.after, there, server_side, session.target.left.of(there).cover)
+        if one.after and (there := live.get(ObjectRef.of(one.after.object))):
+            yield ObjectApply(one.before, one.after, there, server_side, client.target.left.of(there).cover)
 
 
-def _change(one: Applying, shows: Callable[[str], bool]) -> Change | None:
+def _change(one: ObjectApply, shows: Callable[[str], bool]) -> Change | None:
     """Return what the deploy changes of an object beyond what the code changed."""
     more = dict.fromkeys(one.removed) | ({REPLICAS: 1} if one.falls_to_one else {})
     if one.before is None:
@@ -140,25 +228,25 @@ def _change(one: Applying, shows: Callable[[str], bool]) -> Change | None:
 
 
 def _each(
-    objects: Iterable[Applying],
-    fields: Callable[[Applying], Sequence[Field]],
+    objects: Iterable[ObjectApply],
+    fields: Callable[[ObjectApply], Sequence[Field]],
     shows: Callable[[str], bool] = lambda _path: False,
 ) -> tuple[Change, ...]:
     return tuple(setting(one, found, shows=shows) for one in objects if (found := fields(one)))
 
 
-def _of_objects(settled: Sequence[Compared], live: Live) -> Iterator[str]:
+def _of_objects(settled: Sequence[ObjectDiff], live: ClusterState) -> Iterator[str]:
     for one in (it for it in settled if it.op == "forget"):
         yield f"{one.address} is no longer in the chart and stays in the cluster: its annotation {POLICY} says so"
     stored = [it.before for it in settled if it.before and it.op != "forget"]
-    going = claims.deleted_claims(stored, [it.after for it in settled if it.after])
+    going = lookup.deleted_claims(stored, [it.after for it in settled if it.after])
     if lost := [named.address for named in going if not live.lacks(named)]:
         yield f"DATA IS LOST: the persistentVolumeClaimRetentionPolicy of a StatefulSet deletes {', '.join(lost)}"
-    if unread := [it.address for it in settled if Named.of(it.either.object) in live.denied]:
+    if unread := [it.address for it in settled if ObjectRef.of(it.either.object) in live.denied]:
         yield f"compared with what helm stored alone, since this account may not get it: {listed(unread)}"
 
 
-def _of_fields(one: Applying) -> Iterator[str]:
+def _of_fields(one: ObjectApply) -> Iterator[str]:
     address = one.after.address
     if one.falls_to_one:
         yield (

@@ -1,19 +1,21 @@
-"""Live objects, read by a small chart of ours: a job that deploys with helm need not have kubectl."""
+"""Whether the namespace of a release is there. Many accounts may not get namespaces, but what is in theirs."""
 
 import json
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import NamedTuple
+from typing import Any
 
-from sluiceway.adapters.helm import own_chart
-from sluiceway.adapters.helm.session import Session
+from sluiceway.adapters.helm.client import HelmClient, write_chart
+from sluiceway.adapters.helm.manifests import Manifest, ObjectRef
+from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes.digests import KEY_OBJECT
 from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.goscalars import JSON
-from sluiceway.adapters.kubernetes.objects import LiveObject, address_of, group_of, place_of
+from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping, place_of, text
 from sluiceway.adapters.kubernetes.secrets import values_of_secret
 from sluiceway.model.reasons import Reason, unreadable
+from sluiceway.model.trees import at_path
 from sluiceway.processes import Outcome
 
 # A hook, which helm holds against no schema and no owner. `lookup` fails for a kind that is not served. Helm reads what
@@ -56,75 +58,56 @@ _FORBIDDEN = re.compile(r'error calling lookup: \S{1,320} "[^\n]{1,253}" is forb
 _DOING = "helm template of the chart that reads live objects"
 
 
-class Named(NamedTuple):
-    """What names a live object; ``namespace`` is empty for one of the cluster."""
-
-    api_version: str
-    kind: str
-    namespace: str
-    name: str
-
-    @classmethod
-    def of(cls, live: LiveObject) -> "Named":
-        """Return the name of an object."""
-        return cls(live.api_version, live.kind, live.namespace or "", live.name)
-
-    @property
-    def address(self) -> str:
-        """The address in a diff."""
-        return address_of(group_of(self.api_version), self.kind, self.namespace, self.name)
-
-
 @dataclass(frozen=True, slots=True)
-class Live:
+class ClusterState:
     """What the cluster holds under some names, None where nothing. Only a failed Job or Pod has its ``status``.
 
     ``unserved`` are those whose kind it does not serve in that version, ``denied`` those that the account may not read.
     """
 
-    objects: Mapping[Named, LiveObject | None] = field(default_factory=dict)
-    unserved: frozenset[Named] = frozenset()
-    denied: Mapping[Named, Reason] = field(default_factory=dict)
+    objects: Mapping[ObjectRef, LiveObject | None] = field(default_factory=dict)
+    unserved: frozenset[ObjectRef] = frozenset()
+    denied: Mapping[ObjectRef, Reason] = field(default_factory=dict)
 
-    def get(self, named: Named) -> LiveObject | None:
+    def get(self, named: ObjectRef) -> LiveObject | None:
         """Return the object; None where there is none, or that is not known."""
         return self.objects.get(named)
 
-    def uid(self, named: Named) -> str:
+    def uid(self, named: ObjectRef) -> str:
         """Return the uid of the object; empty for none."""
         found = self.get(named)
         return found.uid if found else ""
 
-    def lacks(self, named: Named) -> bool:
+    def lacks(self, named: ObjectRef) -> bool:
         """Tell whether the cluster answered that there is none."""
         return self.knows(named) and self.get(named) is None
 
-    def knows(self, named: Named) -> bool:
+    def knows(self, named: ObjectRef) -> bool:
         """Tell whether the cluster was asked for it, and answered."""
         return named in self.objects
 
 
-def read(session: Session, wanted: Iterable[Named]) -> Live | Reason:
+def read(client: HelmClient, wanted: Iterable[ObjectRef]) -> ClusterState | Reason:
     """Read objects with one run of helm, and one more for each kind that the account may not read."""
     left = [named for named in dict.fromkeys(wanted) if _can_be(named)]
-    denied: dict[Named, Reason] = {}
+    denied: dict[ObjectRef, Reason] = {}
     while left:
-        _write_chart(session, left)
-        command = session.commands.live()
-        outcome = session.place.runner.run(replace(command, tried=True))
+        _write_chart(client, left)
+        command = client.commands.live()
+        outcome = client.place.runner.run(replace(command, tried=True))
         refused = _refused(outcome, left)
         if outcome.ended == "exited" and not succeeded(outcome) and not refused:
-            outcome = session.place.runner.run(command)  # this time helm's words reach the job log
+            outcome = client.place.runner.run(command)  # this time helm's words reach the job log
         if succeeded(outcome):
-            return _found(session, outcome.stdout, denied)
+            return _found(client, outcome.stdout, denied)
         if not refused:
-            return session.failed(outcome, _DOING)
+            return client.failed(outcome, _DOING)
         denied |= {named: _denied(named) for named in refused}
         left = [named for named in left if named not in denied]
-    return Live(denied=denied)
+    return ClusterState(denied=denied)
 
 
-def _denied(named: Named) -> Reason:
+def _denied(named: ObjectRef) -> Reason:
     return Reason(
         "tool-error",
         f"this account may not get {named.kind} {place_of(named.namespace, named.name)}",
@@ -134,17 +117,17 @@ def _denied(named: Named) -> Reason:
     )
 
 
-def _can_be(named: Named) -> bool:
+def _can_be(named: ObjectRef) -> bool:
     """Tell whether an object can have that name: ``lookup`` lists all for an empty one, and fails for the others."""
     return named.name not in ("", ".", "..") and not any(sign in named.namespace + named.name for sign in "/%")
 
 
-def _write_chart(session: Session, wanted: Sequence[Named]) -> None:
+def _write_chart(client: HelmClient, wanted: Sequence[ObjectRef]) -> None:
     template = _HEAD + "".join(_ONE % number for number in range(len(wanted)))
-    own_chart.write(session.commands.live_chart, {"templates/live.yaml": template, "wanted.json": json.dumps(wanted)})
+    write_chart(client.commands.live_chart, {"templates/live.yaml": template, "wanted.json": json.dumps(wanted)})
 
 
-def _refused(outcome: Outcome, wanted: Sequence[Named]) -> list[Named]:
+def _refused(outcome: Outcome, wanted: Sequence[ObjectRef]) -> list[ObjectRef]:
     """Return the object that may not be read, and the others of its kind and namespace. The key has its own right."""
     line = _LINE.search(outcome.stderr) if _FORBIDDEN.search(outcome.stderr) else None
     number = int(line[1]) - _HEAD.count("\n") - 1 if line else -1
@@ -156,16 +139,83 @@ def _refused(outcome: Outcome, wanted: Sequence[Named]) -> list[Named]:
     ]
 
 
-def _found(session: Session, printed: bytes, denied: Mapping[Named, Reason]) -> Live | Reason:
+def _found(client: HelmClient, printed: bytes, denied: Mapping[ObjectRef, Reason]) -> ClusterState | Reason:
     """Read what the chart rendered. A recording that is older than this reading has nothing: then nothing is known."""
     try:
         answers = map(JSON.decode, _FOUND.findall(printed.decode("utf-8", "replace")))
-        trees = {Named(*answer["name"]): answer.get("object") for answer in answers}
+        trees = {ObjectRef(*answer["name"]): answer.get("object") for answer in answers}
         objects = {named: LiveObject({**tree}) if tree else None for named, tree in trees.items()}
     except (ValueError, TypeError, KeyError, RecursionError):
         trees, objects = {}, {}
     if printed and not trees:
         return unreadable(_DOING, "a line for each object")
     secrets = (live for live in objects.values() if live and live.is_secret)
-    session.place.conceal(value for live in secrets for value in values_of_secret(live.tree))
-    return Live(objects, frozenset(named for named, tree in trees.items() if tree is None), denied)
+    client.place.conceal(value for live in secrets for value in values_of_secret(live.tree))
+    return ClusterState(objects, frozenset(named for named, tree in trees.items() if tree is None), denied)
+
+
+_MOST_REPLICAS = 100
+
+
+def claims_of(rendered: Iterable[Manifest]) -> Iterator[ObjectRef]:
+    """Yield the claims of the StatefulSets among some objects."""
+    for live in (item.object for item in _stateful_sets(rendered).values()):
+        spec = mapping(live.tree.get("spec"))
+        first, count = _number(mapping(spec.get("ordinals")).get("start"), 0), _number(spec.get("replicas"), 1)
+        for template in items(spec.get("volumeClaimTemplates")):
+            name = text(mapping(mapping(template).get("metadata")).get("name"))
+            for number in range(first, first + min(count, _MOST_REPLICAS)):
+                yield ObjectRef("v1", "PersistentVolumeClaim", live.namespace or "", f"{name}-{live.name}-{number}")
+
+
+def deleted_claims(before: Iterable[Manifest], after: Iterable[Manifest]) -> Iterator[ObjectRef]:
+    """Yield the claims that the cluster deletes when a release goes from one of these to the other."""
+    later = _stateful_sets(after)
+    for address, old in _stateful_sets(before).items():
+        new = later.get(address)
+        policy = ("spec", "persistentVolumeClaimRetentionPolicy", "whenScaled" if new else "whenDeleted")
+        if at_path((new or old).tree, policy) == "Delete":
+            staying = set(claims_of([new] if new else []))
+            yield from (claim for claim in claims_of([old]) if claim not in staying)
+
+
+def _stateful_sets(rendered: Iterable[Manifest]) -> dict[str, Manifest]:
+    return {item.address: item for item in rendered if item.group_kind == ("apps", "StatefulSet")}
+
+
+def _number(node: Any, default: int) -> int:
+    return node if type(node) is int else default
+
+
+def namespace_ref(target: Target) -> ObjectRef:
+    """Return the name of the namespace."""
+    return ObjectRef("v1", "Namespace", "", target.namespace)
+
+
+def key_ref(target: Target) -> ObjectRef:
+    """Return the name of an object that the cluster puts into every namespace."""
+    return ObjectRef("v1", "ConfigMap", target.namespace, KEY_OBJECT)
+
+
+def has_namespace(target: Target, live: ClusterState) -> bool:
+    """Tell whether the namespace was found, or anything in it."""
+    found = (it for it in live.objects.values() if it)
+    return bool(live.get(namespace_ref(target))) or any(it.namespace == target.namespace for it in found)
+
+
+def missing_namespace(client: HelmClient, live: ClusterState) -> Iterator[str]:
+    """Say that a first deploy lacks its namespace. That fails no preview: an earlier stack may make it."""
+    target = client.target
+    if target.create_namespace or not live.knows(key_ref(target)) or has_namespace(target, live):
+        return
+    asked = read(client, [namespace_ref(target)])
+    if isinstance(asked, ClusterState) and not has_namespace(target, asked):
+        yield (
+            f"the namespace {target.namespace} {'seems not to be' if asked.denied else 'is not'} there: the deploy "
+            "fails, unless an earlier stack makes it or this one has createNamespace: true"
+        )
+
+
+def record(target: Target, revision: int) -> ObjectRef:
+    """Return the Secret in which helm stores a revision."""
+    return ObjectRef("v1", "Secret", target.namespace, f"sh.helm.release.v1.{target.release}.v{revision}")

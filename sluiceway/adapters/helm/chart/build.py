@@ -1,0 +1,153 @@
+"""The preparation: local charts get the dependencies that they lack, in private copies, each chart once a job."""
+
+import json
+import os
+import re
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import asdict, replace
+from pathlib import Path
+
+from sluiceway.adapters.helm import commands
+from sluiceway.adapters.helm.chart import charts, dependencies
+from sluiceway.adapters.helm.chart.charts import Chart, Dependency, within
+from sluiceway.adapters.helm.errors import failed
+from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.kubernetes.errors.exits import not_exited, succeeded
+from sluiceway.adapters.kubernetes.errors.table import NAME, Pattern, first_match
+from sluiceway.model.order import code_units
+from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
+from sluiceway.model.stacks import Stack
+from sluiceway.processes import Outcome, Runner
+
+
+def _begin_copy(private: Path, missing: Iterable[Dependency]) -> Path:
+    """Make a chart in ``private`` that lists ``missing`` and holds nothing else, for helm to build."""
+    copy = private / f"chart-{os.urandom(8).hex()}"
+    copy.mkdir(0o700)
+    says = {"apiVersion": "v2", "name": "missing", "version": "1.0.0", "dependencies": list(map(asdict, missing))}
+    (copy / charts.FILE).write_text(json.dumps(says, ensure_ascii=False), "utf-8", "surrogateescape")
+    (copy / dependencies.SUBCHARTS).mkdir()
+    return copy
+
+
+def _finish_copy(copy: Path, chart: Path, stale: Collection[str]) -> None:
+    """Keep the packages that helm put into ``copy``, and add all of ``chart`` but its ``stale`` subcharts."""
+    for file in (charts.FILE, charts.LOCK):
+        (copy / file).unlink(missing_ok=True)
+    for entry in (*chart.iterdir(), *(it for it in dependencies.subchart_files(chart) if it.name not in stale)):
+        link = copy / entry.relative_to(chart)
+        if not link.exists():
+            link.symlink_to(entry.absolute())
+
+
+def build(stacks: Sequence[Stack], root: Path, runner: Runner, private: Path) -> dict[str, Path | Failure]:
+    """Build every local chart of ``stacks`` that needs it, lowest level first, and in path order within one.
+
+    Returns the copy in ``private`` for each stack whose chart can't be used as it stands, and a failure for exactly the
+    stacks that need a chart that could not be built. A chart that needs such a one is not built either.
+    """
+    trees = {stack.id: tree for stack in stacks if (tree := _tree(stack, root))}
+    built: dict[str, Path] = {}
+    failures: dict[str, Failure] = {}
+    for chart in in_order(trees.values()):
+        below = next((failures[path] for path in chart.needs if path in failures), None)
+        try:
+            made = below or _build(chart, root, runner, private, built)
+        except OSError as error:
+            made = Failure(dependencies.unreadable(chart.path, error))
+        if isinstance(made, Failure):
+            failures[chart.path] = made
+        elif made is not None:
+            built[chart.path] = made
+    found = {
+        stack: next((failures[path] for path in failures if path in tree), built.get(next(reversed(tree))))
+        for stack, tree in trees.items()
+    }
+    return {stack: made for stack, made in found.items() if made is not None}
+
+
+def in_order(trees: Iterable[dict[str, Chart]]) -> list[Chart]:
+    """Return every chart of ``trees`` once, lowest level first, and in path order (by code unit) within a level.
+
+    Where a circle gives a chart another level in each tree, the highest counts.
+    """
+    charts_by_path: dict[str, Chart] = {}
+    for chart in (chart for tree in trees for chart in tree.values()):
+        known = charts_by_path.get(chart.path)
+        if known is None or known.level < chart.level:
+            charts_by_path[chart.path] = chart
+    return sorted(charts_by_path.values(), key=lambda chart: (chart.level, code_units(chart.path)))
+
+
+def _tree(stack: Stack, root: Path) -> dict[str, Chart]:
+    target = Target.of(stack)
+    return charts.tree(root / stack.path / target.chart, root) if target.is_local else {}
+
+
+def _build(chart: Chart, root: Path, runner: Runner, private: Path, built: Mapping[str, Path]) -> Path | Failure | None:
+    """Return the chart's copy, or None where it needs none."""
+    directory, needs = root / chart.path, dependencies.needs(chart.path, root)
+    if isinstance(needs, Reason):
+        return Failure(needs)
+    if not needs.missing and not needs.stale:
+        return None
+    copy = _begin_copy(private, (_from_anywhere(it, directory, root, built) for it in needs.missing))
+    if needs.missing:
+        originals = {str(made): str(root / path) for path, made in {**built, chart.path: copy}.items()}
+        outcome = runner.run(commands.build_dependencies(copy, originals))
+        if not succeeded(outcome):
+            return _failure(chart, outcome)
+    _finish_copy(copy, directory, needs.stale)
+    return copy
+
+
+def _from_anywhere(dependency: Dependency, directory: Path, root: Path, built: Mapping[str, Path]) -> Dependency:
+    """Return a dependency with the whole path of its local chart, or of that one's copy."""
+    place = dependency.place(directory)
+    if place is None:
+        return dependency
+    source = built.get(within(place, root) or "") or os.path.normpath(place.absolute())
+    return replace(dependency, repository=f"{charts.LOCAL}{source}")
+
+
+def _failure(chart: Chart, outcome: Outcome) -> Failure:
+    named = chart.path if chart.path.isprintable() else "a chart"
+    doing = f"helm dependency build in {named}"
+    early = not_exited(outcome, doing, "helm")
+    return Failure(_unbuilt(named, failed(outcome, doing), outcome.stderr) if early is None else early)
+
+
+def _unbuilt(chart: str, reason: Reason, stderr: str) -> Reason:
+    """Return the reason of a build that failed, with the cause where helm's words are known ones."""
+    head = _HEAD.search(stderr)
+    found = first_match(_PATTERNS, {"<name>": NAME}, stderr[head.start() :]) if head else None
+    names = {"chart": chart, **(found.names if found else {})}
+    if found is not None:
+        what = f"{reason.what}: {found.pattern.what.format_map(names)}"
+        reason = replace(reason, what=what, next_step=found.pattern.next_step)
+    return replace(reason, kind="preparation-failed", names={**reason.names, **names})
+
+
+_HEAD = re.compile("^Error: ", re.MULTILINE)
+_PATTERNS = (
+    Pattern(
+        None,
+        "Error: can't get a valid version for "
+        '(?:dependency |[0-9]+ subchart\\(s\\): ")(?P<dependency><name>)(?:$|" \\()',
+        "there is no {dependency} of the version that is listed, or locked",
+        "Correct the version in the chart's list of dependencies, or in its lock file.",
+    ),
+    Pattern(
+        None,
+        "Error: (?:no repository definition for |no cached repository for )",
+        "helm does not know the repository of a dependency",
+        "Let the job add it with `helm repo add` first.",
+    ),
+    Pattern(
+        None,
+        r"Error: directory [^\n]{1,1000} not found$",
+        "a dependency names a directory that is not there",
+        "Correct its file:// repository.",
+    ),
+)

@@ -1,0 +1,156 @@
+"""What further kinds change of a chart, carried over to the render that asked the cluster."""
+
+import json
+import re
+import shutil
+from collections import Counter
+from collections.abc import Callable
+from typing import Any, NamedTuple
+
+from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm.client import HelmClient, write_chart
+from sluiceway.adapters.helm.commands import Capabilities, RenderMode
+from sluiceway.adapters.helm.manifests import Document, Key
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
+from sluiceway.model.reasons import Reason, unreadable
+from sluiceway.model.trees import same
+from sluiceway.processes import Outcome
+
+_MARK = "# File of the render: "
+_FILE = re.compile(rf"^---\n{_MARK}(.*)\n", re.MULTILINE)
+_IN_CRDS = re.compile(r"[^/]+(?:/charts/[^/]+)*/crds/")
+_SERVED = re.compile(r"^  served: (.+)$", re.MULTILINE)
+_ASKS = """\
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: served, annotations: {helm.sh/hook: test}}
+data:
+  served: {{ .Capabilities.KubeVersion.Version }} {{ .Capabilities.APIVersions | sortAlpha | join " " }}
+"""
+
+
+def capabilities(client: HelmClient, mode: RenderMode) -> Capabilities | Reason | None:
+    """Return what the cluster tells a chart of itself; None in a recording that is older than this reading."""
+    chart, doing = client.place.private / "served", "helm template of the chart that reads the cluster's kinds"
+    write_chart(chart, {"templates/served.yaml": _ASKS})
+    outcome = client.place.runner.run(client.commands.served(chart, validate=mode.validate))
+    if not succeeded(outcome):
+        return client.failed(outcome, doing)
+    found = _SERVED.search(manifests.decoded(outcome.stdout))
+    if found is None:
+        return unreadable(doing, "a version and kinds") if outcome.stdout else None
+    version, *served = found[1].split(" ")
+    return Capabilities(version, tuple(served))
+
+
+def crd_files(client: HelmClient, mode: RenderMode, then: Callable[[], Capabilities]) -> dict[str, str] | Outcome:
+    """Return the files in the ``crds`` of the chart and of the subcharts that are switched on, the chart's first."""
+    files = _files(client, mode, "--include-crds")
+    if isinstance(files, Outcome):  # the chart may insist on its kinds, or `lookup` one
+        files = _files(client, mode, "--include-crds", told=then())
+    if isinstance(files, Outcome):
+        return _in_earnest(client, mode, files)
+    names = sorted(filter(_IN_CRDS.match, files), key=lambda name: (name.count("/charts/"), name))
+    return {name: files[name] for name in names}
+
+
+def render(client: HelmClient, mode: RenderMode, now: Capabilities, then: Capabilities) -> Outcome:
+    """Foresee what the chart renders once the cluster is as ``then`` says. A deploy sees whether that came true."""
+    runner, commands = client.place.runner, client.commands
+    running = [runner.start(commands.unchecked(mode, told=told)) for told in (now, then)]
+    asking = _files(client, mode)
+    before, after = (it.wait() for it in running)
+    if isinstance(asking, Outcome):
+        return after if succeeded(after) else _in_earnest(client, mode, asking)
+    printed = "".join(asking[name] for name in sorted(asking))
+    if succeeded(before) and succeeded(after) and before.stdout != after.stdout:
+        printed = merge_renders(printed, manifests.decoded(before.stdout), manifests.decoded(after.stdout))
+    return Outcome("exited", 0, printed.encode(), after.stderr)
+
+
+def _in_earnest(client: HelmClient, mode: RenderMode, failed: Outcome) -> Outcome:
+    """Let the render fail once more: this time helm's words reach the job log."""
+    outcome = client.place.runner.run(client.commands.render(mode)) if failed.ended == "exited" else failed
+    return failed if succeeded(outcome) else outcome
+
+
+def _files(
+    client: HelmClient, mode: RenderMode, *flags: str, told: Capabilities | None = None
+) -> dict[str, str] | Outcome:
+    """Render into files; return their texts by name, or how it failed. Helm prints them, for a recording to hold."""
+    runner, commands = client.place.runner, client.commands
+    output, chart = client.place.private / "output", client.place.private / "files"
+    outcome = runner.run(commands.unchecked(mode, *flags, f"--output-dir={output}", told=told))
+    written = sorted(file for file in output.rglob("*") if file.is_file())
+    texts = [f"---\n{_MARK}{file.relative_to(output)}\n{manifests.decoded(file.read_bytes())}" for file in written]
+    shutil.rmtree(output, ignore_errors=True)
+    if not succeeded(outcome):
+        return outcome
+    write_chart(chart, {f"crds/{number}.yaml": text for number, text in enumerate(texts)})
+    outcome = runner.run(commands.crds_of(chart))
+    shutil.rmtree(chart)
+    if not succeeded(outcome):
+        return outcome
+    parts = _FILE.split(manifests.decoded(outcome.stdout))
+    return {name: text.removesuffix("\n") for name, text in zip(parts[1::2], parts[2::2], strict=True)}
+
+
+_ABSENT = object()
+
+
+class _Part(NamedTuple):
+    """The documents of one render that name the same objects, and those objects."""
+
+    documents: list[Document]
+    trees: list[Any]
+
+    @property
+    def origin(self) -> tuple[str, ...]:
+        """The template and the kinds: what stays of objects whose names the chart draws."""
+        return (self.documents[0].source, *(str(tree.get("kind")) for tree in self.trees))
+
+
+def merge_renders(asking: str, before: str, after: str) -> str:
+    """Return ``asking`` with the changes from ``before`` to ``after``, which are renders without a cluster.
+
+    Where ``asking`` is not as ``before``, it counts: the chart has that from the cluster, or by chance.
+    """
+    try:
+        sides = [_parts(printed) for printed in (asking, before, after)]
+    except manifests.UnreadableManifest:
+        return asking
+    texts: list[str] = []
+    named = sides[0] | sides[2]
+    drawn = Counter(part.origin for keys, part in sides[1].items() if keys not in named)
+    for keys in named:
+        ours, old, new = (side.get(keys, _Part([], [])) for side in sides)
+        if not ours.documents and not old.documents and drawn[new.origin]:  # no new object, only another name
+            drawn[new.origin] -= 1
+            continue
+        trees = _merged(ours.trees, old.trees, new.trees)
+        whole = next((part for part in (ours, new) if same(part.trees, trees)), None)
+        if whole is not None:
+            texts += (document.text for document in whole.documents)
+        else:
+            texts += (f"# Source: {ours.documents[0].source}\n{json.dumps(it, ensure_ascii=False)}\n" for it in trees)
+    return "".join(f"---\n{text}" for text in texts)
+
+
+def _parts(printed: str) -> dict[tuple[Key, ...], _Part]:
+    parts: dict[tuple[Key, ...], _Part] = {}
+    for document in manifests.split(printed):
+        items = manifests.read(document.text, "")
+        part = parts.setdefault(tuple(item.key for item in items), _Part([], []))
+        part.documents.append(document)
+        part.trees.extend(item.tree for item in items)
+    return parts
+
+
+def _merged(ours: Any, old: Any, new: Any) -> Any:
+    sides = (ours, old, new)
+    if all(isinstance(side, dict) for side in sides):
+        fields = {key: _merged(*(side.get(key, _ABSENT) for side in sides)) for key in ours | new}
+        return {key: node for key, node in fields.items() if node is not _ABSENT}
+    if all(isinstance(side, list) and len(side) == len(ours) for side in sides):
+        return list(map(_merged, *sides))
+    return new if ours is old or same(ours, old) else ours

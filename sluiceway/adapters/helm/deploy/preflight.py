@@ -1,0 +1,109 @@
+"""The last look at the cluster before helm starts: a person may take long to agree."""
+
+from collections.abc import Iterable
+from dataclasses import replace
+
+from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.deploy.result import ReleaseState
+from sluiceway.adapters.helm.live.forecast import Forecast, forecast
+from sluiceway.adapters.helm.manifests import Manifest, ObjectRef
+from sluiceway.adapters.helm.preview.plan import HelmPlan
+from sluiceway.adapters.helm.render import inputs, template
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
+from sluiceway.adapters.kubernetes.wording import listed
+from sluiceway.model.changes import Change
+from sluiceway.model.order import sorted_unique
+from sluiceway.model.reasons import Reason, unreadable
+from sluiceway.model.results import Failure
+from sluiceway.model.trees import same
+
+
+def other_render(client: HelmClient, plan: HelmPlan) -> Failure | None:
+    """Render the chart once more; return why nothing can be deployed, or None when it is what the preview saw."""
+    outcome = template.run(client, plan.mode)
+    if not succeeded(outcome):
+        return Failure(client.failed(outcome, "helm template"))
+    client.conceal_secrets(outcome.stdout)
+    try:
+        items = manifests.read(manifests.decoded(outcome.stdout), client.target.namespace)
+    except manifests.UnreadableManifest as error:
+        return Failure(unreadable(f"the render: {error.place}", error.expected))
+    objects = _differing(plan.items, plan.drawn.marked([manifests.placed(it, plan.mode.cluster_kinds) for it in items]))
+    if not objects and plan.drawn.paths and plan.drawn.inputs != inputs.digest(client):
+        objects = sorted_unique(address for address, _ in plan.drawn.paths)
+    return Failure(_other_objects(objects), moved=True) if objects else None
+
+
+def chance(place: Workplace, plan: HelmPlan) -> Failure | None:
+    """Render the chart once more; return what is not as ``plan`` has it. A render that fails tells nothing."""
+    if plan.mode.schemas:  # an older recording, which holds no render for this
+        return None
+    failure = other_render(HelmClient.at(place), plan)
+    return failure if failure is not None and failure.moved else None
+
+
+def _differing(planned: Iterable[Manifest], rendered: Iterable[Manifest]) -> tuple[str, ...]:
+    """Return the addresses of what is other, new, gone or there twice. No deploy makes the hooks of tests."""
+    left = {item.key: item.tree for item in planned if not item.only_a_test}
+    other = [item.key for item in rendered if not item.only_a_test and not same(left.pop(item.key, None), item.tree)]
+    return sorted_unique(address for address, _ in (*other, *left))
+
+
+def _other_objects(objects: tuple[str, ...]) -> Reason:
+    return Reason(
+        "preparation-failed",
+        f"the chart renders something else than it did for the preview: {listed(objects)}",
+        "Preview again: the stack, or what its chart looks up, was changed since. If this happens each time, the chart "
+        "leaves something to chance that two renders may not show, as the order of `keys` without `sortAlpha`.",
+        detail="random-render",
+        names={"objects": ", ".join(objects)},
+    )
+
+
+def last_look(client: HelmClient, plan: HelmPlan, now: ReleaseState) -> HelmPlan | Failure:
+    """Return the plan as helm will carry it out, or why it must not start."""
+    if now.history.told and (now.history.last, now.history.state) != (plan.history.last, plan.history.state):
+        reason = Reason("preparation-failed", "somebody worked on the release since the preview", "Preview again.")
+        return Failure(reason, moved=True)
+    hooked = plan.hooks.foresee(client, now.live, plan.changes)
+    if isinstance(hooked, Reason):
+        return Failure(hooked)
+    fresh = forecast(client, plan.compared, now.live, plan.method)
+    if isinstance(fresh, Reason):
+        return Failure(fresh)
+    dropped = [ObjectRef.of(it.either.object) for it in plan.compared if it.after is None and not it.either.hook]
+    unseen = {
+        "what the deploy would delete was made anew since the preview": [
+            named.address for named in dropped if now.live.uid(named) not in (plan.live.uid(named), "")
+        ],
+        # The hooks of a repair are the drift check's.
+        "a hook would delete what was not there at the preview": (
+            _destroyed(hooked.changes) - _destroyed(plan.changes) if plan.changes else ()
+        ),
+        "the deploy would no longer do what the preview saw, since somebody wrote to": [
+            address for address, *_ in _effects(fresh) ^ _effects(plan.forecast)
+        ],
+    }
+    for what, addresses in unseen.items():
+        if addresses:
+            return _moved(what, sorted_unique(addresses))
+    applied = tuple(address for address in plan.applied if address not in hooked.idle)
+    return replace(plan, changes=hooked.changes, applied=applied, forecast=fresh)
+
+
+def _destroyed(changes: Iterable[Change]) -> set[str]:
+    return {change.address for change in changes if change.op in ("replace", "delete")}
+
+
+def _effects(found: Forecast) -> set[tuple[str, str, tuple[str, ...]]]:
+    return {(it.address, it.op, it.changed_keys) for it in (*found.changes, *found.taken, *found.conflicts)}
+
+
+def _moved(what: str, addresses: tuple[str, ...]) -> Failure:
+    names = {"objects": ", ".join(addresses)}
+    reason = Reason(
+        "preparation-failed", f"{what}: {listed(addresses)}", "See what it is now, and preview again.", names=names
+    )
+    return Failure(reason, moved=True)

@@ -1,0 +1,199 @@
+"""Fields that the cluster dropped in a deploy: helm only warns of them, unless it applies server-side."""
+
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from sluiceway.adapters.helm import release, rollback
+from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.live import lookup
+from sluiceway.adapters.helm.live.forecast import not_arrived
+from sluiceway.adapters.helm.live.lookup import ClusterState, record
+from sluiceway.adapters.helm.manifests import ObjectRef
+from sluiceway.adapters.helm.preview.plan import HelmPlan
+from sluiceway.adapters.helm.release import History, read_history
+from sluiceway.adapters.helm.stderr import State, state_of
+from sluiceway.adapters.kubernetes.errors.conflicts import told
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
+from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
+from sluiceway.adapters.kubernetes.wording import listed
+from sluiceway.model.order import by_code_unit, sorted_unique
+from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Deployed, Failure
+from sluiceway.processes import Outcome
+
+NOTHING = "nothing was deployed"
+
+
+@dataclass(frozen=True, slots=True)
+class ReleaseState:
+    """The release and its objects at one time."""
+
+    history: History
+    live: ClusterState
+
+
+def read_state(client: HelmClient, plan: HelmPlan) -> ReleaseState | Reason:
+    """Read the release, and all that its deploy may touch."""
+    history = read_history(client)
+    if isinstance(history, Reason):
+        return history
+    live = lookup.read(client, [*_touched(client, plan), *plan.hooks.wanted(client), lookup.key_ref(client.target)])
+    return live if isinstance(live, Reason) else ReleaseState(history, live)
+
+
+def _touched(client: HelmClient, plan: HelmPlan) -> Iterator[ObjectRef]:
+    target = client.target
+    aside = (
+        lookup.key_ref(target),
+        rollback.next_record(target, plan.history),
+        record(target, plan.history.last),
+    )
+    yield from (named for named in (*plan.live.objects, *plan.live.denied) if named not in aside)
+    yield from (ObjectRef.of(item.object) for item in (*plan.items, *plan.stored) if not item.only_a_test)
+    yield from lookup.claims_of(plan.items)
+    if target.create_namespace and not plan.history.states and not lookup.has_namespace(target, plan.live):
+        yield lookup.namespace_ref(target)
+
+
+def result_of(client: HelmClient, plan: HelmPlan, before: ReleaseState, outcome: Outcome) -> Deployed | Failure:
+    """Return what the upgrade did that ended so."""
+    if succeeded(outcome):
+        found = _went_through(client, plan, before)
+        return replace(found, notes=(*found.notes, *dropped_fields(outcome.stderr)))
+    reason = client.failed(outcome, "helm upgrade")
+    if outcome.exit_code is None or reason.detail == "release-pending":  # helm never started, or refused to
+        return Failure(reason, notes=(NOTHING,))
+    after = read_state(client, plan)
+    if isinstance(after, Reason) or not after.history.told:
+        return Failure(reason, notes=(by_helms_word(outcome),))
+    left = Leftovers.between(before.live, after.live, _touched(client, plan))
+    return Failure(reason, notes=(*left.notes(), _state(client, after.history)), done=left.done())
+
+
+def _state(client: HelmClient, history: History) -> str:
+    if history.blocks:
+        return rollback.blocked(client, history, release.ask(client)).text.removesuffix(".")
+    revision = f" (revision {history.last})" if history.states else ""
+    return f"the release {client.target.release} is {history.state} now{revision}"
+
+
+def _went_through(client: HelmClient, plan: HelmPlan, before: ReleaseState) -> Deployed | Failure:
+    deletes = [change.address for change in plan.changes if change.op == "delete"]
+    applied = tuple(f"applied {address}" for address in plan.applied if address not in deletes)
+    after = read_state(client, plan)
+    if isinstance(after, Reason):
+        unsure = f", nor that {', '.join(deletes)} is gone" if deletes else ""
+        return Deployed(applied, (f"helm ended well, but the release could not be checked{unsure}: {after.what}",))
+    staying = dict(_staying(set(deletes), before.live, after.live))
+    lost = not_arrived(client, plan.compared, after.live, plan.method)
+    untouched = {f"applied {it.address}" for it in lost} - {f"applied {it.address}" for it in plan.changes}
+    applied = tuple(done for done in applied if done not in untouched)
+    deployed = Deployed(
+        (*applied, *(f"deleted {address}" for address in deletes if address not in staying)),
+        (
+            *(f"{address} should go, and {why}" for address, why in staying.items()),
+            *([f"in the release, and not so in the cluster: {told(lost)}"] if lost else ()),
+        ),
+    )
+    if after.history.blocks and after.history.last == before.history.last + 1:  # a later one is somebody else's
+        reason = rollback.blocked(client, after.history, release.ask(client))
+        return Failure(replace(reason, what=f"helm ended well, but {reason.what}"), deployed.notes, deployed.done)
+    return deployed
+
+
+def _staying(deletes: set[str], before: ClusterState, after: ClusterState) -> Iterator[tuple[str, str]]:
+    """Yield what was to be deleted and is not gone, and why: Helm 3 goes on in silence where it can't delete."""
+    for named in (it for it in (*after.objects, *after.denied) if it.address in deletes):
+        old, new = before.get(named), after.get(named)
+        if named in after.denied:
+            yield named.address, "may not be read: helm then leaves it, and no longer knows it"
+        elif new and new.deletion_time:
+            yield named.address, "is still being deleted"
+        elif old and new and new.uid == old.uid:
+            yield named.address, "is still there: helm did not delete it, and no longer knows it"
+
+
+_COUNTERS = ("deployment.kubernetes.io/revision", "deprecated.daemonset.template.generation")
+"""Annotations that count each rollout, also the one back."""
+
+
+@dataclass(frozen=True, slots=True)
+class Leftovers:
+    """The addresses of what is not as before. One that was made anew is ``deleted`` and ``made``."""
+
+    made: set[str] = field(default_factory=set)
+    changed: set[str] = field(default_factory=set)
+    deleted: set[str] = field(default_factory=set)
+    going: set[str] = field(default_factory=set)
+    unread: set[str] = field(default_factory=set)
+
+    @classmethod
+    def between(cls, before: ClusterState, after: ClusterState, names: Iterable[ObjectRef]) -> "Leftovers":
+        """Compare two readings of these objects."""
+        found = cls()
+        for named in names:
+            old, new = before.get(named), after.get(named)
+            if named in before.denied or named in after.denied:
+                found.unread.add(named.address)
+                continue
+            if old and (not new or new.uid != old.uid):
+                found.deleted.add(old.address)
+                old = None
+            if new and (not old or _content(old) != _content(new)):
+                (found.going if new.deletion_time else found.changed if old else found.made).add(new.address)
+        return found
+
+    def done(self) -> tuple[str, ...]:
+        """Return what was done all the same."""
+        applied, deleted = by_code_unit(self.made | self.changed), by_code_unit(self.deleted)
+        return (*(f"applied {it}" for it in applied), *(f"deleted {it}" for it in deleted))
+
+    def notes(self) -> list[str]:
+        """Name every object: a person cleans up by these lists."""
+        lists = {
+            "made by this deploy, and still there": self.made - self.deleted,
+            "changed, and not put back": self.changed,
+            "deleted and made anew": self.made & self.deleted,
+            "deleted, and not put back": self.deleted - self.made,
+            "being deleted": self.going,
+            "may not be read, so what became of it can't be told": self.unread,
+        }
+        told = [f"{what}: {', '.join(by_code_unit(found))}" for what, found in lists.items() if found]
+        return told or ["no object of the chart differs from before this deploy"]
+
+
+def _content(live: LiveObject) -> dict[str, Any]:
+    annotations = {key: it for key, it in mapping(live.metadata.get("annotations")).items() if key not in _COUNTERS}
+    return {**live.tree, "metadata": (live.metadata.get("labels"), annotations, live.deletion_time)}
+
+
+_SAID: dict[State | None, str] = {
+    "rolled-back": "helm rolled the release back, as far as it said; hooks and kept objects stay",
+    "uninstalled": "helm uninstalled the release, as far as it said; hooks, kept objects, crds and the namespace stay",
+    "rollback-failed": "the deploy was half done, and so is the rollback",
+    "uninstall-failed": "what this first deploy made may still be there, in part or whole",
+}
+
+
+def by_helms_word(outcome: Outcome) -> str:
+    """Say what is left where the cluster can't be read any more: the time is up, or the job is ending."""
+    state = state_of(outcome.stderr)
+    what = _SAID.get(state, "how far the deploy came can't be told")
+    if state and outcome.ended != "exited":
+        what += (
+            ". It was interrupted, and then goes on with the deploy for a while beside that: an object may be as this "
+            "deploy wanted it, or gone"
+        )
+    return f"{what}. `sluiceway drift` asks the cluster, and names the way out if the release is left pending"
+
+
+_UNKNOWN = re.compile(r'\bunknown field \\?"([A-Za-z0-9_.\[\]/-]{1,200})\\?"')
+
+
+def dropped_fields(stderr: str) -> Iterator[str]:
+    """Name them, from what a deploy that went well wrote. The warnings name no object."""
+    fields = sorted_unique(_UNKNOWN.findall(stderr))
+    if fields:
+        yield f"the cluster dropped fields that it does not know, although the release has them: {listed(fields)}"

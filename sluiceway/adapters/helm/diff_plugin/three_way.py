@@ -1,0 +1,172 @@
+"""What the three-way diff finds beyond the plain one."""
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from sluiceway.adapters.helm.comparison import comparable, covers, stated
+from sluiceway.adapters.helm.diff_plugin.names import placed, resolve
+from sluiceway.adapters.helm.diff_plugin.structured import Entry
+from sluiceway.adapters.helm.diff_plugin.text import ObjectSides
+from sluiceway.adapters.helm.live.lookup import ClusterState
+from sluiceway.adapters.helm.manifests import HOOK, Manifest, ObjectRef
+from sluiceway.adapters.kubernetes import object_changes
+from sluiceway.adapters.kubernetes.defaults import is_filled_in
+from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoreRules
+from sluiceway.adapters.kubernetes.object_changes import Edits
+from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in, mapping
+from sluiceway.model.changes import Change, sort_changes
+from sluiceway.model.order import by_code_unit
+from sluiceway.model.paths import Path, is_within, write_path
+from sluiceway.model.reasons import unreadable
+from sluiceway.model.results import DriftFound, Failure
+from sluiceway.model.trees import MISSING, at_path, changed_paths
+
+_OF_A_HOOK = {"metadata.annotations", f'metadata.annotations["{HOOK}"]'}
+
+
+@dataclass(frozen=True, slots=True)
+class Diffs:
+    """What one drift check read: both diffs, and the objects of the three-way one as they are and would be."""
+
+    plain: Mapping[str, Entry]
+    live: Mapping[str, Entry]
+    sides: Mapping[str, ObjectSides]
+    stored: Sequence[Manifest] = field(repr=False)
+    left: IgnoreRules = NO_IGNORE_RULES
+    cluster: ClusterState = field(default_factory=ClusterState, repr=False)
+
+
+def drift_in(checked: Diffs, changes: Sequence[Change]) -> DriftFound | Failure:
+    """Return what of the three-way diff is drift: what neither the plain diff nor the row's ``changes`` explain."""
+    of_the_code = {change.address: change for change in changes}
+    checked = _placed(checked, {*of_the_code, *(item.address for item in checked.stored)})
+    removed = [address for address, entry in checked.live.items() if entry.change == "REMOVE"]
+    odd = next((address for address in removed if not _goes(checked, address, of_the_code.get(address))), None)
+    if odd is not None:
+        return Failure(unreadable(f"the three-way diff: {odd}", "a removal that the plain diff shows too"))
+    moving = [address for address, change in of_the_code.items() if "apiVersion" in change.changed_keys]
+    told = [address for address in _addresses(checked) if address not in moving]
+    found = (_drifted(checked, address, of_the_code.get(address)) for address in told)
+    return DriftFound(sort_changes([change for change in found if change]), tuple(_notes(moving)))
+
+
+def _placed(checked: Diffs, known: Collection[str]) -> Diffs:
+    """Return what was read, under the addresses that the row and the release have."""
+    plain, live = (
+        {entry.address: entry for entry in (replace(it, object=placed(it.object, known)) for it in side.values())}
+        for side in (checked.plain, checked.live)
+    )
+    sides = (replace(it, object=placed(it.object, known)) for it in checked.sides.values())
+    return replace(checked, plain=plain, live=live, sides={it.address: it for it in sides})
+
+
+def _goes(checked: Diffs, address: str, of_the_code: Change | None) -> bool:
+    """Tell whether the code takes an object out of what helm merges: removes it, or makes it a hook."""
+    plain = checked.plain.get(address)
+    if plain is None or plain.change == "ADD":
+        return False
+    keys = {write_path(resolve(it.path, it.field, {}, {})) for it in plain.fields}
+    keys.update(of_the_code.changed_keys if of_the_code is not None else ())
+    return plain.change == "REMOVE" or not _OF_A_HOOK.isdisjoint(keys)
+
+
+def _addresses(checked: Diffs) -> Sequence[str]:
+    return by_code_unit({**checked.live, **checked.sides})
+
+
+def _drifted(checked: Diffs, address: str, of_the_code: Change | None) -> Change | None:
+    """Return the drift of one object, or None."""
+    plain, live, sides = checked.plain.get(address), checked.live.get(address), checked.sides.get(address)
+    if (plain is not None and plain.change == "ADD") or (of_the_code is not None and of_the_code.op != "update"):
+        return None  # what the code makes or takes away has no drift
+    stored = [item for item in checked.stored if item.address == address]
+    if stored and all(item.hook for item in stored):
+        return None  # a hook is made anew by every deploy, and may be gone in between
+    if live is not None and live.change == "ADD":
+        return object_changes.delete(live.object) if stored else None  # else its name is one that this render drew
+    if live is not None and live.change == "REMOVE":
+        return None
+    seen = sides.object if sides is not None else live.object if live is not None else None
+    if seen is None:
+        return None
+    tree = comparable(stored[-1]) if stored else {}
+    left = checked.left.of(seen)
+    if left and of_the_code is None:
+        plain = None  # it shows only what is left to others, and explains nothing
+    paths = [
+        path
+        for path in _paths(live, sides, tree)
+        if not left.cover(path)
+        and not _follows(path, sides, tree)
+        and not _explained(path, seen, plain, sides, of_the_code)
+    ]
+    there = checked.cluster.get(ObjectRef.of(stored[-1].object)) if stored else None
+    return (
+        _with_lines(object_changes.update(seen, {}, paths, lambda _path: False), there or seen, sides)
+        if paths
+        else None
+    )
+
+
+def _with_lines(change: Change, live: LiveObject, sides: ObjectSides | None) -> Change:
+    """Return drift with the edits that a deploy makes at its keys."""
+    if sides is None or sides.before is None or sides.after is None:
+        return change
+    return replace(change, edits=Edits(live, stated(sides.before), stated(sides.after)).at(change.changed_keys, "both"))
+
+
+def _paths(live: Entry | None, sides: ObjectSides | None, stored: Mapping[str, Any]) -> list[Path]:
+    """Return the paths that the three-way diff changes, from both of its forms; ``stored`` is the release's object."""
+    if sides is None or sides.before is None or sides.after is None:
+        return [resolve(it.path, it.field, {}, {}) for it in live.fields] if live is not None else []
+    before, after = (stated(_unset(side, stored)) for side in (sides.before, sides.after))
+    differing = list(changed_paths(before, after))
+    printed = [resolve(it.path, it.field, before, after) for it in live.fields] if live is not None else []
+    told = [path for path in printed if any(path == found[: len(path)] for found in differing)]
+    return [*told, *(path for path in differing if not covers(told, path))]
+
+
+def _follows(path: Path, sides: ObjectSides | None, stored: Mapping[str, Any]) -> bool:
+    """Tell whether the API server changes a field along with another one: a counter, the defaults of a new type."""
+    if sides is None or not is_built_in(sides.object.group) or at_path(stored, path) is not MISSING:
+        return False
+    if path[-1] != "nodePort" and any(isinstance(step, int) for step in path):
+        return False  # a deploy may write the list as a whole, over what somebody added
+    having = [side for side in (sides.before, sides.after) if at_path(side, path) not in (MISSING, {}, [])]
+    return bool(having) and all(is_filled_in(side, path) for side in having)
+
+
+def _unset(live: Any, stored: Any) -> Any:
+    """Return a side without the empty texts that an API server made of nulls.
+
+    The plugin takes a null for a field to remove. Helm 4 applies it, which leaves the empty text.
+    """
+    if not isinstance(live, dict) or not isinstance(stored, Mapping):
+        return live
+    left = {key: _unset(node, stored.get(key)) for key, node in live.items() if not _is_null(node, stored, key)}
+    return {key: node for key, node in left.items() if node != {} or None not in mapping(stored.get(key)).values()}
+
+
+def _is_null(live: Any, stored: Mapping[str, Any], key: str) -> bool:
+    return live == "" and key in stored and stored[key] is None
+
+
+def _explained(
+    path: Path, live: LiveObject, plain: Entry | None, sides: ObjectSides | None, of_the_code: Change | None
+) -> bool:
+    """Tell whether the code changes the path too: the deploy sets it to the code's value either way."""
+    before, after = (sides.before or {}, sides.after or {}) if sides is not None else ({}, {})
+    if plain is not None and covers([resolve(it.path, it.field, before, after) for it in plain.fields], path):
+        return True
+    if of_the_code is None or (live.is_secret and plain is not None):
+        return False
+    return is_within(write_path(path), of_the_code.changed_keys)
+
+
+def _notes(moving: Sequence[str]) -> Iterator[str]:
+    if moving:
+        yield (
+            "what changed outside the code can't be told where the code changes the apiVersion: helm's diff plugin "
+            f"does not look at the object as it is in the cluster ({', '.join(by_code_unit(moving))})"
+        )

@@ -1,0 +1,374 @@
+"""Whose an object is that has the name of a hook. Helm never asks, and puts none of its marks on what a hook makes."""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+
+from sluiceway.adapters.helm import release
+from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.live.apply import ObjectApply, setting, taken_over
+from sluiceway.adapters.helm.live.lookup import ClusterState, record
+from sluiceway.adapters.helm.manifests import (
+    ANY,
+    BEFORE,
+    FAILED,
+    HOOK,
+    HOOK_DELETE,
+    SUCCEEDED,
+    Event,
+    Manifest,
+    ObjectRef,
+)
+from sluiceway.adapters.helm.release import Release
+from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.kubernetes import object_changes
+from sluiceway.adapters.kubernetes.helm_ownership import annotations, by_hand, release_of
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping, text
+from sluiceway.adapters.kubernetes.wording import listed
+from sluiceway.model.changes import Change, sort_changes
+from sluiceway.model.reasons import Reason
+from sluiceway.model.trees import MISSING, at_path
+
+_HOLD_DATA = frozenset({("", "PersistentVolumeClaim"), ("", "PersistentVolume"), ("", "Namespace")})
+_SKIPPED = "skipping unknown hook"
+"""What helm says when it leaves an object out of a render, without naming it."""
+
+_WORK = frozenset({("batch", "Job"), ("", "Pod")})
+
+
+_LABELS = ("app.kubernetes.io/instance", "release")
+"""Where charts write the name of the release."""
+
+
+_HOOK_FIELD = ("fieldsV1", "f:metadata", "f:annotations", f"f:{HOOK}")
+
+
+_KEPT_REVISIONS = 10
+
+
+@dataclass(frozen=True, slots=True)
+class HookEffects:
+    """All changes of a deploy, and the notes on its hooks. ``idle`` are the addresses of those that do not run."""
+
+    changes: tuple[Change, ...] = ()
+    notes: tuple[str, ...] = ()
+    idle: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class HookRun:
+    """One hook of a deploy, and the object of its name that is ``there``.
+
+    ``again``: an earlier deploy has run it. ``was_plain``: the release has a plain object of its name, ``is_plain``:
+    the chart has. ``server_side``: helm applies the hook over an object that is there, and else fails on that.
+    """
+
+    hook: Manifest
+    event: Event
+    there: LiveObject | None
+    again: bool
+    was_plain: bool
+    is_plain: bool
+    server_side: bool
+
+    @property
+    def is_work(self) -> bool:
+        """Whether the object does something, once."""
+        return self.hook.group_kind in _WORK
+
+    @property
+    def left_over(self) -> LiveObject | None:
+        """The object that is still there when helm makes the hook's."""
+        dropped = self.was_plain and not self.is_plain and not self._runs("pre")
+        return None if self.hook.deleted(BEFORE) or dropped else self.there
+
+    @property
+    def is_idle(self) -> bool:
+        """Whether helm takes the work of an earlier deploy for this one's."""
+        return self.is_work and self.left_over is not None
+
+    @property
+    def may_be_there(self) -> bool:
+        """Whether it is a Job that the cluster removes at some time. The row is the same before and after that."""
+        lasts = self.hook.object.deletes_itself and self.hook.tree["spec"]["ttlSecondsAfterFinished"] != 0
+        return lasts and self.again and self.hook.deleted(BEFORE) and self._stays
+
+    @property
+    def is_never_cleared(self) -> bool:
+        """Whether the object of a run that went well is still there at the next one."""
+        return not self.hook.deleted(BEFORE) and not self.hook.deleted(SUCCEEDED)
+
+    @property
+    def meets_itself(self) -> bool:
+        """Whether that next run is one of the same deploy."""
+        return self.is_never_cleared and self._runs("pre") and self._runs("post")
+
+    def obstacle(self) -> str | None:
+        """Return why helm is sure to fail on the object that is left over, or None."""
+        there = self.left_over
+        if there is None:
+            return None
+        if not self.server_side:
+            return "helm fails on it as existing already"
+        if self.is_work and _has_failed(there):
+            return "it has failed, which helm takes for a failure of this deploy"
+        applying = self._applying(there)
+        if self.is_work and any(it.path[:2] == ("spec", "template") for it in applying.differing):
+            return "the chart changes its pod template, which the cluster refuses"
+        return "another field manager holds a field that the hook sets" if applying.contested else None
+
+    def change(self, of_the_code: Change | None) -> Change | None:
+        """Return what stands on the row for the object, given what the chart changes of the hook."""
+        made = object_changes.create(self.hook.object)
+        if self.there is None and not self.may_be_there:
+            return made if self._stays and not self.is_plain and not self._expires else of_the_code
+        if not self._stays:
+            return object_changes.delete(self.hook.object)
+        if self.left_over is None or self.hook.deleted(SUCCEEDED):
+            return replace(of_the_code or made, op="replace", tracking=None)
+        if of_the_code is not None and of_the_code.op == "update":
+            return of_the_code
+        applying = self._applying(self.left_over)
+        if applying.differing:
+            return setting(applying, applying.differing)
+        return of_the_code and taken_over(applying, made)
+
+    @property
+    def _expires(self) -> bool:
+        return self.hook.object.deletes_itself and self.again
+
+    @property
+    def _stays(self) -> bool:
+        """Whether there is such an object after the deploy. Plain ones are made and deleted between the hooks."""
+        if self.is_plain and not self._runs("post"):
+            return True
+        return self.hook.outlives_upgrade if self.was_plain else not self.hook.deleted(SUCCEEDED)
+
+    def _runs(self, when: str) -> bool:
+        return f"{when}-{self.event}" in self.hook.events
+
+    def _applying(self, there: LiveObject) -> ObjectApply:
+        return ObjectApply(None, self.hook, there, server_side=lambda: True, leaves=lambda _path: False)
+
+
+def _has_failed(work: LiveObject) -> bool:
+    status = mapping(work.tree.get("status"))
+    conditions = ((it.get("type"), it.get("status")) for it in map(mapping, items(status.get("conditions"))))
+    return status.get("phase") == "Failed" or ("Failed", "True") in conditions
+
+
+@dataclass(frozen=True, slots=True)
+class Hooks:
+    """The hooks among ``items``, of a deploy that starts from ``start``; ``last`` is the last revision."""
+
+    items: Sequence[Manifest] = field(default=(), repr=False)
+    last: Release | None = None
+    start: Release | None = None
+    helm_3: bool = False
+
+    def wanted(self, client: HelmClient) -> Iterator[ObjectRef]:
+        """Yield what has to be known of the cluster; nothing where no hook runs."""
+        yield from (ObjectRef.of(hook.object) for hook in self._running)
+        if self._running and self.last is not None:
+            yield record(client.target, self.last.revision)  # it tells by the cluster's clock when helm ended
+
+    def foresee(self, client: HelmClient, live: ClusterState, changes: Iterable[Change]) -> HookEffects | Reason:
+        """Return the ``changes`` of a deploy with those that its hooks make, or why it must not start."""
+        denied = (live.denied.get(ObjectRef.of(hook.object)) for hook in self._running)
+        if reason := next(filter(None, denied), None):
+            return reason
+        if foreign := foreign_objects(client, self._running, live, self.last):
+            return _not_ours(client.target, foreign)
+        runs = list(self._runs(live))
+        if reason := _in_the_way(runs):
+            return reason
+        row = {change.address: change for change in changes}
+        row |= {change.address: change for run in runs if (change := run.change(row.get(run.hook.address)))}
+        idle = tuple(run.hook.address for run in runs if run.is_idle)
+        return HookEffects(sort_changes([*row.values()]), tuple(_notes(runs)), idle)
+
+    @property
+    def _event(self) -> Event:
+        return "install" if self.start is None else "upgrade"
+
+    @property
+    def _running(self) -> list[Manifest]:
+        return [item for item in self.items if item.hook and item.made_by(self._event)]
+
+    def _runs(self, live: ClusterState) -> Iterator[HookRun]:
+        """Yield the run of each hook; an older recording knows nothing of them."""
+        stored, rendered = (
+            {item.key for item in side} for side in (self.start.items if self.start else (), self.items)
+        )
+        earlier = _hooks_run_by(self.last) if self.last else set()
+        for hook in self._running:
+            named, plain = ObjectRef.of(hook.object), (hook.address, False)
+            if live.knows(named) or ANY in named.name:
+                there = live.get(named)
+                yield HookRun(
+                    hook,
+                    self._event,
+                    there,
+                    again=hook.address in earlier,
+                    was_plain=plain in stored,
+                    is_plain=plain in rendered,
+                    server_side=not self.helm_3 and (self.start is None or there is None or was_applied(there)),
+                )
+
+
+def skipped(stderr: str) -> Iterator[str]:
+    """Say that helm left something out of a render, if it said so."""
+    if _SKIPPED in stderr:
+        yield (
+            f"helm leaves out of the chart what has an unknown event in {HOOK}, and never makes or runs it: the job "
+            "log has the event"
+        )
+
+
+def _in_the_way(runs: Sequence[HookRun]) -> Reason | None:
+    """Return why helm is sure to fail on a hook that does not delete the object of its name first."""
+    stuck = [(run.left_over, why) for run in runs if run.left_over and (why := run.obstacle())]
+    if stuck:
+        return _left_over([there for there, why in stuck if why == stuck[0][1]], stuck[0][1])
+    twice = [run.hook.address for run in runs if run.meets_itself and not run.server_side]
+    if not twice:
+        return None
+    return Reason(
+        "preparation-failed",
+        f"helm would make a hook twice in one deploy, and fail on it as existing already: {listed(twice)}",
+        f"Add {BEFORE} to its annotation {HOOK_DELETE}, or let it run only before or only after.",
+        names={"objects": ", ".join(twice)},
+    )
+
+
+def _left_over(objects: Sequence[LiveObject], why: str) -> Reason:
+    addresses = [there.address for there in objects]
+    step = "Let only the install run the hook: the object then stays as it is."
+    if not any((it.group, it.kind) in _HOLD_DATA or it.kind == "CustomResourceDefinition" for it in objects):
+        step = (
+            f"If it may be made anew, add {BEFORE} to the hook's annotation {HOOK_DELETE}, or for this once "
+            f"{by_hand('delete', objects)}. Else let only the install run the hook."
+        )
+    return Reason(
+        "preparation-failed",
+        f"the object of a hook is left from an earlier deploy, and {why}: {listed(addresses)}",
+        step,
+        names={"objects": ", ".join(addresses)},
+    )
+
+
+def _notes(runs: Sequence[HookRun]) -> Iterator[str]:
+    for sentence, holds in _NOTES:
+        if names := [f"{run.hook.object.kind} {run.hook.object.name}" for run in runs if holds(run)]:
+            yield sentence.format(", ".join(names))
+
+
+def _loses_data(run: HookRun) -> bool:
+    return run.hook.group_kind in _HOLD_DATA and (run.hook.deleted(BEFORE) or run.hook.deleted(SUCCEEDED))
+
+
+_NOTES: tuple[tuple[str, Callable[[HookRun], object]], ...] = (
+    (
+        (
+            "DATA IS LOST: this deploy deletes {} with all that it holds, because it is a hook. To keep it, take this "
+            f"deploy's event out of its annotation {HOOK}"
+        ),
+        lambda run: run.there and _loses_data(run),
+    ),
+    (
+        "every later deploy will delete {} with all that it holds, because it is a hook of upgrades",
+        lambda run: not run.there and _loses_data(run) and run.hook.made_by("upgrade"),
+    ),
+    ("also runs: {}", lambda run: run.is_work and not run.is_idle),
+    ("replaced unless its ttlSecondsAfterFinished has removed it: {}", lambda run: run.may_be_there),
+    (
+        (
+            "does NOT run again: {}. Helm finds it there from an earlier deploy; to have it run, add "
+            f"{BEFORE} to its annotation {HOOK_DELETE}"
+        ),
+        lambda run: run.is_idle,
+    ),
+    (
+        f"without {BEFORE} in its annotation {HOOK_DELETE}, no later deploy can run it while it is there: {{}}",
+        lambda run: run.is_work and not run.is_idle and run.is_never_cleared and run.hook.made_by("upgrade"),
+    ),
+    (
+        f"helm passes over an unknown word in {HOOK_DELETE} (it knows {BEFORE}, {SUCCEEDED} and {FAILED}): {{}}",
+        lambda run: run.hook.policies - {BEFORE, SUCCEEDED, FAILED},
+    ),
+)
+
+
+def foreign_objects(
+    client: HelmClient, hooks: Iterable[Manifest], live: ClusterState, last: Release | None
+) -> list[LiveObject]:
+    """Return the objects of the hooks' names of which nothing shows that they are this release's."""
+    ended = live.get(record(client.target, last.revision)) if last and last.state == release.DEPLOYED else None
+    until = max((text(entry.get("time")) for entry in _of_helm(ended)), default="") if ended else ""
+    there = [
+        (found, _is_ours(client.target, hook, found, until))
+        for hook in hooks
+        if (found := live.get(ObjectRef.of(hook.object)))
+    ]
+    unsure = {found.address for found, ours in there if ours is None}
+    revisions = _revisions(client, last)
+    while unsure and (revision := next(revisions, None)):
+        unsure -= _hooks_run_by(revision)
+    return [found for found, ours in there if ours is False or found.address in unsure]
+
+
+def _hooks_run_by(revision: Release) -> set[str]:
+    """Return the addresses of the hooks that may have run up to a revision: the first one is an install."""
+    first = revision.revision == 1
+    return {item.address for item in revision.items if item.hook and (item.made_by("install") or not first)}
+
+
+def was_applied(found: LiveObject) -> bool:
+    """Tell whether helm made the object server-side, as it then does with all of its release."""
+    return any(entry.get("operation") == "Apply" for entry in _of_helm(found))
+
+
+def _not_ours(target: Target, objects: Sequence[LiveObject]) -> Reason:
+    """Return why a deploy does not start whose hooks have the names of these objects."""
+    addresses = [found.address for found in objects]
+    free = [found for found in objects if not any(release_of(found))]
+    marks = annotations(target.release, target.namespace)
+    hand_over = (
+        f" If an earlier install of this release left it, or it may be lost, {by_hand('annotate', free, marks)} "
+        "gives it to the release: the next preview shows what the hook does to it."
+    )
+    return Reason(
+        "preparation-failed",
+        f"a hook has the name of an object that is there already, and is not this release's: {listed(addresses)}",
+        "Helm would delete or overwrite it: give the hook another name." + (hand_over if free else ""),
+        names={"objects": ", ".join(addresses)},
+    )
+
+
+def _is_ours(target: Target, hook: Manifest, found: LiveObject, until: str) -> bool | None:
+    """Tell it from the object; None for the hook of some release, made before this one's last deploy ended."""
+    if any(release_of(found)):
+        return release_of(found) == (target.release, target.namespace)
+    by_a_hook = any(at_path(entry, _HOOK_FIELD) is not MISSING for entry in _of_helm(found))
+    if not by_a_hook or "" < until < text(found.metadata.get("creationTimestamp")):
+        return False
+    stated, held = (mapping(side.metadata.get("labels")) for side in (hook.object, found))
+    names = {text(held[label]) for label in _LABELS if label in held and stated.get(label) == target.release}
+    if names - {target.release}:
+        return False
+    return True if names and found.namespace == target.namespace else None
+
+
+def _revisions(client: HelmClient, last: Release | None) -> Iterator[Release]:
+    """Yield the last revision, then read earlier ones: a deploy that was rolled back has left its hooks."""
+    if last is None:
+        return
+    yield last
+    for number in range(last.revision - 1, max(0, last.revision - _KEPT_REVISIONS), -1):
+        if isinstance(read := release.ask(client, number), Release):
+            yield read
+
+
+def _of_helm(found: LiveObject) -> Iterator[Tree]:
+    """Yield helm's entries of the managed fields. It names them after its program, which may be ``helm3``."""
+    entries = map(mapping, items(found.metadata.get("managedFields")))
+    return (entry for entry in entries if "helm" in text(entry.get("manager")).lower())

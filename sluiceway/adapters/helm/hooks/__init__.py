@@ -1,1 +1,0 @@
-"""What the hooks of a deploy do, and whose their objects are."""

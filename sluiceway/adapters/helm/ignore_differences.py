@@ -1,0 +1,133 @@
+"""Setting up ``post_renderer.py`` in the private directory: Helm 3 takes a program, Helm 4 only a plugin."""
+
+import os
+import pickle
+import shlex
+import sys
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+
+from sluiceway.adapters.helm import post_renderer
+from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.live import lookup
+from sluiceway.adapters.helm.live.lookup import ClusterState
+from sluiceway.adapters.helm.manifests import Manifest, ObjectRef
+from sluiceway.adapters.helm.post_renderer import IgnoredFields
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
+from sluiceway.adapters.kubernetes.helm_ownership import is_applied
+from sluiceway.adapters.kubernetes.ignore_differences import IgnoreRules
+from sluiceway.adapters.kubernetes.wording import listed
+from sluiceway.model.reasons import Reason
+from sluiceway.model.trees import leaves
+from sluiceway.processes import Command
+
+
+def by_address(items: Iterable[Manifest]) -> dict[str, Manifest]:
+    """Return the objects that are no hooks."""
+    return {item.address: item for item in items if not item.hook}
+
+
+def concerned(left: IgnoreRules, items: Iterable[Manifest]) -> list[Manifest]:
+    """Return the objects of which fields are left."""
+    return [item for item in items if not item.hook and left.of(item.object)]
+
+
+def reset_by_rollback(
+    left: IgnoreRules, stored: Sequence[Manifest], items: Iterable[Manifest], live: ClusterState, *, helm_3: bool
+) -> str | None:
+    """Return why helm must not roll back to ``stored``: it puts that out as it stands, past any post-renderer.
+
+    That a value is the live one now does not help: others may write while the deploy waits.
+    """
+    there = (it for item in concerned(left, stored) if (it := live.get(ObjectRef.of(item.object))))
+    server_side = not helm_3 and all(map(is_applied, there))
+    forth = IgnoredFields(left, by_address(stored), live, server_side)
+    put_out = (replace(item, tree=forth.stated(item)) for item in concerned(left, items))
+    back = replace(forth, before=by_address(put_out))
+    reset = [
+        item.address
+        for item in concerned(left, stored)
+        if any(map(left.of(item.object).cover, leaves(item.tree))) or back.changes(item)
+    ]
+    return f"helm's rollback would reset fields that are left to others: {listed(reset)}" if reset else None
+
+
+_NAME = "sluiceway-leave"
+_PLUGIN = f"""\
+apiVersion: v1
+type: postrenderer/v1
+name: {_NAME}
+version: 1.0.0
+runtime: subprocess
+runtimeConfig:
+  platformCommand: [{{command: /bin/sh, args: ["$HELM_PLUGIN_DIR/run.sh"]}}]
+"""
+
+
+@dataclass(frozen=True, slots=True)
+class PostRendering:
+    """What a command of helm needs to use the post-renderer; nothing where it is not needed."""
+
+    flags: tuple[str, ...] = ()
+    env: Mapping[str, str] = field(default_factory=dict)
+
+    def on(self, command: Command) -> Command:
+        """Return the command with that."""
+        return replace(command, argv=(*command.argv, *self.flags), env={**command.env, **self.env})
+
+
+def set_up(
+    client: HelmClient,
+    stored: Sequence[Manifest],
+    items: Sequence[Manifest],
+    *,
+    helm_3: bool,
+    server_side: bool = False,
+) -> PostRendering | Reason:
+    """Read the fields that are left as they are now, and have ``items`` go out over ``stored`` so that they stay."""
+    objects = concerned(client.target.left, items)
+    live = lookup.read(client, (ObjectRef.of(item.object) for item in objects))
+    if isinstance(live, Reason):
+        return live
+    if live.denied:
+        return next(iter(live.denied.values()))
+    leaving = IgnoredFields(client.target.left, by_address(stored), live, server_side)
+    if not any(map(leaving.changes, objects)):
+        return PostRendering()
+    plugins = client.place.private / "plugins"
+    write(plugins / _NAME, post_renderer.Task(leaving, client.target.namespace, items))
+    if helm_3:
+        return PostRendering(("--post-renderer=/bin/sh", f"--post-renderer-args={plugins / _NAME}/run.sh"))
+    # The diff is a plugin, and never server-side; another one may fetch the chart.
+    alone = server_side and client.target.is_local
+    return (None if alone else _link_others(client, plugins)) or PostRendering(
+        (f"--post-renderer={_NAME}",), {"HELM_PLUGINS": str(plugins)}
+    )
+
+
+def write(plugin: Path, task: post_renderer.Task) -> None:
+    """Write the plugin. Its Python finds modules where ours does, and none by the stack's directory or environment."""
+    path = [str(Path(entry).absolute()) for entry in sys.path]
+    program = f"import sys; sys.path[:] = {path!a}; from {post_renderer.__name__} import main; main(sys.argv[1])"
+    script = f"exec {shlex.join([sys.executable, '-I', '-c', program, str(plugin / 'task')])}\n"
+    plugin.mkdir(0o700, parents=True, exist_ok=True)
+    for name, content in {
+        "plugin.yaml": _PLUGIN.encode(),
+        "run.sh": os.fsencode(script),
+        "task": pickle.dumps(task),
+    }.items():
+        (plugin / name).touch(0o600)
+        (plugin / name).write_bytes(content)
+
+
+def _link_others(client: HelmClient, plugins: Path) -> Reason | None:
+    """Put the job's own plugins beside ours: helm finds those that fetch charts only if it is given one directory."""
+    outcome = client.place.runner.run(client.commands.plugins())
+    if not succeeded(outcome):
+        return client.failed(outcome, "helm env")
+    for directory in filter(None, os.fsdecode(outcome.stdout).rstrip("\n").split(os.pathsep)):
+        for found in (client.place.directory / directory).glob("*/plugin.yaml"):
+            if not (link := plugins / found.parent.name).exists():
+                link.symlink_to(found.parent.absolute())
+    return None

@@ -1,1 +1,0 @@
-"""Fields that a stack leaves to others (``ignoreDifferences``)."""

@@ -1,0 +1,406 @@
+"""What somebody put in place of something that the chart states: a ``value`` for a ``valueFrom``, another port number.
+
+Neither a patch nor an apply takes it out, so a deploy would leave the object with both.
+"""
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from typing import Any
+
+from sluiceway.adapters.helm.comparison import covers
+from sluiceway.adapters.helm.manifests import Manifest, decoded_secret
+from sluiceway.adapters.kubernetes import field_sets, object_changes
+from sluiceway.adapters.kubernetes.defaults import is_filled_in
+from sluiceway.adapters.kubernetes.field_managers import deploys
+from sluiceway.adapters.kubernetes.helm_ownership import MANAGER, MARKS
+from sluiceway.adapters.kubernetes.managed_fields import Entry, Held, entries_of
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, is_built_in, items, mapping
+from sluiceway.adapters.kubernetes.stated_fields import Field, beside
+from sluiceway.model.changes import Change, Holder
+from sluiceway.model.order import sorted_unique
+from sluiceway.model.paths import Path, Segment
+from sluiceway.model.trees import MISSING, at_path, leaves, same
+
+REPLICAS: Path = ("spec", "replicas")
+
+_DATA: Path = ("data",)
+_SCALED = frozenset({"Deployment", "ReplicaSet", "ReplicationController", "StatefulSet"})
+_MERGE_KEYS = {
+    "env": ("name",),
+    "hostAliases": ("ip",),
+    "ports": ("port", "containerPort"),
+    "topologySpreadConstraints": ("topologyKey",),
+}
+"""Lists that may hold the key twice by which a client-side patch tells their items apart."""
+
+
+@dataclass(frozen=True)
+class ObjectApply:
+    """One object of the render that is in the cluster. ``before`` is None where the release takes it over.
+
+    ``server_side`` tells how helm applies the release. It costs a command, so it is asked last. ``leaves`` tells the
+    paths that the stack leaves to others.
+    """
+
+    before: Manifest | None
+    after: Manifest
+    live: LiveObject
+    server_side: Callable[[], bool] = field(repr=False)
+    leaves: Callable[[Path], bool] = field(repr=False)
+
+    @cached_property
+    def unequal(self) -> list[Field]:
+        """The fields that the cluster does not hold word for word as the chart states them."""
+        return [it for it in self._fields if not it.equal]
+
+    @cached_property
+    def differing(self) -> list[Field]:
+        """Those of them that mean something else. A null says something only of what somebody put there."""
+        found = [it for it in self.unequal if not it.alike and (it.stated is not None or it.holders)]
+        return [it for it in found if not self._says_nothing(it)]
+
+    @property
+    def spared(self) -> list[Field]:
+        """The nulls in place of a map or list that an apply passes over, where the diff plugin's patch does not."""
+        return [it for it in self.unequal if it.stated is None and self._says_nothing(it)]
+
+    def _says_nothing(self, one: Field) -> bool:
+        if one.stated is MISSING and isinstance(one.path[-1], str) and not one.in_whole_list:
+            return not self.server_side()  # a patch merges every map
+        return one.stated is None and one.has_parts and self.server_side()
+
+    @cached_property
+    def outside(self) -> list[Field]:
+        """The fields that somebody else changed or took away: what helm holds is only how the server has put it."""
+        if self.built_in and all(it.holders and not others(it.holders) for it in self.differing):
+            return []
+        stored = {it.there for it in self._stored if it.alike}
+        lacking = {_shape(it) for it in self._stored if it.live is MISSING and not it.alike}
+        found = (
+            it for it in self.differing if (_shape(it) in lacking if it.live is MISSING else it.there not in stored)
+        )
+        found = (it for it in found if not self._is_left_over(it) and not self._is_a_default(it))
+        return [it for it in found if others(it.holders) or not it.holders or self.is_left_by_helm(it)]
+
+    def _is_a_default(self, one: Field) -> bool:
+        """Tell whether the cluster filled in a value: nobody holds it, and the release stated none in its place."""
+        return one.live is not MISSING and not one.holders and one.there not in self._overwritten
+
+    @property
+    def put_back(self) -> list[Field]:
+        """The fields that somebody else changed and any deploy puts back."""
+        conflicts = {it.path for it in self.contested}
+        found = [it for it in self.outside if it.path not in conflicts and it.stated is not None]
+        return [it for it in found if (self.built_in and not self.is_of_twins(it)) or self.server_side()]
+
+    @property
+    def conflicts(self) -> list[Field]:
+        """The contested fields that only a repair takes."""
+        taken = {it.path for it in self.taken}
+        return [it for it in self.contested if it.path not in taken]
+
+    @cached_property
+    def taken(self) -> list[Field]:
+        """The contested fields that any deploy takes: all of a take-over, and later what a former deployer left."""
+        return [it for it in self.contested if self.before is None or self._is_left_over(it)]
+
+    def _is_left_over(self, one: Field) -> bool:
+        """Tell whether only former deployers hold a field, and none of them changed what the release put there."""
+        holders = others(one.holders)
+        return bool(holders) and all(map(deploys, holders)) and one.there not in self._overwritten
+
+    @cached_property
+    def _overwritten(self) -> set[Path]:
+        return {it.there for it in self._stored if not it.alike}
+
+    @property
+    def authors(self) -> list[Entry]:
+        """Who else deployed the object, or holds a field that the chart states."""
+        holding = {entry.manager for it in self._fields for entry in it.holders}
+        return [entry for entry in self._others if entry.manager in holding or deploys(entry)]
+
+    @cached_property
+    def contested(self) -> list[Field]:
+        """The fields on which a deploy fails unless it is forced."""
+        held = [it for it in self.unequal if not it.has_parts and not self._as_string_data(self.after, it)]
+        found = [it for it in held if others(it.holders) or (self.before is None and _by_a_patch(it.holders))]
+        return found if found and self.server_side() else []
+
+    @property
+    def is_patched_blindly(self) -> bool:
+        """Whether helm changes only what the chart changed, whatever the object holds."""
+        return not self.built_in and not self.server_side()
+
+    def is_left_by_helm(self, one: Field) -> bool:
+        """Tell whether a value may be that of a failed revision, which no later patch of a custom resource mends."""
+        a_default = one.stated is None or (one.stated is MISSING and isinstance(one.path[-1], str))
+        return not a_default and self.is_patched_blindly
+
+    @property
+    def built_in(self) -> bool:
+        """Whether the kind is one of Kubernetes' own."""
+        return is_built_in(self.live.group)
+
+    @cached_property
+    def staying(self) -> list[Field]:
+        """The fields that the chart drops and the object keeps."""
+        if not self._others and not self.live.is_secret:
+            return []
+        dropped = [it for it in self._stored if it.there not in self.stated and MISSING not in (it.live, it.stated)]
+        return [
+            it for it in dropped if self._as_string_data(self.before, it) or (others(it.holders) and self.server_side())
+        ]
+
+    @cached_property
+    def written(self) -> list[Field]:
+        """The fields that the deploy sets although the chart is as it was there, or was not there at all."""
+        found = self.differing
+        if self.before is not None:
+            found = [it for it in found if it.stated is None and others(it.holders) and not it.has_parts]
+        return [] if found and self.is_patched_blindly else found
+
+    @cached_property
+    def removed(self) -> list[Path]:
+        """The paths of the live object that the deploy takes away although the stored release lacks them."""
+        return [*(self._once_ours() if self.before is None else ()), *self.wiped]
+
+    @cached_property
+    def wiped(self) -> list[Path]:
+        """What others put into a map or list that the chart drops or nulls: a patch takes all of that away."""
+        if not self._others:
+            return []
+        before = {
+            it.there[:length] for it in self._stored if it.stated is not None for length in range(len(it.there) + 1)
+        }
+        nulls = {it.there for it in self._fields if it.stated is None and it.has_parts}
+        going = (before - self.stated - _HELMS_OWN) | (nulls if self.built_in else nulls & before)
+        if self.live.is_secret:  # the patch knows nothing of stringData
+            had = self.before is not None and "data" in self.before.tree
+            going = going | {_DATA} if self.after.tree.get("data", None if had else {}) is None else going - {_DATA}
+        held = (path for entry in self._others if going for path in Held.of(entry, self.live).leaves)
+        theirs = (path for path in held if path not in before and path not in self.stated and not self.leaves(path))
+        found = [path for path in theirs if covers(going, path)]
+        return [] if found and self.server_side() else found
+
+    @property
+    def undone(self) -> "ObjectApply | None":
+        """The rollback of this, where that changes the object back."""
+        if self.before is None or self.before.tree == self.after.tree:
+            return None
+        return replace(self, before=self.after, after=self.before)
+
+    @property
+    def is_done_by_hand(self) -> bool:
+        """Whether the object is as the chart has it since somebody changed it so."""
+        if not self._others:
+            return False
+        by_hand = any(not it.alike and it.stated not in (None, MISSING) and others(it.holders) for it in self._stored)
+        return by_hand and not self.differing and all(it.there in self.stated for it in self._stored)
+
+    @property
+    def shared(self) -> list[Field]:
+        """The fields with the chart's value that others go on holding, of whom only a repair takes them."""
+        found = [it for it in self._fields if it.equal and not all(map(deploys, others(it.holders)))]
+        return found if found and self.server_side() else []
+
+    @property
+    def falls_to_one(self) -> bool:
+        """Whether the deploy takes the replicas of a workload away, so that the server fills in its default."""
+        if not self.built_in or self.live.kind not in _SCALED or at_path(self.live.tree, REPLICAS) == 1:
+            return False
+        stated = at_path(self.after.tree, REPLICAS)
+        if stated is not MISSING:
+            return stated is None and not self.leaves(REPLICAS)
+        dropped = {it.path for it in self._stored} - {it.path for it in self.staying}
+        return REPLICAS in dropped or REPLICAS in self.removed
+
+    @cached_property
+    def twins(self) -> set[Path]:
+        """The lists that hold two items which a client-side patch takes for one."""
+        sides = (self.before, self.after) if self.built_in and self.live.kind != "NetworkPolicy" else ()
+        return {path for side in sides if side for path in _twins(side.tree, ())}
+
+    @property
+    def mixed_up(self) -> list[Path]:
+        """Those of them that such a patch changes."""
+        was = self.before.tree if self.before else {}
+        found = [path for path in self.twins if not same(at_path(was, path), at_path(self.after.tree, path))]
+        return [] if found and self.server_side() else found
+
+    def is_unseen(self, one: Field) -> bool:
+        """Tell whether the diff plugin's three-way merge is blind to a field."""
+        return not self.built_in or self.live.kind == "CustomResourceDefinition" or self.is_of_twins(one)
+
+    def is_of_twins(self, one: Field) -> bool:
+        """Tell whether a field lies in such a list."""
+        return covers(self.twins, one.path)
+
+    @cached_property
+    def _others(self) -> list[Entry]:
+        """Who else has written to the object. Mostly nobody has, which spares all comparisons but one."""
+        return others(entries_of(self.live))
+
+    @cached_property
+    def _fields(self) -> list[Field]:
+        return self._beside(self.after)
+
+    @cached_property
+    def stated(self) -> set[Path]:
+        """Every node of the live object that the chart states, or passes through."""
+        return {("metadata",), *(it.there[:length] for it in self._fields for length in range(len(it.there) + 1)), ()}
+
+    @cached_property
+    def _stored(self) -> list[Field]:
+        if self.before is None:
+            return []
+        return self._fields if self.before.tree == self.after.tree else self._beside(self.before)
+
+    def _beside(self, item: Manifest) -> list[Field]:
+        stated, live = item.tree, self.live
+        if live.is_secret:
+            stated = {**({"data": stated["data"]} if "data" in stated else {}), **decoded_secret(stated)}
+            live = LiveObject(decoded_secret(dict(live.tree)))
+        return [it for it in beside(stated, live) if it.path not in _HELMS_OWN and not self.leaves(it.path)]
+
+    def _as_string_data(self, item: Manifest | None, one: Field) -> bool:
+        """Tell whether a Secret's key is written so: the server copies it into ``data``, and never takes it out."""
+        written = mapping(item.tree.get("stringData")) if item and self.live.is_secret else {}
+        return one.path[0] == "data" and one.path[-1] in written
+
+    def _once_ours(self) -> Iterator[Path]:
+        """Yield what helm alone holds of a kept object and the chart no longer states: an apply takes that away."""
+        entries = entries_of(self.live)
+        theirs = [Held.of(entry, self.live) for entry in others(entries)]
+        for entry in (entry for entry in entries if entry.manager == MANAGER):
+            unstated = field_sets.compare(
+                self.after.tree, entry.fields, self.live.tree, built_in=self.built_in
+            ).unstated
+            for path in (leaf for top in unstated for leaf in leaves(at_path(self.live.tree, top), top)):
+                stays = path in MARKS or self.leaves(path) or any(held.holds(path) for held in theirs)
+                if not stays and not (self.built_in and is_filled_in(self.live.tree, path)) and self.server_side():
+                    yield path
+
+
+_HELMS_OWN = frozenset({*MARKS, *(path[:-1] for path in MARKS)})
+"""Helm writes its marks there, whatever the chart says."""
+
+
+def others(holders: Iterable[Entry]) -> list[Entry]:
+    """Return the holders that are not helm."""
+    return [entry for entry in holders if entry.manager != MANAGER]
+
+
+def _by_a_patch(holders: Iterable[Entry]) -> bool:
+    """Tell whether a client-side helm holds a field: to an apply that is another manager."""
+    return any(entry.operation != "Apply" for entry in holders)
+
+
+def _shape(one: Field) -> tuple[Path, Any]:
+    """Return what tells a field that the cluster lacks from another: all items that a list lacks stand at its end."""
+    return one.there, field_sets.hashable(one.stated) if isinstance(one.there[-1], int) else None
+
+
+def _twins(node: Any, at: Path) -> Iterator[Path]:
+    if isinstance(node, dict):
+        for key, child in node.items():
+            yield from _twins(child, (*at, key))
+    elif isinstance(node, list):
+        keys = [str(item[key]) for key in _MERGE_KEYS.get(str(at[-1]), ()) for item in node if key in mapping(item)]
+        if len(set(keys)) < len(keys):
+            yield at
+        for number, child in enumerate(node):
+            yield from _twins(child, (*at, number))
+
+
+def setting(
+    one: ObjectApply,
+    fields: Sequence[Field],
+    more: Mapping[Path, Any] | None = None,
+    shows: Callable[[str], bool] = lambda _path: False,
+) -> Change:
+    """Return the update that sets ``fields`` as the chart has them, and ``more`` paths of the live object.
+
+    Its keys count the items of a list as the manifest does. Its edits are made of the live object, which may have more.
+    """
+    places = dict(_places(one, fields))
+    nodes = {place: it.stated for place, it in places.items()} | {**(more or {})}
+    after = _with(one.live.tree, nodes)
+    change = object_changes.update(one.live, after, [*nodes, *object_changes.differing(one.live, after)], shows)
+    key = {_key(one, place): _key(one, places[place].path if place in places else place) for place in nodes}
+    edits = tuple(replace(it, keys=sorted_unique(key[at] for at in it.keys if at in key)) for it in change.edits)
+    held: dict[Holder, set[str]] = defaultdict(set)
+    for it in fields:
+        for entry in others(it.holders):
+            held[entry.holder()].add(_key(one, it.path))
+    holders = tuple(
+        replace(who, keys=sorted_unique(own), edits=tuple(it for it in edits if not own.isdisjoint(it.keys)))
+        for who, own in held.items()
+    )
+    named, keys = one.after.object, sorted_unique(key.values())
+    return replace(change, address=named.address, name=named.place, changed_keys=keys, edits=edits, holders=holders)
+
+
+def taken_over(one: ObjectApply, change: Change) -> Change:
+    """Return the change of an object that the release takes over, with all from whom."""
+    named = {it.manager for it in change.holders}
+    rest = (entry.holder() for entry in one.authors if entry.manager not in named)
+    return replace(
+        change, op="update" if change.changed_keys else "none", tracking="import", holders=(*change.holders, *rest)
+    )
+
+
+def _key(one: ObjectApply, path: Path) -> str:
+    return object_changes.keys_of(one.live, [path])[0]
+
+
+def _places(one: ObjectApply, fields: Iterable[Field]) -> Iterator[tuple[Path, Field]]:
+    """Yield each field with its place in the live object. The items that a list lacks follow each other at its end."""
+    ends: dict[Path, int] = {}
+    for it in fields:
+        above, step = it.there[:-1], it.there[-1]
+        if it.live is MISSING and isinstance(step, int):
+            step = ends.get(above, len(items(at_path(one.live.tree, above))))
+            ends[above] = step + 1
+        yield (*above, step), it
+
+
+def _with(tree: Any, nodes: Mapping[Path, Any]) -> Any:
+    """Return a tree with other nodes. A null or ``MISSING`` takes one out, and what is empty without it."""
+    if () in nodes:
+        return MISSING if nodes[()] is None else nodes[()]
+    below: dict[Segment, dict[Path, Any]] = defaultdict(dict)
+    for path, node in nodes.items():
+        below[path[0]][path[1:]] = node
+    is_list = any(isinstance(step, int) for step in below)
+    parts: dict[Any, Any] = dict(enumerate(items(tree))) if is_list else dict(mapping(tree))
+    parts |= {step: _with(parts.get(step), inside) for step, inside in below.items()}
+    kept = {step: node for step, node in parts.items() if node is not MISSING}
+    return (list(kept.values()) if is_list else kept) or MISSING
+
+
+def stand_ins(one: ObjectApply) -> list[Field]:
+    """Return them as fields that the chart lacks, each with its holders."""
+    tree = one.live.tree
+    lost = (it for it in one.outside if it.live is MISSING and not it.in_whole_list)
+    places = dict.fromkeys(path for it in lost for path in _next_to(it, tree) if path not in one.stated)
+    held = [(entry, Held.of(entry, one.live)) for entry in others(entries_of(one.live))] if places else []
+    found = []
+    for path in places:
+        node = at_path(tree, path)
+        holders = tuple(entry for entry, its in held if any(map(its.holds, leaves(node, path))))
+        if holders and not one.leaves(path):
+            found.append(Field(path, path, MISSING, node, holders, alike=False, has_parts=False, in_whole_list=False))
+    return found
+
+
+def _next_to(lost: Field, tree: Tree) -> Iterator[Path]:
+    """Yield the items that have the name of a lost item, or the fields beside one that an item has lost."""
+    above = lost.there
+    while (node := at_path(tree, above)) is MISSING:
+        above = above[:-1]
+    name = mapping(lost.stated).get("name")
+    yield from ((*above, number) for number, item in enumerate(items(node)) if mapping(item).get("name") == name)
+    if any(isinstance(step, int) for step in above):
+        yield from ((*above, key) for key in mapping(node))

@@ -1,0 +1,106 @@
+"""The program that helm hands its render to where fields are left to others: it gives back what is to go out."""
+
+import pickle
+import sys
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import Any
+
+from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm.live.lookup import ClusterState
+from sluiceway.adapters.helm.manifests import Document, Manifest, ObjectRef
+from sluiceway.adapters.kubernetes import gojson
+from sluiceway.adapters.kubernetes.helm_ownership import MANAGER
+from sluiceway.adapters.kubernetes.ignore_differences import IgnoreRules, by_apply, by_patch, keep_ignored
+from sluiceway.adapters.kubernetes.objects import mapping, text
+from sluiceway.model.trees import at_path, same
+
+_FILE = "postrenderer.helm.sh/postrender-filename"
+"""The annotation in which Helm 4 tells a post-renderer the template of an object, and wants to be told it back."""
+
+
+@dataclass(frozen=True, slots=True)
+class IgnoredFields:
+    """One run of helm that leaves fields as they are. ``before`` is what the release has, by address."""
+
+    left: IgnoreRules
+    before: Mapping[str, Manifest]
+    live: ClusterState = field(repr=False)
+    server_side: bool = False
+
+    def stated(self, item: Manifest) -> dict[str, Any]:
+        """Return an object of the render as helm has to put it out."""
+        named = ObjectRef.of(item.object)
+        live = self.live.get(named) or self.live.get(named._replace(namespace=""))
+        if item.hook or live is None:
+            return item.tree
+        fields, before = self.left.of(live), self.before.get(item.address) or self.before.get(live.address)
+        was = before.tree if before else {}
+        at_risk = by_apply(live, MANAGER) if self.server_side else by_patch(was, item.tree, fields)
+        return keep_ignored(item.tree, live.tree, fields, at_risk)
+
+    def changes(self, item: Manifest) -> bool:
+        """Tell whether that is not as the chart renders it."""
+        return not same(self.stated(item), item.tree)
+
+
+@dataclass(frozen=True, slots=True)
+class Task:
+    """What the program is told. ``approved`` is the render of the preview."""
+
+    leaving: IgnoredFields
+    namespace: str
+    approved: Sequence[Manifest]
+
+    def done(self, render: str) -> str:
+        """Return the render with the fields left. What is written anew is JSON, which helm can't change by its form."""
+        approved: dict[object, Manifest] = {(item.source, item.group_kind): item for item in self.approved}
+        approved |= {item.key: item for item in self.approved}
+        return "".join(self._document(document, approved) for document in manifests.split(render))
+
+    def _document(self, document: Document, approved: dict[object, Manifest]) -> str:
+        items = manifests.read(document.text, self.namespace)
+        if not any(_file(item) or self.leaving.changes(item) for item in items):
+            return f"---\n{document.text}"
+        head = f"---\n# Source: {document.source}\n" if document.source else "---\n"
+        return "".join(head + gojson.written(self._object(item, approved), sys.maxsize) for item in items)
+
+    def _object(self, item: Manifest, approved: dict[object, Manifest]) -> dict[str, Any]:
+        file = _file(item)
+        if file and (like := approved.get(item.key) or approved.get((file, item.group_kind))):
+            item = replace(item, tree=_mended(item.tree, like.tree))
+        tree = self.leaving.stated(item)
+        metadata = {key: node for key, node in tree["metadata"].items() if not _filled_in(item, key)}
+        if file:
+            metadata["annotations"] = {**mapping(metadata.get("annotations")), _FILE: file}
+        return {**tree, "metadata": metadata}
+
+
+def main(task: str) -> None:
+    """Do the task in that file, from stdin to stdout."""
+    told: Task = pickle.loads(Path(task).read_bytes())  # noqa: S301 - our own file, in the private directory
+    sys.stdout.buffer.write(told.done(manifests.decoded(sys.stdin.buffer.read())).encode())
+
+
+def _file(item: Manifest) -> str:
+    return text(at_path(item.tree, ("metadata", "annotations", _FILE)))
+
+
+def _filled_in(item: Manifest, key: str) -> bool:
+    """Tell whether a key of the metadata is one that our reading adds, and the chart did not write."""
+    written = item.document if item.document and "items" not in item.document else item.tree
+    return key in ("name", "namespace") and key not in mapping(written.get("metadata"))
+
+
+def _mended(node: Any, approved: Any) -> Any:
+    """Undo what Helm 4 does as it writes the render anew for a post-renderer.
+
+    A folded text gains line ends, the last one of a file loses one, and a null in braces becomes an empty text.
+    """
+    if isinstance(node, dict):
+        return {key: _mended(child, at_path(approved, (key,))) for key, child in node.items() if key != _FILE}
+    if isinstance(node, list):
+        return [_mended(child, at_path(approved, (index,))) for index, child in enumerate(node)]
+    alike = isinstance(node, str) and isinstance(approved, str | None) and node.split() == (approved or "").split()
+    return approved if alike else node

@@ -1,0 +1,1 @@
+"""The preview: what a deploy would change."""

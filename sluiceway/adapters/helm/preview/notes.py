@@ -1,0 +1,104 @@
+"""Values that a release was given and the stack lacks. Every deploy resets the values, so the next one drops them."""
+
+from collections.abc import Iterator
+from itertools import islice, takewhile
+from typing import Any
+
+from sluiceway.adapters.helm import rollback
+from sluiceway.adapters.helm.chart.charts import Unread, text_of
+from sluiceway.adapters.helm.chart.values import documents
+from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.comparison import comparable
+from sluiceway.adapters.helm.live import lookup
+from sluiceway.adapters.helm.live.forecast import Forecast
+from sluiceway.adapters.helm.manifests import ObjectRef, decoded_secret
+from sluiceway.adapters.helm.preview.plan import plan_of
+from sluiceway.adapters.helm.preview.readings import Readings
+from sluiceway.adapters.helm.release import DEPLOYED, SUPERSEDED, Release
+from sluiceway.adapters.kubernetes.helm_ownership import is_applied
+from sluiceway.adapters.kubernetes.wording import listed
+from sluiceway.model.order import sorted_unique
+from sluiceway.model.paths import write_path
+from sluiceway.model.trees import MISSING, at_path, leaves
+
+
+def deploy_notes(client: HelmClient, readings: Readings, ahead: Forecast) -> Iterator[str]:
+    """Yield the notes of a row that has something to deploy."""
+    if readings.release is None:
+        yield from lookup.missing_namespace(client, readings.live)
+    elif not readings.same_start:
+        yield _state(client, readings.release, readings.start)
+        yield from _loose_ends(readings, readings.release)
+    if readings.start is not None:
+        yield from dropped_values(client, readings.start, helm_3=readings.mode.validate)
+    yield from rollback.notes(client.target, plan_of(readings, ahead).objection(client.target.left))
+
+
+def _state(client: HelmClient, last: Release, start: Release | None) -> str:
+    since = f"the release {client.target.release} is {last.state} since revision {last.revision}"
+    if start is None:
+        return f"{since}: a deploy installs it anew"
+    if start is last:
+        return (
+            f"{since}: no revision is deployed, and the row compares with that one, which may not have gone out "
+            "whole. `sluiceway drift` asks the cluster"
+        )
+    return (
+        f"{since}: revision {start.revision} is deployed, and the row compares with the deployed one: what the last "
+        "one left in the cluster is not on it. `sluiceway drift` asks the cluster"
+    )
+
+
+def _loose_ends(readings: Readings, last: Release) -> Iterator[str]:
+    """Say what of a revision that is not deployed the next one neither finishes nor takes away."""
+    known = {it.address for it in readings.compared}
+    there = (item.address for item in last.items if not item.hook and readings.live.get(ObjectRef.of(item.object)))
+    if left := [address for address in there if address not in known]:
+        yield f"left by revision {last.revision} and not in the chart, so no deploy deletes it: {', '.join(left)}"
+    if fields := list(_added_fields(readings, last)):
+        yield (
+            f"set by revision {last.revision} and not in the chart, and helm may leave it (take it out by hand): "
+            f"{listed(fields)}"
+        )
+    skipped = [item.address for item in readings.items if item.made_by("install") and not item.made_by(readings.event)]
+    if skipped and readings.history.newest(DEPLOYED, SUPERSEDED) is None:
+        yield f"the install never ended, and this deploy is an upgrade, which does not run: {', '.join(skipped)}"
+
+
+def _added_fields(readings: Readings, last: Release) -> Iterator[str]:
+    """Yield the live fields that only ``last`` states: a client-side upgrade takes out only what its start had."""
+    failed = {item.key: item for item in last.items if not item.hook}
+    for it in readings.compared:
+        item = failed.get(it.after.key) if it.after else None
+        live = readings.live.get(ObjectRef.of(item.object)) if item else None
+        if not item or not live or is_applied(live):
+            continue
+        known = [comparable(side) for side in (it.before, it.after) if side]
+        there = (path for path in leaves(comparable(item)) if at_path(live.tree, path) is not MISSING)
+        added = (path for path in there if all(at_path(tree, path) is MISSING for tree in known))
+        written = dict.fromkeys(write_path(path[:1] if live.is_secret else path) for path in added)
+        yield from (f"{path} of {it.address}" for path in written)
+
+
+def dropped_values(client: HelmClient, start: Release, *, helm_3: bool) -> Iterator[str]:
+    """Name the values of revision ``start`` that no values file of the stack sets."""
+    given = [path for path in leaves(start.given) if at_path(start.given, path) != {}]
+    files = list(_values_documents(client, helm_3=helm_3)) if given else []
+    lost = [path for path in given if all(at_path(file, path) is MISSING for file in files)]
+    if not lost:
+        return
+    # A chart may make the keys of a Secret of a map of values, and no row shows those.
+    secret = {key for it in start.items if it.object.is_secret for key in decoded_secret(it.tree).get("data", ())}
+    names = sorted_unique(write_path((top, *takewhile(lambda key: key not in secret, rest))) for top, *rest in lost)
+    yield (
+        f"this deploy drops values that the release was given and the stack lacks: {listed(names)}. To keep them, copy "
+        f"them from `helm get values {client.target.release} {client.target.namespace_flag()} "
+        f"--revision={start.revision}` into a file of options.valuesFiles"
+    )
+
+
+def _values_documents(client: HelmClient, *, helm_3: bool) -> Iterator[Any]:
+    for file in client.target.values_files:
+        text = text_of(client.place.directory / file, client.place.root)
+        if not isinstance(text, Unread):
+            yield from islice(filter(None, documents(text)), 1 if helm_3 else None)

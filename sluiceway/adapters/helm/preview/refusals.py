@@ -1,0 +1,186 @@
+"""A stored release with an apiVersion that the cluster no longer serves: helm can't upgrade it, whatever the chart."""
+
+import base64
+import os
+import zlib
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from fnmatch import fnmatchcase
+from pathlib import Path
+
+from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.commands import Capabilities, RenderMode
+from sluiceway.adapters.helm.comparison import ObjectDiff, compare
+from sluiceway.adapters.helm.crds import unserved
+from sluiceway.adapters.helm.hooks import foreign_objects
+from sluiceway.adapters.helm.live import forecast, lookup
+from sluiceway.adapters.helm.live.lookup import ClusterState
+from sluiceway.adapters.helm.manifests import Manifest, ObjectRef
+from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.kubernetes import goyaml
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
+from sluiceway.adapters.kubernetes.helm_ownership import HAND_OVER, OF_ANOTHER, name_the_release, release_of
+from sluiceway.adapters.kubernetes.objects import is_built_in, mapping, text
+from sluiceway.model.reasons import Reason
+from sluiceway.processes import Running
+
+
+def failed_install(client: HelmClient, reason: Reason, mode: RenderMode) -> Reason:
+    """Return why a render failed. Where such an object is why, render without the cluster to find the others."""
+    if reason.next_step == OF_ANOTHER:
+        namespace = reason.names.get("owner_namespace", client.target.namespace)
+        return replace(reason, next_step=name_the_release(reason.names["owner"], namespace))
+    told = unserved.capabilities(client, mode) if reason.next_step.startswith(HAND_OVER) else None
+    if not isinstance(told, Capabilities):
+        return reason
+    outcome = client.place.runner.run(client.commands.unchecked(mode, told=told))
+    if not succeeded(outcome):
+        return reason
+    client.conceal_secrets(outcome.stdout)
+    try:
+        rendered = manifests.read(manifests.decoded(outcome.stdout), client.target.namespace)
+    except manifests.UnreadableManifest:
+        return reason
+    items = [item for item in rendered if item.made_by("install")]
+    client.spare_names(items)
+    live = lookup.read(client, (ObjectRef.of(item.object) for item in items))
+    if isinstance(live, Reason):
+        return reason
+    hooks = foreign_objects(client, (item for item in items if item.hook), live, None)
+    free = [found for found in hooks if not any(release_of(found))]
+    return _in_place_of(reason, forecast.ownership_refusal(compare((), items), live, client.target, free))
+
+
+def failed_upgrade(client: HelmClient, reason: Reason, compared: Sequence[ObjectDiff], live: ClusterState) -> Reason:
+    """Return why the plugin's diff failed. Where such an object is why, the others have been read already."""
+    whole = (
+        forecast.ownership_refusal(compared, live, client.target) if reason.next_step.startswith(HAND_OVER) else None
+    )
+    return _in_place_of(reason, whole)
+
+
+def _in_place_of(reason: Reason, whole: Reason | None) -> Reason:
+    return replace(whole, exit_code=reason.exit_code) if whole else reason
+
+
+_LONGEST = 128
+
+
+def ask_chart(client: HelmClient) -> Running | None:
+    """Ask which chart helm takes for a reference; None for a local chart, which is the one that is there."""
+    return None if client.target.is_local else client.place.runner.start(client.commands.chart())
+
+
+def other_version(client: HelmClient, asked: Running | None) -> Reason | None:
+    """Return the reason where helm takes another version than ``options.version``, or None.
+
+    Helm takes the nearest one of a repository whose index has it only without its build metadata, and whatever a
+    digest names. Where helm can't tell, nothing is concluded: the render tells of a chart that is not there.
+    """
+    outcome = asked.wait() if asked is not None else None
+    if outcome is None or not succeeded(outcome):
+        return None
+    try:
+        chart = goyaml.load(outcome.stdout.decode("utf-8", "replace"))
+    except goyaml.UnreadableYAML:
+        return None
+    found, stated = text(mapping(chart).get("version")), client.target.version or ""
+    if not found or found.removeprefix("v") == stated.removeprefix("v"):
+        return None
+    named = found if len(found) <= _LONGEST and found.isprintable() else "another one"
+    return Reason(
+        "preparation-failed",
+        f"the version {stated} of {client.target.chart} is not there: helm takes {named} in its place",
+        "State the version that is there in options.version.",
+        names={"chart": client.target.chart, "version": stated, "found": named},
+    )
+
+
+_ROOM = 1024 * 1024 * 3 // 4
+"""What fits when it is packed: helm stores that as base64."""
+_SURELY = _ROOM * 11 // 10
+"""Helm's packer is another one than ours."""
+_NOT_AS_FILES = ("/charts", "/Chart.*", "/values.yaml", "/requirements.*", "templates/.?*")
+
+
+def too_large(client: HelmClient) -> Reason | None:
+    """Return the reason where the chart's own files alone are too much. In doubt it is left to the deploy."""
+    if not client.target.is_local:
+        return None
+    chart = client.place.directory / client.target.chart
+    try:
+        files = dict(_stored_files(chart, "", _ignore_rules(chart)))
+        if sum(files.values()) < _ROOM or not _too_much([chart / name for name in files]):
+            return None
+    except (OSError, UnicodeError):
+        return None
+    outcome = client.place.runner.run(client.commands.unless_sql())
+    if not succeeded(outcome) or not outcome.stdout:
+        return None
+    from sluiceway.adapters.helm.causes import MAKE_SMALLER, TOO_LARGE  # noqa: PLC0415 - only what fails needs them
+
+    largest = max(files, key=files.__getitem__)
+    what = f"{TOO_LARGE}; the largest is {largest}" if largest.isprintable() else TOO_LARGE
+    return Reason("preparation-failed", what, MAKE_SMALLER)
+
+
+def _ignore_rules(chart: Path) -> list[str]:
+    """Return patterns that match at least what helm leaves out: everything, where a rule is not a plain one."""
+    file = chart / ".helmignore"
+    lines = map(str.strip, file.read_text(encoding="utf-8-sig").split("\n") if file.is_file() else ())
+    rules = [line.removesuffix("/") for line in lines if line and not line.startswith("#")]
+    return ["*"] if any(sign in rule for rule in rules for sign in "!^\\") else [*rules, *_NOT_AS_FILES]
+
+
+def _stored_files(chart: Path, below: str, rules: Sequence[str]) -> Iterator[tuple[str, int]]:
+    """Yield name and size of the files, in helm's order. No link is followed."""
+    for entry in sorted(os.scandir(chart / below), key=lambda entry: entry.name):
+        name = below + entry.name
+        if any(fnmatchcase(name if "/" in rule else entry.name, rule.removeprefix("/")) for rule in rules):
+            continue
+        if entry.is_dir(follow_symlinks=False):
+            yield from _stored_files(chart, f"{name}/", rules)
+        elif entry.is_file(follow_symlinks=False):
+            yield name, entry.stat().st_size
+
+
+def _too_much(files: Sequence[Path]) -> bool:
+    """Pack them as helm does; first in the quick way, which is enough to see that most fit."""
+    return all(_packed(files, level) > _SURELY for level in (zlib.Z_BEST_SPEED, zlib.Z_BEST_COMPRESSION))
+
+
+def _packed(files: Sequence[Path], level: int) -> int:
+    packer = zlib.compressobj(level)
+    return sum(len(packer.compress(base64.b64encode(file.read_bytes()))) for file in files) + len(packer.flush())
+
+
+def unserved_version(
+    target: Target, stored: Iterable[Manifest], rendered: Iterable[Manifest], live: ClusterState
+) -> Reason | None:
+    """Return why helm can't read the revision that an upgrade starts from, or None. It does not read its hooks."""
+    old = next((item for item in stored if not item.hook and ObjectRef.of(item.object) in live.unserved), None)
+    if old is None:
+        return None
+    kind, version = old.object.kind, old.object.api_version
+    command = f"helm mapkubeapis {target.release} {target.namespace_flag()}"
+    if is_built_in(old.object.group):
+        how = f"`{command}`"
+    else:
+        new = next((item.object.api_version for item in rendered if item.group_kind == old.group_kind), "")
+        how = f"`{command} --mapfile=map.yaml`, where map.yaml holds `{_map(kind, version, new)}`"
+        how += "" if new else f". That takes each {kind} out of the release, and deletes none"
+    return Reason(
+        "preparation-failed",
+        f"the release that helm stored has a {kind} in {version}, which the cluster no longer serves",
+        f"No change of the chart helps. Helm's plugin mapkubeapis rewrites what is stored: {how}.",
+        detail="kind-unknown",
+        names={"kind": kind, "version": version, "release": target.release},
+    )
+
+
+def _map(kind: str, old: str, new: str) -> str:
+    """Return a map for a kind that the plugin does not know. It replaces text, so the lines come in both orders."""
+    forms = (rf"apiVersion: %s\nkind: {kind}\n", rf"kind: {kind}\napiVersion: %s\n")
+    entries = (f'{{deprecatedAPI: "{it % old}", newAPI: "{new and it % new}", removedInVersion: v1.0}}' for it in forms)
+    return f"mappings: [{', '.join(entries)}]"

@@ -1,0 +1,187 @@
+"""How helm applies a release: Helm 4 server-side, unless Helm 3 made it."""
+
+import json
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+
+from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.commands import NOT_INSTALLED
+from sluiceway.adapters.helm.manifests import Manifest
+from sluiceway.adapters.kubernetes import goyaml
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
+from sluiceway.adapters.kubernetes.objects import Tree, mapping
+from sluiceway.model.reasons import Reason, unreadable
+from sluiceway.processes import Outcome
+
+DEPLOYED, FAILED, SUPERSEDED, UNINSTALLED = "deployed", "failed", "superseded", "uninstalled"
+RELEASE = "Release"
+"""The type of the release itself on a row: it is there only while helm's own state of it has to change."""
+
+_HEAD = re.compile(r"([a-z]{1,20}(?:-[a-z]{1,20}){0,2}) ([0-9]{1,9})(?: (\{.*\}))?\n")
+
+
+@dataclass(frozen=True, slots=True)
+class Release:
+    """One revision of a release. ``state`` is helm's own word (``deployed``, ``failed``, ``pending-upgrade``)."""
+
+    state: str
+    revision: int
+    items: Sequence[Manifest] = field(repr=False)
+    given: Tree = field(default_factory=dict, repr=False)
+    """The keys of the values that it was given, without the values."""
+
+
+def is_missing(outcome: Outcome) -> bool:
+    """Tell whether helm answered that there is no such release."""
+    return outcome.ended == "exited" and outcome.exit_code == 1 and NOT_INSTALLED in outcome.stderr.splitlines()
+
+
+def read_release(outcome: Outcome, namespace: str) -> Release | Reason:
+    """Read what :meth:`~sluiceway.adapters.helm.commands.Commands.release` printed."""
+    printed = manifests.decoded(outcome.stdout)
+    head = _HEAD.match(printed)
+    if head is None:
+        return unreadable("helm get all", "a status and a revision")
+    try:
+        items = manifests.read(printed[head.end() :], namespace)
+        given = goyaml.load(head[3]) if head[3] else {}
+    except goyaml.UnreadableYAML:
+        return unreadable("helm get all", "the keys of the values")
+    except manifests.UnreadableManifest as error:
+        return unreadable(f"the release's manifest: {error.place}", error.expected)
+    return Release(head[1], int(head[2]), items, mapping(given))
+
+
+def ask(client: HelmClient, revision: int | None = None) -> Release | Reason | None:
+    """Read the last revision of the release, or the one named; None when there is none."""
+    return answer(client, client.place.runner.run(client.commands.release(revision)))
+
+
+def answer(client: HelmClient, outcome: Outcome) -> Release | Reason | None:
+    """Read helm's answer to that question."""
+    if is_missing(outcome):
+        return None
+    if not succeeded(outcome):
+        return client.failed(outcome, "helm get all")
+    client.conceal_secrets(outcome.stdout)
+    found = read_release(outcome, client.target.namespace)
+    if isinstance(found, Release):
+        return found
+    name, flag = client.target.release, client.target.namespace_flag()
+    return replace(
+        found,
+        next_step=f"See `helm get all {name} {flag}`. If a stored revision is damaged, `kubectl delete secret "
+        f"sh.helm.release.v1.{name}.v<revision> {flag}` makes helm forget it, and leaves every object as it is. If "
+        "not, report it.",
+    )
+
+
+_PENDING = ("pending-install", "pending-upgrade", "pending-rollback")
+_STATES = (DEPLOYED, FAILED, SUPERSEDED, UNINSTALLED, "uninstalling", *_PENDING)
+
+
+@dataclass(frozen=True, slots=True)
+class History:
+    """Helm's word for each revision; none of a release that is not there. An older recording has not ``told``."""
+
+    states: Mapping[int, str] = field(default_factory=dict)
+    told: bool = True
+
+    @property
+    def last(self) -> int:
+        """The last revision; 0 for none."""
+        return max(self.states, default=0)
+
+    @property
+    def state(self) -> str:
+        """The state of the last revision, and so of the release."""
+        return self.states.get(self.last, "not installed")
+
+    @property
+    def pending(self) -> bool:
+        """Whether helm holds that someone is at work on the release."""
+        return self.state in _PENDING
+
+    @property
+    def blocks(self) -> bool:
+        """Whether ``helm upgrade --install`` refuses the release, whatever the chart."""
+        if self.state == UNINSTALLED:  # helm looks at the revision whose name sorts last: v9 behind v10
+            return self.states[max(self.states, key=str)] != UNINSTALLED
+        has_start = not self.states or self.state in (FAILED, SUPERSEDED) or self.newest(DEPLOYED)
+        return self.pending or not has_start
+
+    def newest(self, *states: str) -> int | None:
+        """Return the last revision that is in one of these states."""
+        return max((revision for revision, state in self.states.items() if state in states), default=None)
+
+
+def history_of(client: HelmClient, last: Release | None) -> History | Reason:
+    """Return as much of the history as decides what a deploy does: of a release that is deployed, the last revision."""
+    if last is None:
+        return History()
+    found = History() if last.state == DEPLOYED else read_history(client)
+    if isinstance(found, Reason):
+        return found
+    earlier = {revision: state for revision, state in found.states.items() if revision < last.revision}
+    return History({**earlier, last.revision: last.state})
+
+
+def read_history(client: HelmClient) -> History | Reason:
+    """Ask helm for the history."""
+    outcome = client.place.runner.run(client.commands.history())
+    if is_missing(outcome):
+        return History()
+    if not succeeded(outcome):
+        return client.failed(outcome, "helm history")
+    return parse_history(outcome.stdout) if outcome.stdout else History(told=False)
+
+
+def parse_history(printed: bytes) -> History | Reason:
+    """Read what ``helm history`` printed."""
+    try:
+        entries = json.loads(printed)
+    except (ValueError, RecursionError):
+        entries = None
+    if not isinstance(entries, list):
+        return unreadable("helm history", "a list of revisions")
+    states = {}
+    for entry in map(mapping, entries):
+        revision = entry.get("revision")
+        if type(revision) is not int or revision < 1:
+            return unreadable("helm history", "a revision")
+        states[revision] = entry["status"] if entry.get("status") in _STATES else "unknown"
+    return History(states)
+
+
+@dataclass(slots=True)
+class ApplyMethod:
+    """Whether that is server-side, or why it can't be told; None until it matters, since helm has to be asked."""
+
+    answer: bool | Reason | None = None
+
+    @classmethod
+    def of(cls, *, helm_3: bool, upgrade: bool) -> "ApplyMethod":
+        """Return what is known without asking."""
+        return cls(False if helm_3 else None if upgrade else True)
+
+    def ask(self, client: HelmClient) -> bool | Reason:
+        """Return the answer; helm is asked once."""
+        if self.answer is None:
+            self.answer = _applies_server_side(client)
+        return self.answer
+
+
+def _applies_server_side(client: HelmClient) -> bool | Reason:
+    outcome = client.place.runner.run(client.commands.metadata())
+    if not succeeded(outcome):
+        return client.failed(outcome, "helm get metadata")
+    try:
+        metadata = json.loads(outcome.stdout)
+    except (ValueError, RecursionError):
+        metadata = None
+    if not isinstance(metadata, dict) or metadata.get("name") != client.target.release:
+        return unreadable("helm get metadata", "the metadata of the release")
+    method = metadata.get("applyMethod", "csa")
+    return method == "ssa" if method in ("csa", "ssa") else unreadable("helm get metadata", "applyMethod csa or ssa")

@@ -1,0 +1,105 @@
+"""What a render is made of: the files of the chart and of its subcharts, and the values files."""
+
+import hashlib
+import re
+import zlib
+from collections.abc import Iterator
+from io import BytesIO
+from pathlib import Path, PurePosixPath
+
+from sluiceway.adapters.helm.chart import charts, values
+from sluiceway.adapters.helm.chart.charts import LARGEST_MIB, Unread, within
+from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.kubernetes.digests import canonical
+
+_LARGEST = LARGEST_MIB * 1024 * 1024
+_PACKAGE, _GZIP = ".tgz", 31
+_RENDERED = (charts.FILE, charts.OLDER_FILE, values.FILE, "templates", "charts")
+_NEVER_READ = frozenset({".git", "README.md", "NOTES.txt"})
+_ACTION = re.compile(rb'\{\{(?:-?\s?/\*.*?(?:\*/|\Z)|((?:"(?:[^"\\\n]|\\.)*+"?|[^}]|\}(?!\}))*+))', re.DOTALL)
+_WORD = re.compile(rb"[.$]?\w+")
+
+File = tuple[PurePosixPath, bytes | None]
+"""A file by its path in the repo, or below a package there; None for one that can't be read."""
+
+
+def words(client: HelmClient) -> frozenset[str] | None:
+    """Return the words between ``{{`` and ``}}`` of all inputs: the functions that a render can call are among them.
+
+    None where some of the chart can't be read here.
+    """
+    tree, root = _tree(client), client.place.root
+    if not tree or any(it.is_remote for chart in tree for it in charts.listed(root / chart, root)):
+        return None
+    files = [*_of_the_chart(client), *_of_the_stack(client)]
+    if any(data is None or path.suffix == _PACKAGE for path, data in files):
+        return None
+    actions = b" ".join(action for _, data in files if data for action in _ACTION.findall(data))
+    return frozenset(word.decode() for word in set(_WORD.findall(actions)))
+
+
+def digest(client: HelmClient) -> str:
+    """Return a digest of all inputs; of a chart from elsewhere, its name and version. It never leaves the process."""
+    chart = sorted(
+        [str(path), _digested(data, parsed=path.name == values.FILE)] for path, data in _of_the_chart(client)
+    )
+    given = [_digested(data, parsed=True) for _, data in _of_the_stack(client)]
+    return hashlib.sha256(canonical([client.target.chart, client.target.version, chart, given])).hexdigest()
+
+
+def _digested(data: bytes | None, *, parsed: bool) -> str:
+    held = (data or b"").replace(b"\r\n", b"\n")
+    said = [it for it in values.documents(held.decode("utf-8-sig", "replace")) if it is not None] if parsed else []
+    readable = parsed and not any(isinstance(it, Unread) for it in said)
+    return hashlib.sha256(canonical(said) if readable else held).hexdigest()
+
+
+def _tree(client: HelmClient) -> dict[str, charts.Chart]:
+    place, target = client.place, client.target
+    return charts.tree(place.directory / target.chart, place.root) if target.is_local else {}
+
+
+def _of_the_stack(client: HelmClient) -> Iterator[File]:
+    for name in client.target.values_files:
+        yield PurePosixPath(name), _read(client.place.directory / name, client.place.root)
+
+
+def _of_the_chart(client: HelmClient) -> Iterator[File]:
+    """Yield what helm renders, and the other files of a chart whose templates read some."""
+    root = client.place.root
+    for chart in _tree(client):
+        files = [file for name in _RENDERED for file in _below(PurePosixPath(chart, name), root)]
+        reads_others = any(data and b".Files" in data for _, data in files)
+        yield from _below(PurePosixPath(chart), root) if reads_others else files
+
+
+def _below(path: PurePosixPath, root: Path, above: tuple[str | None, ...] = ()) -> Iterator[File]:
+    """Yield a file, or those of a directory. Links are followed, as by helm, but neither out of the repo nor round."""
+    if (root / path).is_dir() and (real := within(root / path, root)) not in (None, *above):
+        for entry in (root / path).glob("*"):
+            if entry.name not in _NEVER_READ:
+                yield from _below(path / entry.name, root, (*above, real))
+    elif (root / path).exists():
+        yield from _unpacked(path, _read(root / path, root))
+
+
+def _read(path: Path, root: Path) -> bytes | None:
+    try:
+        fit = within(path, root) is not None and path.is_file() and path.stat().st_size <= _LARGEST
+        return path.read_bytes() if fit else None
+    except OSError:
+        return None
+
+
+def _unpacked(path: PurePosixPath, data: bytes | None) -> list[File]:
+    """Return the files of a package, whose bytes differ each time that it is packed; any other file as it is."""
+    if data is None or path.suffix != _PACKAGE:
+        return [(path, data)]
+    import tarfile  # noqa: PLC0415 - few charts hold a package
+
+    try:
+        with tarfile.open(fileobj=BytesIO(zlib.decompressobj(_GZIP).decompress(data, _LARGEST)), mode="r:") as package:
+            files = ((it.name, package.extractfile(it)) for it in package if it.isfile() and not it.issparse())
+            return [(path / name, file.read()) for name, file in files if file]
+    except (tarfile.TarError, zlib.error):
+        return [(path, data)]

@@ -1,0 +1,199 @@
+"""What a chart draws anew in each render: a password, a certificate, the time, a checksum of one of these.
+
+Nobody can approve such a value, since helm renders once more when it deploys. A mark stands in its place.
+"""
+
+import re
+from collections import Counter, defaultdict, deque
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from itertools import filterfalse, takewhile, zip_longest
+from typing import Any
+
+from sluiceway.adapters.helm.diff_plugin.names import placed
+from sluiceway.adapters.helm.diff_plugin.structured import Entry
+from sluiceway.adapters.helm.live.lookup import ClusterState
+from sluiceway.adapters.helm.manifests import ANY, MARK, Event, Key, Manifest, ObjectRef
+from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoreRules
+from sluiceway.adapters.kubernetes.objects import SECRET_PARTS
+from sluiceway.adapters.kubernetes.wording import listed
+from sluiceway.model.order import sorted_unique
+from sluiceway.model.paths import Path, write_path
+from sluiceway.model.reasons import Reason
+from sluiceway.model.trees import MISSING, at_path, changed_paths
+
+NAME: Path = ("metadata", "name")
+_OF_A_TIME = re.compile(r"\A[0-9]|[0-9]{4}")
+_NUMBERS = re.compile(r"([0-9]+)")
+
+
+@dataclass(frozen=True, slots=True)
+class DrawnValues:
+    """A render with marks, and of each object that has some their paths.
+
+    ``inputs`` is the digest of chart and values: a mark may hide a person's text too, as in ``user:drawn@host``.
+    """
+
+    items: Sequence[Manifest] = field(default=(), repr=False)
+    paths: Mapping[Key, tuple[Path, ...]] = field(default_factory=dict, repr=False)
+    inputs: str = field(default="", repr=False)
+
+    def marked(self, render: Sequence[Manifest]) -> list[Manifest]:
+        """Return another render of the chart with the same marks."""
+        return [_like(own, item, paths) for own, item, paths in self._beside(render)]
+
+    def stored(self, release: Sequence[Manifest]) -> list[Manifest]:
+        """Return a release with marks where a new draw is no reason to deploy.
+
+        That is in the name, labels and annotations of a hook, and in all of one that only an install runs.
+        """
+        return [
+            _like(own, item, [path for path in paths if own.hook and (own.only_at_install or "metadata" in path)])
+            for own, item, paths in self._beside(release)
+        ]
+
+    def entries(self, printed: Iterable[Entry], known: Collection[str], release: Sequence[Manifest]) -> list[Entry]:
+        """Return the plugin's entries without those of tests and of names that its own render drew.
+
+        Their addresses are not among the ``known`` ones of our comparison. It knows a test only by two spellings.
+        """
+        named = (item for item in self.items if NAME in self.paths.get(item.key, ()))
+        kinds = {item.group_kind for item in (*named, *(it for it in (*self.items, *release) if it.only_a_test))}
+        return [
+            it
+            for it in printed
+            if placed(it.object, known).address in known or (it.object.group, it.object.kind) not in kinds
+        ]
+
+    @property
+    def renamed(self) -> set[str]:
+        """The addresses of the objects that have another name in each render."""
+        return {address for (address, _), paths in self.paths.items() if NAME in paths}
+
+    def notes(
+        self, event: Event, release: Sequence[Manifest], live: ClusterState, left: IgnoreRules = NO_IGNORE_RULES
+    ) -> Iterator[str]:
+        """Say what a deploy draws, and what of it takes the place of a value that is in use."""
+        stored = {item.key: item for item in release if not item.hook}
+        new, anew = list[str](), list[str]()
+        for item in (item for item in self.items if item.key in self.paths and item.made_by(event)):
+            paths, named = self.paths[item.key], ObjectRef.of(item.object)
+            there = live.get(named) or stored.get(item.key)  # a database still wants the password of a lost Secret
+            if there and not item.hook:
+                paths = tuple(filterfalse(left.of(item.object).cover, paths))
+            held = [path for path in paths if there and _holds(item, there.tree, path)]
+            new += _told(item, {*paths} - {*held} - (set() if ANY in named.name else {NAME}))
+            anew += _told(item, held)
+        if new:
+            yield f"drawn by the chart as it is deployed, so no approval covers the value: {', '.join(new)}"
+        if anew:
+            yield (
+                f"DRAWN ANEW by this deploy, in place of the value that is there: {', '.join(anew)}. If that is a "
+                "password or a certificate, the one in use is lost: to keep it, state it in the values, or name an "
+                "existing Secret there. A stack is pending as long as its chart draws anew"
+            )
+
+    def _beside(self, others: Sequence[Manifest]) -> Iterator[tuple[Manifest, Manifest, tuple[Path, ...]]]:
+        """Yield each of ``others`` behind the object of ours that it stands for, with the marked paths of that."""
+        for own, item in _paired(self.items, others):
+            paths = self.paths.get(own.key, ()) if own else ()
+            alike = own and (own.key == item.key or (NAME in paths and _may_be(own.object.name, item.object.name)))
+            yield (own, item, paths) if own and alike else (item, item, ())
+
+
+def between(first: Sequence[Manifest], second: Sequence[Manifest], revision: int = 1) -> DrawnValues | Reason:
+    """Return what differs between two renders of one chart, of which the second is for that ``revision``."""
+    items: list[Manifest] = []
+    paths: dict[Key, tuple[Path, ...]] = {}
+    seen = Counter[Key]()
+    odd = [item for other, item in _paired(first, second) if other is None and not item.only_a_test]
+    for other, item in _paired(second, first):
+        found = tuple(changed_paths(item.tree, other.tree)) if other else ()
+        if other is None or not all(_is_value(side.tree, path) for path in found for side in (item, other)):
+            odd += [] if item.only_a_test else [item]
+            items.append(item)
+            continue
+        marks = dict.fromkeys(found, MARK)
+        if NAME in marks:
+            name = _name(item.object.name, other.object.name, revision)
+            seen[key := _with(item, {NAME: name}).key] += 1
+            marks[NAME] = name if seen[key] == 1 else f"{name}{seen[key]}"
+        items.append(_with(item, marks))
+        if found:
+            paths[items[-1].key] = found
+    return _no_shape(odd) if odd else DrawnValues(items, paths)
+
+
+def _paired(ours: Sequence[Manifest], others: Sequence[Manifest]) -> Iterator[tuple[Manifest | None, Manifest]]:
+    """Yield each of ``others`` behind the one of ``ours`` of its name, or else the next one of its kind and events."""
+    named = {item.key: item for item in ours if not item.only_a_test}
+    taken = {item.key for item in others}
+    rest = defaultdict[object, deque[Manifest]](deque)
+    for item in named.values():
+        if item.key not in taken:
+            rest[item.group_kind, item.events].append(item)
+    for item in others:
+        alike = rest[item.group_kind, item.events]
+        yield None if item.only_a_test else named.get(item.key) or (alike.popleft() if alike else None), item
+
+
+def _name(first: str, second: str, revision: int) -> str:
+    """Return the name that the revision gives, or else the words that every draw of the name begins with."""
+    parts = zip_longest(_NUMBERS.split(first), _NUMBERS.split(second))
+    if all(one == other or (one, other) == ("1", str(revision)) for one, other in parts):
+        return second
+    words = zip(first.split("-")[:-1], second.split("-"), strict=False)
+    fixed = takewhile(lambda pair: pair[0] == pair[1] and not _OF_A_TIME.search(pair[0]), words)
+    return "-".join([*(word for word, _ in fixed), ANY])
+
+
+def _may_be(marked: str, name: str) -> bool:
+    """Tell whether another draw or revision can have given that name."""
+    if ANY in marked:
+        return name.startswith(marked.partition(ANY)[0])
+    return _NUMBERS.sub("", marked) == _NUMBERS.sub("", name)
+
+
+def _is_value(tree: Any, path: Path) -> bool:
+    node = at_path(tree, path)
+    return node is not MISSING and not isinstance(node, dict | list)
+
+
+def _like(own: Manifest, item: Manifest, paths: Iterable[Path]) -> Manifest:
+    return _with(item, {path: at_path(own.tree, path) for path in paths if _is_value(item.tree, path)})
+
+
+def _with(item: Manifest, marks: Mapping[Path, str]) -> Manifest:
+    return replace(item, tree=_marked(item.tree, marks, ())) if marks else item
+
+
+def _marked(node: Any, marks: Mapping[Path, str], at: Path) -> Any:
+    if isinstance(node, dict):
+        return {key: _marked(child, marks, (*at, key)) for key, child in node.items()}
+    if isinstance(node, list):
+        return [_marked(child, marks, (*at, index)) for index, child in enumerate(node)]
+    return marks.get(at, node)
+
+
+def _holds(item: Manifest, there: Mapping[str, Any], path: Path) -> bool:
+    places = SECRET_PARTS if item.object.is_secret and path[0] in SECRET_PARTS else path[:1]
+    return path != NAME and any(_is_value(there, (place, *path[1:])) for place in places)
+
+
+def _told(item: Manifest, paths: Iterable[Path]) -> list[str]:
+    """Write an object with its paths, nothing where there are none. A Secret's are ``data``, as on the row."""
+    cut = (("data",) if item.object.is_secret and path[0] in SECRET_PARTS else path for path in paths)
+    written = sorted_unique(map(write_path, cut))
+    return [f"{item.address} ({', '.join(written)})"] if written else []
+
+
+def _no_shape(odd: Iterable[Manifest]) -> Reason:
+    places = sorted_unique(item.source or item.object.kind for item in odd)
+    return Reason(
+        "preparation-failed",
+        f"the chart renders other objects or fields each time: {listed(places)}",
+        "It may draw values and names, but not which objects and fields there are: no row could tell them. If the "
+        "stack was changed while it was previewed, preview again.",
+        detail="random-render",
+        names={"file": places[0]},
+    )

@@ -1,0 +1,142 @@
+"""The second render of a preview, which tells what the chart draws. Only a chart that may draw pays for it."""
+
+import json
+import re
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field, replace
+
+from sluiceway.adapters.helm import manifests, versions
+from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.commands import OTHER_KUBERNETES, PLAIN, RenderMode
+from sluiceway.adapters.helm.crds import directory, unserved
+from sluiceway.adapters.helm.crds.directory import Crds
+from sluiceway.adapters.helm.manifests import Manifest
+from sluiceway.adapters.helm.render import inputs, random_values
+from sluiceway.adapters.helm.render.random_values import DrawnValues
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
+from sluiceway.model.reasons import Reason, unreadable
+from sluiceway.processes import Outcome, Running
+
+OWN_CAPABILITIES = 3
+"""The major version of helm that renders a template without the cluster's ``.Capabilities``."""
+
+
+def as_deployed(client: HelmClient, version: Outcome, *, upgrade: bool) -> tuple[Outcome, RenderMode, Crds] | Reason:
+    """Render the chart as a deploy by the helm of that ``version`` does, and return how that is.
+
+    A chart may ask ``.Release.IsUpgrade`` and ``.Capabilities``: the values of another render are not what goes out.
+    For a first install its ``crds`` are read too: helm renders when it has made them.
+    """
+    if succeeded(version) and not version.stdout:  # an older recording, which holds the plain render
+        return *finish(client, start(client)), Crds()
+    if warning := versions.warning(version):
+        client.place.warn(warning)
+    mode = RenderMode(upgrade, versions.major_of(version) == OWN_CAPABILITIES, schemas=False)
+    unfit = versions.unfit(version)
+    if unfit is not None:
+        return unfit
+    asked = None if upgrade else directory.start(client)
+    running = client.place.runner.start(client.commands.render(mode))
+    brought = directory.finish(client, asked, mode)
+    if isinstance(brought, Reason):
+        return brought
+    mode = brought.ahead(mode)
+    return run(client, mode) if mode.ahead else running.wait(), mode, brought
+
+
+def run(client: HelmClient, mode: RenderMode) -> Outcome:
+    """Render the chart in that way."""
+    if mode.ahead:
+        return unserved.render(client, mode, *mode.ahead)
+    return client.place.runner.run(client.commands.render(mode))
+
+
+def start(client: HelmClient) -> Running:
+    """Start to render the chart plainly."""
+    return client.place.runner.start(client.commands.first_render())
+
+
+def finish(client: HelmClient, running: Running) -> tuple[Outcome, RenderMode]:
+    """Return the plain render, and whether it had to be told the cluster's version."""
+    outcome = running.wait()
+    if succeeded(outcome) or OTHER_KUBERNETES not in outcome.stderr:
+        return outcome, PLAIN
+    runner, commands = client.place.runner, client.commands
+    mode = RenderMode(validate=versions.major_of(runner.run(commands.version())) == OWN_CAPABILITIES)
+    return runner.run(commands.render(mode)), mode
+
+
+_CLOCK = frozenset({"now", "ago"})
+_DRAWING = re.compile(
+    r"rand(?:Alpha|AlphaNum|Ascii|Numeric|Bytes|Int)|gen(?:PrivateKey|(?:CA|SelfSignedCert|SignedCert)(?:WithKey)?)"
+    r"|uuidv4|shuffle|bcrypt|htpasswd|encryptAES|now|ago"
+)
+_A_TIME = re.compile(r"\d:\d\d:\d\d|(?<![0-9a-f])(?:20\d\d(?:\D?\d\d){5}|(?:1[7-9]|20)\d{8})(?![0-9a-f])")
+"""A time of day, a date with its seconds, or the seconds since 1970."""
+_FIRST_REVISION = re.compile(r"[-.](?:r|v|rev)?1(?:-|\Z)")
+
+
+@dataclass(frozen=True, slots=True)
+class SecondRender:
+    """The render, which runs; there is nothing to ``wait`` for where none is needed.
+
+    ``helm template`` takes every revision for 1. Where a hook is ``numbered`` by it, this is a dry run of the upgrade.
+    """
+
+    client: HelmClient
+    first: Sequence[Manifest] = field(repr=False)
+    mode: RenderMode
+    wait: Callable[[], Outcome] | None = None
+    numbered: bool = False
+
+    @classmethod
+    def start(cls, client: HelmClient, first: Sequence[Manifest], mode: RenderMode, *, pending: bool) -> "SecondRender":
+        """Begin to render, if the chart may give something else than ``first``."""
+        hooks = (item.object.name for item in first if item.hook and item.made_by("upgrade"))
+        numbered = mode.upgrade and any(
+            _FIRST_REVISION.search(name.replace(client.target.release, "", 1)) for name in hooks
+        )
+        words = inputs.words(client) if pending or numbered else frozenset()
+        numbered = numbered and (words is None or ".Revision" in words)
+        if not numbered and not (pending and (words is None or any(map(_DRAWING.fullmatch, words)))):
+            return cls(client, first, mode)
+        if _holds_a_time(first) if words is None else words & _CLOCK:
+            client.place.next_second()  # two renders within one second would tell the same time
+        if mode.ahead:
+            return cls(client, first, mode, lambda: run(client, mode))
+        command = client.commands.dry_upgrade() if numbered else client.commands.second_render(mode)
+        return cls(client, first, mode, client.place.runner.start(command).wait, numbered)
+
+    def finish(self) -> DrawnValues | Reason:
+        """Return what the chart draws."""
+        outcome = self.wait() if self.wait else None
+        doing = "helm upgrade --dry-run" if self.numbered else "helm template"
+        if outcome is not None and not succeeded(outcome):
+            return self.client.failed(outcome, doing)
+        if outcome is None or not outcome.stdout:  # an older recording holds no second render
+            return DrawnValues(self.first)
+        try:
+            render, revision = _of_release(outcome.stdout) if self.numbered else (outcome.stdout, 1)
+            self.client.conceal_secrets(render)
+            second = manifests.read(manifests.decoded(render), self.client.target.namespace)
+        except (manifests.UnreadableManifest, ValueError, TypeError, KeyError, RecursionError):
+            return unreadable(doing, "the objects of the chart")
+        found = random_values.between(
+            self.first, [manifests.placed(it, self.mode.cluster_kinds) for it in second], revision
+        )
+        return (
+            replace(found, inputs=inputs.digest(self.client))
+            if isinstance(found, DrawnValues) and found.paths
+            else found
+        )
+
+
+def _holds_a_time(items: Sequence[Manifest]) -> bool:
+    return any(_A_TIME.search(str(item.tree)) for item in items if item.object.kind != "CustomResourceDefinition")
+
+
+def _of_release(printed: bytes) -> tuple[bytes, int]:
+    """Return the objects and hooks of a release in JSON as a render, and its revision."""
+    release = {"manifest": "", "hooks": [], **json.loads(printed.splitlines()[-1])}
+    texts = [release["manifest"], *(hook["manifest"] for hook in release["hooks"])]
+    return "\n---\n".join(texts).encode(), int(release["version"])

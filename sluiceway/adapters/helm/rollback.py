@@ -1,0 +1,157 @@
+"""Releases that helm refuses to deploy, and for each a way out that deletes no object."""
+
+from collections.abc import Iterator, Sequence
+
+from sluiceway.adapters.helm import ignore_differences, release
+from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.live import lookup
+from sluiceway.adapters.helm.live.lookup import ClusterState, record
+from sluiceway.adapters.helm.manifests import Manifest, ObjectRef
+from sluiceway.adapters.helm.release import DEPLOYED, SUPERSEDED, UNINSTALLED, History, Release
+from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.kubernetes.wording import listed
+from sluiceway.model.reasons import Reason
+
+
+def objection(
+    history: History, stored: Sequence[Manifest], items: Sequence[Manifest], live: ClusterState
+) -> str | None:
+    """Return why helm must not undo the deploy of ``items`` over ``stored``; None where that loses nothing."""
+    if history.state == UNINSTALLED:
+        return "helm's uninstall would erase the history that was kept"
+    if history.states:
+        back = history.newest(DEPLOYED, SUPERSEDED)  # a rollback that fails marks a failed revision as superseded
+        if history.newest(DEPLOYED) is None:
+            return "no revision is deployed that helm could go back to"
+        if back != history.newest(DEPLOYED):
+            return f"helm would go back to revision {back}, which is not the deployed one"
+        undoing, deleted = "rollback", deleted_by_rollback(items, stored)
+    else:
+        undoing, deleted = "uninstall", [item for item in items if item.made_by("delete")]
+    # What the deploy's own hooks do to their objects is on the row.
+    approved = {item.key for item in items if item.hook and item.made_by("upgrade" if history.states else "install")}
+    lost = at_risk(
+        [*(ObjectRef.of(it.object) for it in deleted if it.key not in approved), *lookup.deleted_claims(items, stored)],
+        live,
+    )
+    return f"helm's {undoing} could delete what was there before: {listed(lost)}" if lost else None
+
+
+def deleted_by_rollback(last: Sequence[Manifest], back: Sequence[Manifest]) -> list[Manifest]:
+    """Return what going from one revision back to another deletes: a hook deletes whatever has its name."""
+    staying = {item.key for item in back}
+    dropped = [item for item in last if not item.hook and item.key not in staying]
+    return [*dropped, *(item for item in back if item.hook and item.made_by("rollback"))]
+
+
+def at_risk(names: Sequence[ObjectRef], live: ClusterState) -> list[str]:
+    """Return the addresses of those that are in the cluster, or may be."""
+    return [
+        named.address if live.get(named) else f"{named.address} (may not be read)"
+        for named in dict.fromkeys(names)
+        if live.get(named) or named in live.denied
+    ]
+
+
+def notes(target: Target, why_not: str | None) -> Iterator[str]:
+    """Say what a deploy leaves out of waiting and rolling back; ``why_not`` is the :func:`objection`."""
+    if not target.wait:
+        yield "the deploy does not wait until the objects are ready, and a failure is not rolled back (wait: false)"
+    elif not target.rollback:
+        yield "a failure of this deploy is not rolled back (rollback: false)"
+    elif why_not:
+        yield f"a failure of this deploy is not rolled back, since {why_not}"
+
+
+_CAUSES = {
+    UNINSTALLED: "helm sorts revision 9 behind 10, takes the release for installed, and refuses to deploy it",
+    "uninstalling": "an uninstall is at work on it, or was cut off, and helm refuses to deploy it",
+}
+
+
+def blocked(client: HelmClient, history: History, last: Release | Reason | None) -> Reason:
+    """Return why no deploy of a release can succeed whose history blocks it."""
+    target = client.target
+    cause = _CAUSES.get(history.state, "no revision is deployed, and helm refuses to deploy it")
+    if history.pending:
+        cause = "a deploy is at work on it, or could not record its end, and helm refuses the next one"
+    way = _way_out(client, history, last) if isinstance(last, Release) else _forget(target, history.last)
+    return Reason(
+        "tool-error",
+        f"the release {target.release} is {history.state} since revision {history.last}: {cause}",
+        f"If nothing is at work on it: {way}",
+        detail="release-pending",
+        names={"release": target.release, "namespace": target.namespace},
+    )
+
+
+def _way_out(client: HelmClient, history: History, last: Release) -> str:
+    """Name a rollback that deletes nothing: to the last good revision, else to the one that was cut off."""
+    target = client.target
+    if history.pending and ignore_differences.concerned(target.left, last.items):
+        return f"{_forget(target, last.revision)} A rollback could reset the fields that are left to others."
+    good = history.newest(DEPLOYED) or history.newest(SUPERSEDED)
+    back = release.ask(client, good) if good and last.state in ("pending-upgrade", "pending-rollback") else None
+    if not isinstance(back, Release):
+        return _way_on(client, last)
+    if lost := _lost(client, last, back):
+        # Once the cut-off revision is deployed, no deploy deletes what it had still to delete.
+        way = _forget(target, last.revision) if _lost(client, back, last) else _way_on(client, last)
+        return f"{way} Going back to revision {back.revision} could delete {listed(lost)}."
+    return _rollback(target, back.revision)
+
+
+def _way_on(client: HelmClient, last: Release) -> str:
+    target = client.target
+    way, forget = _rollback(target, last.revision), _forget(target, last.revision)
+    hooks = [item for item in last.items if item.hook]
+    migrates = last.state == "pending-upgrade" and any(item.made_by("upgrade") for item in hooks)
+    if migrates or _lost(client, last, last):
+        return forget
+    if last.state == "pending-install" and any(item.made_by("install") for item in hooks):
+        return f"{way} It runs no hooks of the install; where they still have to run, {forget}"
+    if last.state == UNINSTALLED:
+        erase = f"`kubectl delete secret --selector=owner=helm,name={target.release} {target.namespace_flag()}`"
+        return f"{way} Or, where the history is not needed, {erase} lets a deploy install anew."
+    return way
+
+
+def _lost(client: HelmClient, last: Release, back: Release) -> list[str]:
+    deleted = [ObjectRef.of(item.object) for item in deleted_by_rollback(last.items, back.items)]
+    deleted += lookup.deleted_claims(last.items, back.items)
+    live = lookup.read(client, deleted)
+    return [named.address for named in deleted] if isinstance(live, Reason) else at_risk(deleted, live)
+
+
+def _rollback(target: Target, revision: int) -> str:
+    """Name the revision always: without, helm goes back by one, to a failed one too."""
+    return (
+        f"`helm rollback {target.release} {revision} {target.namespace_flag()}` puts out revision {revision} again, "
+        "and deletes nothing. Then preview again, also if that ends with an error."
+    )
+
+
+def _forget(target: Target, revision: int) -> str:
+    return (
+        f"`kubectl delete secret {record(target, revision).name} {target.namespace_flag()}` makes helm forget "
+        f"revision {revision}, and leaves every object as it is. Then `sluiceway drift` shows what is to do."
+    )
+
+
+def next_record(target: Target, history: History) -> ObjectRef:
+    """Return the Secret in which helm will store the next revision."""
+    return record(target, history.last + 1)
+
+
+def unread_revision(target: Target, history: History, live: ClusterState) -> Reason | None:
+    """Return why helm can't store the next revision: it passes over one that it can't read, without a word."""
+    if live.get(next_record(target, history)) is None:
+        return None
+    revision = history.last + 1
+    return Reason(
+        "tool-error",
+        f"helm can't read revision {revision} of the release {target.release}, or another deploy has just begun it",
+        f"If `helm history {target.release} {target.namespace_flag()}` lists it, preview again. If not, "
+        f"{_forget(target, revision)}",
+        names={"release": target.release, "namespace": target.namespace},
+    )

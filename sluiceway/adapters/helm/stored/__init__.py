@@ -1,1 +1,0 @@
-"""What helm stored of a release, and the ways out of one that it refuses."""
