@@ -36,7 +36,7 @@ from sluiceway.commands.arguments import Arguments, Format
 from sluiceway.commands.context import open_context, unanswered
 from sluiceway.commands.deploy import Approval
 from sluiceway.commands.output import Output
-from sluiceway.config import json_schema
+from sluiceway.config.schema import json_schema
 from sluiceway.model.rows import Row
 from sluiceway.reports.lines import Line
 from sluiceway.reports.schema import output_schema

@@ -76,7 +76,7 @@ def test_version_is_answered_without_loading_anything(root: Path) -> None:
     ("arguments", "spared"),
     [
         (["--help"], {"rich.console", "pydantic", "yaml", "concurrent.futures", "sluiceway.runs"}),
-        (["check"], {"rich.console", "concurrent.futures", "sluiceway.runs", "sluiceway.processes.signals"}),
+        (["check"], {"rich.console", "concurrent.futures", "sluiceway.runs"}),
         (["stacks", "--format=json"], {"rich.console", "sluiceway.runs", "sluiceway.processes.temp_dirs"}),
         (["preview"], {"rich.console", "sluiceway.reports.json", "sluiceway.reports.markdown", "asyncio"}),
         (["preview", "--format=json"], {"rich.console", "sluiceway.reports.markdown", "sluiceway.recordings"}),

@@ -16,7 +16,7 @@ from typer.models import ArgumentInfo
 
 from recorder.cli import app as recorder_app
 from sluiceway.cli import app
-from sluiceway.config import json_schema
+from sluiceway.config.schema import json_schema
 from sluiceway.model.reasons import Detail, Kind
 
 ROOT = Path(__file__).parents[1]

@@ -48,6 +48,7 @@ class Options(BaseModel):
         field_title_generator=lambda name, _field: name.replace("_", " ").capitalize(),
         model_title_generator=lambda model: re.sub("(?<=[a-z])(?=[A-Z])", " ", model.__name__).capitalize(),
         hide_input_in_errors=True,
+        defer_build=True,  # saves start-up: a model that is only part of another is never built alone
     )
 
     @classmethod

@@ -67,7 +67,7 @@ class CommandContext:
             stacks=self.project.stacks,
             find_adapter=find_adapter,
             repository=place.repository,
-            shows=ShowValues(self.project.config.show_values),
+            shows=ShowValues(self.project.config.dashboard.show_values),
             open_runner=self._process_runner if place.replay is None else partial(self._replayer, place.replay),
             open_private=private_directory,
             private=self.private,

@@ -21,6 +21,6 @@ def _schema(which: Which) -> dict[str, object]:
         from sluiceway.dashboard.result import result_schema  # noqa: PLC0415 - only for this one
 
         return result_schema()
-    from sluiceway.config import json_schema  # noqa: PLC0415 - only for this one
+    from sluiceway.config.schema import json_schema  # noqa: PLC0415 - only for this one
 
     return json_schema()

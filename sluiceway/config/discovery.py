@@ -1,4 +1,4 @@
-"""From entries to stacks, by files alone: no tool, no cluster."""
+"""Turns the entries of ``sluiceway.yaml`` into stacks, and checks the files that they name. Starts no tool."""
 
 import re
 from dataclasses import dataclass
@@ -8,7 +8,8 @@ from sluiceway.adapters.base import Adapter, ChecksPath, FileProblem
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.config.document import Finding, problems_of
 from sluiceway.config.model import Config, Entry
-from sluiceway.config.reading import Find, Part, Reading, read
+from sluiceway.config.reading import Find, PartialEntry, Reading, read
+from sluiceway.model.globs import glob_matches
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.paths import Path as KeyPath
 from sluiceway.model.stacks import Problem, Stack
@@ -30,7 +31,7 @@ def discover(root: Path, find: Find = find_adapter) -> Discovered | tuple[Proble
     """
     reading = read(root, find)
     config = reading.config
-    declared: list[Entry | Part] = [*config.entries, *reading.parts]
+    declared: list[Entry | PartialEntry] = [*config.entries, *reading.partial]
     for entry in declared:
         if not config.ignores(entry.stack.id):
             _check_files(reading, entry, root, find)
@@ -41,9 +42,9 @@ def discover(root: Path, find: Find = find_adapter) -> Discovered | tuple[Proble
     return Discovered(config, tuple(stacks), (*_idle_globs(reading), *_gone(reading, entries, root)))
 
 
-def _check_files(reading: Reading, entry: Entry | Part, root: Path, find: Find) -> None:
+def _check_files(reading: Reading, entry: Entry | PartialEntry, root: Path, find: Find) -> None:
     at: KeyPath = ("stacks", entry.index)
-    moved = entry.moved if isinstance(entry, Part) else {}
+    moved = entry.moved if isinstance(entry, PartialEntry) else {}
     stack = entry.stack
     if stack.env_file and (wrong := _outside(root, stack.env_file)):
         reading.add((*at, "envFile"), wrong)
@@ -109,7 +110,7 @@ def _idle_globs(reading: Reading) -> tuple[Problem, ...]:
     ids = [entry.stack.id for entry in reading.config.entries]
     idle = [
         Finding(reading.position(("ignore", index)), ("ignore", index), "matches no stack: remove it, or mend the glob")
-        for index, ignored in enumerate(reading.config.ignore)
-        if not any(map(ignored.matches, ids))
+        for index, glob in enumerate(reading.config.ignore)
+        if not any(glob_matches(glob, stack_id) for stack_id in ids)
     ]
     return problems_of(idle, reading.file)

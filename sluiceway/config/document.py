@@ -1,6 +1,6 @@
-"""A YAML document as plain data that remembers where each key and item stands.
+"""Parses YAML into plain data that keeps the line of each key and item, and describes problems at those lines.
 
-Read from libyaml's events, in one pass and with limits, so that nothing hostile costs much. Scalars are read as
+It is read from libyaml's events, in one pass and with limits, so that no hostile file costs much. Scalars are read as
 YAML 1.2 does, which is how an editor and most people read them: ``no``, ``on`` and dates are text.
 """
 

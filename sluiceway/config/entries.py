@@ -1,20 +1,20 @@
-"""What the entries of ``stacks`` must be to each other: unique, and in an order that can be deployed.
+"""Checks the entries of ``stacks`` against each other: unique ids, and a ``dependsOn`` that can be followed.
 
-Works on drafts, so that these problems are told beside those of single keys.
+Works on drafts of the entries, so that these problems are reported together with those of single keys.
 """
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
-from itertools import islice
+from itertools import count, islice
 from types import NoneType
 from typing import Any
 
-from sluiceway.config import rules
 from sluiceway.config.document import nearest, printable
+from sluiceway.config.keys import repo_path
 from sluiceway.config.model import stack_id
 from sluiceway.model.paths import Path
 
-Told = tuple[Path, str]
+Conflict = tuple[Path, str]
 """A path in the file, and what is wrong there."""
 
 _MOST_NAMED = 8
@@ -42,25 +42,25 @@ class Draft:
         return ("stacks", self.index)
 
 
-def drafts_of(entries: list[Any], wrong: Callable[[Path], bool]) -> list[Draft]:
-    """Return a draft of each entry that is a mapping; ``wrong`` tells whether a problem stands at or below a path."""
+def drafts_of(entries: list[Any], wrong: set[Path]) -> list[Draft]:
+    """Return a draft of each entry that is a mapping; ``wrong`` are the paths with a problem at or below them."""
     return [_draft(index, entry, wrong) for index, entry in enumerate(entries) if isinstance(entry, dict)]
 
 
-def _draft(index: int, entry: dict[str, Any], wrong: Callable[[Path], bool]) -> Draft:
+def _draft(index: int, entry: dict[str, Any], wrong: set[Path]) -> Draft:
     def right(key: str) -> bool:
-        return not wrong(("stacks", index, key))
+        return ("stacks", index, key) not in wrong
 
     place = _place(entry) if right("path") and right("name") else None
     given = entry.get("id") if right("id") else None
     derived = stack_id(*place) if place and right("id") else None
-    depends_on = entry.get("dependsOn")
+    listed = entry["dependsOn"] if isinstance(entry.get("dependsOn"), list) else []
     return Draft(
         index=index,
         place=place,
         id=given if isinstance(given, str) else derived,
         id_given=isinstance(given, str),
-        depends_on=tuple(_texts(depends_on)) if isinstance(depends_on, list) else (),
+        depends_on=tuple((at, item) for at, item in enumerate(listed) if isinstance(item, str)),
     )
 
 
@@ -69,16 +69,12 @@ def _place(entry: dict[str, Any]) -> tuple[str, str | None] | None:
     if not isinstance(path, str) or not isinstance(name, (str, NoneType)):
         return None
     try:
-        return rules.path(path), name
+        return repo_path(path), name
     except ValueError:
         return None
 
 
-def _texts(items: list[Any]) -> Iterator[tuple[int, str]]:
-    return ((index, item) for index, item in enumerate(items) if isinstance(item, str))
-
-
-def check_unique(drafts: list[Draft], line_of: Callable[[Path], int]) -> Iterator[Told]:
+def check_unique(drafts: list[Draft], line_of: Callable[[Path], int]) -> Iterator[Conflict]:
     """Yield a problem for each entry whose path and name, or whose id, an earlier one has."""
     places: dict[tuple[str, str | None], Draft] = {}
     ids: dict[str, Draft] = {}
@@ -97,7 +93,7 @@ def _named(draft: Draft, line_of: Callable[[Path], int]) -> str:
     return f"`stacks[{draft.index}]` (line {line_of(draft.at)})"
 
 
-def check_dependencies(drafts: list[Draft], ignored: Callable[[str], bool], *, all_known: bool) -> Iterator[Told]:
+def check_dependencies(drafts: list[Draft], ignored: Callable[[str], bool], *, all_known: bool) -> Iterator[Conflict]:
     """Yield a problem for each id in ``dependsOn`` that is unknown, ignored, the stack itself, or closes a circle.
 
     Without ``all_known`` some entry's id is hidden by another problem, so an id that is not found may be that one.
@@ -106,7 +102,7 @@ def check_dependencies(drafts: list[Draft], ignored: Callable[[str], bool], *, a
     for draft in drafts:
         if draft.id:
             by_id.setdefault(draft.id, draft)
-    suggest = _Suggestions(list(by_id))
+    unknown = count()
     for draft in drafts:
         for index, wanted in draft.depends_on:
             at = (*draft.at, "dependsOn", index)
@@ -115,24 +111,14 @@ def check_dependencies(drafts: list[Draft], ignored: Callable[[str], bool], *, a
             elif wanted in by_id and ignored(wanted):
                 yield at, f"`{printable(wanted)}` is left out by `ignore`, so it would never be deployed: take one out"
             elif wanted not in by_id and all_known:
-                yield at, f"no stack has the id `{printable(wanted)}`{suggest(wanted)}"
+                # A suggestion looks at every id there is, so only the first few get one.
+                near = nearest(wanted, list(by_id)) if next(unknown) < _MOST_SUGGESTED else None
+                remedy = f"; did you mean `{printable(near)}`?" if near else ": mend it, or take it out"
+                yield at, f"no stack has the id `{printable(wanted)}`{remedy}"
     yield from islice(_circles(by_id), _MOST_CIRCLES)
 
 
-class _Suggestions:
-    """Tells what an unknown id may have meant, the first few times only: it looks at every id there is."""
-
-    def __init__(self, ids: list[str]) -> None:
-        self._ids = ids
-        self._left = _MOST_SUGGESTED
-
-    def __call__(self, wanted: str) -> str:
-        self._left -= 1
-        near = nearest(wanted, self._ids) if self._left >= 0 else None
-        return f"; did you mean `{printable(near)}`?" if near else ": mend it, or take it out"
-
-
-def _circles(by_id: dict[str, Draft]) -> Iterator[Told]:
+def _circles(by_id: dict[str, Draft]) -> Iterator[Conflict]:
     """Walk the dependencies depth first, without recursion; a step back onto the trail closes a circle."""
     done: set[str] = set()
     for first, draft in by_id.items():

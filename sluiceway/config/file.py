@@ -1,4 +1,4 @@
-"""Finding ``sluiceway.yaml`` and reading its text, whatever lies there."""
+"""Finds ``sluiceway.yaml`` and reads its text, or says why it can't be read."""
 
 import codecs
 import re

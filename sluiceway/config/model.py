@@ -1,26 +1,15 @@
-"""What ``sluiceway.yaml`` says, once it was found right: plain values, defaults filled in."""
+"""A valid ``sluiceway.yaml`` as the commands use it, with all defaults filled in."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, Literal
 
+from sluiceway.config.keys import DashboardKeys, FileKeys, ScanKeys, StackKeys
 from sluiceway.model.globs import glob_matches
 from sluiceway.model.stacks import Stack
 
 Tickers = Literal["write", "maintain", "admin"] | tuple[str, ...]
 """The least right that a person needs to deploy from the dashboard, or the logins of those who may."""
-
-
-@dataclass(frozen=True, slots=True)
-class Ignored:
-    """A glob of stack ids that are left out."""
-
-    glob: str
-    reason: str | None = None
-
-    def matches(self, stack_id: str) -> bool:
-        """Tell whether the stack of this id is left out."""
-        return glob_matches(self.glob, stack_id)
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,45 +23,21 @@ class Entry:
 
 
 @dataclass(frozen=True, slots=True)
-class Scan:
-    """Settings of scans. ``unrelated`` are globs of files that belong to no stack."""
-
-    unrelated: tuple[str, ...] = ()
-    log_diff: bool = False
-
-
-@dataclass(frozen=True, slots=True)
-class Dashboard:
-    """Settings of the dashboard issue."""
-
-    title: str = "Sluiceway"
-    label: str = "sluiceway"
-    pin: bool = False
-    redact: bool = False
-    read_only: bool = False
-    recently_deployed: int = 10
-    time_zone: str = "UTC"
-    in_sync_section: bool = True
-
-
-@dataclass(frozen=True, slots=True)
 class Config:
-    """All of ``sluiceway.yaml``, defaults filled in. ``file`` is its name, None when the repo has no such file."""
+    """All of ``sluiceway.yaml``. ``file`` is its name, None when the repo has none; ``ignore`` holds globs of ids."""
 
     file: str | None = None
     entries: tuple[Entry, ...] = ()
-    drift_enabled: bool = False
-    ignore: tuple[Ignored, ...] = ()
+    ignore: tuple[str, ...] = ()
     deploys: bool = True
     tickers: Tickers = "write"
-    scan: Scan = field(default_factory=Scan)
-    dashboard: Dashboard = field(default_factory=Dashboard)
-    show_values: tuple[str, ...] = ()
+    scan: ScanKeys = field(default_factory=ScanKeys)
+    dashboard: DashboardKeys = field(default_factory=DashboardKeys)
     repository: str = ""
 
     def ignores(self, stack_id: str) -> bool:
         """Tell whether the stack of this id gets no row and no preview."""
-        return any(ignored.matches(stack_id) for ignored in self.ignore)
+        return any(glob_matches(glob, stack_id) for glob in self.ignore)
 
     def entry(self, stack_id: str) -> Entry | None:
         """Return the entry of the stack with this id, or None."""
@@ -84,57 +49,36 @@ def stack_id(path: str, name: str | None, given: str | None = None) -> str:
     return given or (f"{path}:{name}" if name else path)
 
 
-Keys = Mapping[str, Any]
-"""A mapping of the file once it was found right, spelled as in the file: texts made plain, defaults filled in."""
-
-
-def config_from(file: str, keys: Keys, entries: tuple[Entry, ...]) -> Config:
-    """Return what the file's keys say, with ``entries`` in place of its stacks."""
+def config_from(file: str, keys: FileKeys) -> Config:
+    """Return what the file's keys say, without its entries."""
     return Config(
         file=file,
-        entries=entries,
-        drift_enabled=keys["drift"]["enabled"],
-        ignore=tuple(Ignored(item) if isinstance(item, str) else Ignored(**item) for item in keys["ignore"]),
-        deploys=keys["deploys"],
-        tickers=_tickers(keys["tickers"]),
-        scan=Scan(unrelated=tuple(keys["scan"]["unrelated"]), log_diff=keys["scan"]["logDiff"]),
-        dashboard=_dashboard(keys["dashboard"]),
-        show_values=tuple(keys["dashboard"]["showValues"]),
-        repository=keys["repository"] or "",
+        ignore=tuple(item if isinstance(item, str) else item.glob for item in keys.ignore),
+        deploys=keys.deploys,
+        tickers=_tickers(keys.tickers),
+        scan=keys.scan,
+        dashboard=keys.dashboard,
+        repository=keys.repository or "",
     )
 
 
-def _dashboard(keys: Keys) -> Dashboard:
-    return Dashboard(
-        title=keys["title"],
-        label=keys["label"],
-        pin=keys["pin"],
-        redact=keys["redact"],
-        read_only=keys["readOnly"],
-        recently_deployed=keys["recentlyDeployed"],
-        time_zone=keys["timeZone"],
-        in_sync_section=keys["inSyncSection"],
-    )
-
-
-def entry_from(index: int, keys: Keys, options: Mapping[str, Any], all_stacks: Keys) -> Entry:
-    """Return one entry, with what the file says for ``all_stacks`` where the entry says nothing itself."""
-    own_drift = keys["drift"]["enabled"] if keys["drift"] else None
+def entry_from(index: int, keys: StackKeys, options: Mapping[str, Any], for_all: FileKeys) -> Entry:
+    """Return one entry, with what the file says ``for_all`` stacks where the entry says nothing itself."""
+    own_drift = keys.drift.enabled if keys.drift else None
     stack = Stack(
-        id=stack_id(keys["path"], keys["name"], keys["id"]),
-        path=keys["path"],
-        tool=keys["tool"],
+        id=stack_id(keys.path, keys.name, keys.id),
+        path=keys.path,
+        tool=keys.tool,
         options=options,
-        name=keys["name"],
-        inputs=tuple(keys["inputs"]),
-        preview_timeout=keys["previewTimeout"],
-        deploy_timeout=keys["deployTimeout"],
-        depends_on=tuple(dict.fromkeys(keys["dependsOn"])),
-        drift_enabled=all_stacks["drift"]["enabled"] if own_drift is None else own_drift,
-        env_file=keys["envFile"],
+        name=keys.name,
+        inputs=tuple(keys.inputs),
+        preview_timeout=keys.preview_timeout,
+        deploy_timeout=keys.deploy_timeout,
+        depends_on=tuple(dict.fromkeys(keys.depends_on)),
+        drift_enabled=for_all.drift.enabled if own_drift is None else own_drift,
+        env_file=keys.env_file,
     )
-    tickers = all_stacks["tickers"] if keys["tickers"] is None else keys["tickers"]
-    return Entry(index, stack, keys["environment"], _tickers(tickers))
+    return Entry(index, stack, keys.environment, _tickers(keys.tickers or for_all.tickers))
 
 
 def _tickers(given: Literal["write", "maintain", "admin"] | list[str]) -> Tickers:

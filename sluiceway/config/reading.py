@@ -1,38 +1,50 @@
-"""Reading ``sluiceway.yaml``, with everything that is wrong with it.
-
-A right file is read by its shape alone, which is quick. Any other is checked by the models, which have the words.
-"""
+"""Reads ``sluiceway.yaml`` and collects all that is wrong with it: a problem in one place hides none in another."""
 
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from itertools import chain
+from functools import cache
 from pathlib import Path as FilePath
-from typing import Any
+from typing import Any, TypeVar
+
+from pydantic import BaseModel, ValidationError
 
 from sluiceway.adapters.base import Adapter
-from sluiceway.adapters.registry import find_adapter
-from sluiceway.config.document import WHOLE_FILE, Finding, Node, Position, parse, position_of, problems_of
-from sluiceway.config.entries import check_dependencies, check_unique, drafts_of
+from sluiceway.adapters.registry import find_adapter, known_tools
+from sluiceway.config.document import (
+    WHOLE_FILE,
+    Finding,
+    Node,
+    Position,
+    nearest,
+    parse,
+    position_of,
+    printable,
+    problems_of,
+)
+from sluiceway.config.entries import Draft, check_dependencies, check_unique, drafts_of
 from sluiceway.config.file import NAMES, Refused, read_source
+from sluiceway.config.keys import FileKeys, StackKeys
 from sluiceway.config.model import Config, config_from, entry_from
-from sluiceway.config.shapes import taken_file, taken_options
+from sluiceway.config.validation_errors import findings_of, keys_of
 from sluiceway.model.paths import Path
 from sluiceway.model.stacks import Problem, Stack
 
 Find = Callable[[str], Adapter | None]
+Model = TypeVar("Model", bound=BaseModel)
 
 
 @dataclass(frozen=True)
-class Part:
-    """What is right of an entry that something is wrong with, so that its files can be checked all the same.
+class PartialEntry:
+    """The valid keys of an entry that has a problem, so that its files can be checked all the same.
 
-    The options are as they are written; of a list the items that are wrong are left out. ``moved`` holds the place of
-    each item behind such a one in the file, by its place in the options.
+    The options are as they are written, without wrong items of lists. ``moved`` maps the path of each item behind such
+    a one to its path in the file.
     """
 
     index: int
     stack: Stack
-    moved: Mapping[Path, Path] = field(default_factory=dict)
+    moved: Mapping[Path, Path]
 
 
 @dataclass
@@ -43,7 +55,7 @@ class Reading:
     config: Config
     findings: list[Finding] = field(default_factory=list)
     root: Node | None = None
-    parts: list[Part] = field(default_factory=list)
+    partial: list[PartialEntry] = field(default_factory=list)
 
     def add(self, path: Path, problem: str, file: str | None = None, line: int = 0) -> None:
         """Add what is wrong at ``path``; ``file`` and ``line`` name another place than the config file."""
@@ -53,6 +65,10 @@ class Reading:
         """Return where the key or item at ``path`` stands in the file, or the nearest one above it."""
         return position_of(self.root, path) if self.root else WHOLE_FILE
 
+    def wrong_paths(self) -> set[Path]:
+        """Return the path of each finding so far, and of all that holds it."""
+        return {finding.path[:length] for finding in self.findings for length in range(len(finding.path) + 1)}
+
     @property
     def problems(self) -> tuple[Problem, ...]:
         """All that is wrong, in the order of the file."""
@@ -60,7 +76,10 @@ class Reading:
 
 
 def read(root: FilePath, find: Find = find_adapter) -> Reading:
-    """Read the config file in ``root``; never raises for what it holds."""
+    """Read the config file in ``root``, and no other file; never raises for what it holds.
+
+    A repo without the file has an empty config. ``find`` gives the adapter of a tool.
+    """
     source = read_source(root)
     if source is None:
         return Reading(NAMES[0], Config())
@@ -68,33 +87,109 @@ def read(root: FilePath, find: Find = find_adapter) -> Reading:
         return Reading(source.file, Config(), [source.finding])
     node, findings = parse(source.text)
     reading = Reading(source.file, Config(file=source.file), findings, node)
-    if node is None:
-        return reading
-    # The shapes of options are those of the tools that come with Sluiceway.
-    config = config_by_shape(source.file, node.data) if find is find_adapter and not findings else None
-    if config is not None:
-        reading.config = config
-    else:
-        from sluiceway.config.checking import check  # noqa: PLC0415 - pydantic's models, for a file that needs them
-
-        check(reading, node, find)
+    if node is not None and isinstance(node.data, dict):
+        _validate(reading, node, cache(find))
+    elif node is not None:
+        reading.add((), f"expected a mapping. Known keys: {', '.join(keys_of(FileKeys))}")
     return reading
 
 
-def config_by_shape(file: str, data: Any) -> Config | None:
-    """Return what the file says, or None where that takes more than its shape to tell."""
-    keys = taken_file(data)
-    if keys is None:
-        return None
-    options = [taken_options(stack["tool"], stack["options"] or {}) for stack in keys["stacks"]]
-    config = config_from(file, keys, ())
-    if None in options or not _fit_together(data.get("stacks", []), config.ignores):
-        return None
-    entries = [entry_from(index, stack, options[index] or {}, keys) for index, stack in enumerate(keys["stacks"])]
-    return replace(config, entries=tuple(entries))
+def _validate(reading: Reading, root: Node, find: Find) -> None:
+    """Add all that is wrong with the document to ``reading``, and fill in its config with all that is right."""
+    keys = _validated(reading, root, FileKeys, root.data, ())
+    stacks = _items(root.data.get("stacks"))
+    options = [_options(reading, root, ("stacks", index), entry, find) for index, entry in enumerate(stacks)]
+    wrong = reading.wrong_paths()
+    globs = [item for index, item in enumerate(_items(root.data.get("ignore"))) if ("ignore", index) not in wrong]
+    # In a file with too many problems, wrong globs that were not reported are left among those.
+    for_all = keys or _if_valid(FileKeys, {"ignore": globs}) or FileKeys()
+    config = config_from(reading.file, for_all)
+
+    drafts = drafts_of(stacks, wrong)
+    all_known = len(drafts) == len(stacks) and all(draft.id for draft in drafts)
+    for path, problem in (
+        *check_unique(drafts, lambda path: reading.position(path).line),
+        *check_dependencies(drafts, config.ignores, all_known=all_known),
+    ):
+        reading.add(path, problem)
+
+    wrong = reading.wrong_paths()
+    reported = {finding.path for finding in reading.findings}
+    hurt = [draft for draft in drafts if draft.at in wrong and draft.at not in reported]
+    reading.partial = [partial for draft in hurt if (partial := _partial(stacks[draft.index], draft, wrong))]
+    models = keys.stacks if keys else [_if_valid(StackKeys, entry) for entry in stacks]
+    right = [(index, model) for index, model in enumerate(models) if model and ("stacks", index) not in wrong]
+    entries = tuple(entry_from(index, model, options[index], for_all) for index, model in right)
+    reading.config = replace(config, entries=entries)
 
 
-def _fit_together(stacks: list[Any], ignores: Callable[[str], bool]) -> bool:
-    drafts = drafts_of(stacks, lambda _path: False)
-    told = chain(check_unique(drafts, lambda _path: 0), check_dependencies(drafts, ignores, all_known=True))
-    return next(told, None) is None
+def _items(value: Any) -> list[Any]:
+    return value if isinstance(value, list) else []
+
+
+def _validated(reading: Reading, root: Node, model: type[Model], data: Any, at: Path) -> Model | None:
+    try:
+        return model.model_validate(data)
+    except ValidationError as error:
+        reading.findings += findings_of(error, model, root, at)
+        return None
+
+
+def _if_valid(model: type[Model], data: Any) -> Model | None:
+    with suppress(ValidationError):
+        return model.model_validate(data)
+    return None
+
+
+def _options(reading: Reading, root: Node, at: Path, entry: Any, find: Find) -> dict[str, Any]:
+    """Return the options of an entry as its tool's model reads them, without those that have their default."""
+    if not isinstance(entry, dict):
+        return {}
+    tool, given = entry.get("tool"), entry.get("options", {})
+    if "options" in entry and "tool" not in entry:
+        reading.add((*at, "options"), "options are a tool's: they need `tool` beside them")
+    if not isinstance(tool, str):
+        return {}
+    adapter = find(tool)
+    if adapter is None:
+        reading.add((*at, "tool"), _unknown_tool(tool))
+        return {}
+    model: type[BaseModel] = adapter.options()
+    if reading.findings:
+        _point_to_options(reading, at, entry, keys_of(model))
+    options = _validated(reading, root, model, given, (*at, "options")) if isinstance(given, dict) else None
+    return options.model_dump(by_alias=True, exclude_defaults=True) if options else {}
+
+
+def _unknown_tool(tool: str) -> str:
+    known = known_tools()
+    near = nearest(tool, list(known))
+    meant = f"; did you mean `{near}`?" if near else "."
+    return f"no tool has the name `{printable(tool)}`{meant} Known tools: {', '.join(known)}"
+
+
+def _point_to_options(reading: Reading, at: Path, entry: dict[str, Any], options: list[str]) -> None:
+    """Say of an option that stands beside ``options`` where it belongs: the likeliest slip in this file."""
+    slips = {(*at, key) for key in entry if key in options and key not in keys_of(StackKeys)}
+    for place, finding in enumerate(reading.findings if slips else []):
+        if finding.path in slips:
+            problem = f"is an option of the tool: write it under `options` as `options: {{{finding.path[-1]}: …}}`"
+            reading.findings[place] = finding._replace(problem=problem)
+
+
+def _partial(entry: dict[str, Any], draft: Draft, wrong: set[Path]) -> PartialEntry | None:
+    """Return the valid keys of an entry, or None where its problems hide which stack it is."""
+    if draft.id is None or draft.place is None or (*draft.at, "tool") in wrong:
+        return None
+    at, given = (*draft.at, "options"), entry.get("options")
+    options: dict[str, Any] = {}
+    moved: dict[Path, Path] = {}
+    for key, value in given.items() if isinstance(given, dict) else ():
+        kept = [index for index in range(len(_items(value))) if (*at, key, index) not in wrong]
+        if (*at, key) not in wrong:
+            options[key] = value
+        elif len(kept) < len(_items(value)):
+            options[key] = [value[index] for index in kept]
+            moved.update({("options", key, place): ("options", key, index) for place, index in enumerate(kept)})
+    env_file = None if (*draft.at, "envFile") in wrong else entry.get("envFile")
+    return PartialEntry(draft.index, Stack(draft.id, draft.place[0], entry["tool"], options, env_file=env_file), moved)

@@ -1,6 +1,5 @@
 """The JSON Schema of ``sluiceway.yaml``, from the models that check it."""
 
-import json
 from typing import TYPE_CHECKING, Any
 
 from pydantic.json_schema import GenerateJsonSchema, JsonSchemaValue, models_json_schema
@@ -31,16 +30,12 @@ def json_schema() -> dict[str, Any]:
     _, parts = models_json_schema([(model, "validation") for model in models], by_alias=True, schema_generator=_Schema)
     definitions = parts["$defs"]
     document = definitions.pop("FileKeys")
+    del document["title"]
     _bind_options(
         definitions["StackKeys"],
         {tool: _then(definitions, model.__name__) for tool, model in options.items()},
     )
-    return {"$schema": DIALECT, "title": "sluiceway.yaml", **_without(document, "title"), "$defs": definitions}
-
-
-def schema_text() -> str:
-    """Return the schema as it is committed and printed: indented JSON with a final newline."""
-    return json.dumps(json_schema(), indent=2, ensure_ascii=False) + "\n"
+    return {"$schema": DIALECT, "title": "sluiceway.yaml", **document, "$defs": definitions}
 
 
 def _bind_options(stack: dict[str, Any], options: dict[str, Any]) -> None:
@@ -58,7 +53,3 @@ def _then(definitions: dict[str, Any], model: str) -> dict[str, Any]:
     """Return what holds for an entry of one tool; its options can be left out unless one of them is required."""
     then: dict[str, Any] = {"properties": {"options": {"$ref": f"#/$defs/{model}"}}}
     return {**then, "required": ["options"]} if definitions[model].get("required") else then
-
-
-def _without(schema: dict[str, Any], key: str) -> dict[str, Any]:
-    return {name: value for name, value in schema.items() if name != key}

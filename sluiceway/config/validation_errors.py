@@ -1,4 +1,4 @@
-"""What pydantic refused, in words for the person who wrote the file. Kinds and names only, never a value's text."""
+"""Puts pydantic's validation errors into our words. They name keys and types, never a value."""
 
 from collections.abc import Iterator, Mapping
 from typing import Any, get_args

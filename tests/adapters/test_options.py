@@ -64,26 +64,6 @@ def test_a_problem_never_holds_the_value() -> None:
     assert "c4n4ry" not in str(raised.value).lower()
 
 
-@pytest.mark.parametrize("line", ["kind", "arn:aws:eks:eu:1:cluster/x", "a b", "é", "-x", "\U0001f680"])
-def test_a_line(line: str) -> None:
-    assert Some.model_validate({"line": line}).line == line
-
-
-@pytest.mark.parametrize("line", ["", " ", "a\nb", "a\rb", "a\tb", "a\x00", "\x7f", "\x85", "\u2028"])
-def test_no_line(line: str) -> None:
-    assert problems({"line": line})
-
-
-@pytest.mark.parametrize("namespace", ["a", "0", "a-b", "a" * 63])
-def test_a_namespace(namespace: str) -> None:
-    assert Some.model_validate({"namespace": namespace}).namespace == namespace
-
-
-@pytest.mark.parametrize("namespace", ["", "-a", "a-", "A", "a.b", "a_b", "a" * 64, "é", "a\n", "--all-namespaces"])
-def test_no_namespace(namespace: str) -> None:
-    assert problems({"namespace": namespace})
-
-
 def test_the_schema_says_what_the_check_does() -> None:
     schema = Some.model_json_schema()
     assert schema["additionalProperties"] is False

@@ -3,7 +3,7 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.config import json_schema
+from sluiceway.config.schema import json_schema
 from sluiceway.reports.schema import output_schema
 from tests.commands.conftest import Program
 

@@ -1,13 +1,25 @@
 import json
 import time
 from itertools import pairwise
+from random import Random
 from typing import Any
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
-from sluiceway.config.document import DEEPEST, Position, node_at, parse, position_of, scalar
+from sluiceway.config import document
+from sluiceway.config.document import (
+    DEEPEST,
+    LONGEST,
+    Finding,
+    Position,
+    node_at,
+    parse,
+    position_of,
+    printable,
+    problems_of,
+    scalar,
+)
+from sluiceway.model.stacks import Problem
 
 
 def data(text: str) -> Any:
@@ -204,40 +216,74 @@ def test_nesting_has_a_limit() -> None:
     assert told("- " * (DEEPEST + 1) + "a") == [f"1:{2 * DEEPEST + 1} is nested more than {DEEPEST} deep: nest it less"]
 
 
-@pytest.mark.parametrize("text", ["[" * 100_000, "[\n" * 100_000, "- " * 100_000, "{a: " * 100_000, "? " * 100_000])
-def test_endless_nesting_is_refused(text: str) -> None:
-    (problem,) = told(text)
+@pytest.mark.parametrize("opening", ["[", "[\n", "- ", "{a: ", "? "])
+def test_endless_nesting_is_refused(opening: str) -> None:
+    (problem,) = told(opening * 100_000)
     assert "nested" in problem
 
 
-BOMBS = {
-    "aliases": "a: &a [x, x, x, x, x, x, x, x, x, x]\n"
-    + "".join(f"{at}: &{at} [{', '.join([f'*{before}'] * 10)}]\n" for before, at in pairwise("abcdefghi")),
-    "merges": "- &a {"
-    + ", ".join(f"k{at}: 1" for at in range(1000))
-    + "}\n- {<<: ["
-    + ", ".join(["*a"] * 100_000)
-    + "]}\n",
-    "flat": "- &a " + "[x]\n" + "- *a\n" * 150_000,
-}
-
-
-@pytest.mark.parametrize("bomb", BOMBS.values(), ids=list(BOMBS))
-def test_a_bomb_is_refused_fast(bomb: str) -> None:
+@pytest.mark.parametrize("most", [2000, pytest.param(document.MOST_NODES, marks=pytest.mark.slow)])
+def test_a_bomb_is_refused_fast(most: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(document, "MOST_NODES", most)
+    levels = "".join(f"{at}: &{at} [{', '.join([f'*{before}'] * 10)}]\n" for before, at in pairwise("abcdefghi"))
+    keys = ", ".join(f"k{at}: 1" for at in range(1000))
     begun = time.process_time()
-    (problem,) = told(bomb)
-    assert "holds more than 200,000 values with its aliases: use fewer" in problem
+    for bomb in (
+        f"a: &a [x, x, x, x, x, x, x, x, x, x]\n{levels}",
+        f"- &a {{{keys}}}\n- {{<<: [{'*a, ' * (most // 2)}]}}\n",
+        "- &a [x]\n" + "- *a\n" * most,
+    ):
+        (problem,) = told(bomb)
+        assert f"holds more than {most:,} values with its aliases: use fewer" in problem
     assert time.process_time() - begun < 5
 
 
-_plain = st.recursive(
-    st.none() | st.booleans() | st.integers(-(10**15), 10**15) | st.text("ab: -#'\"\\\n\té~!&*[]{}?,|>%@`", max_size=6),
-    lambda inner: st.lists(inner, max_size=3) | st.dictionaries(st.text("abc: #\n", max_size=4), inner, max_size=3),
-    max_leaves=12,
-)
+def any_tree(chance: Random, depth: int = 3) -> Any:
+    def text(letters: str) -> str:
+        return "".join(chance.choices(letters, k=chance.randrange(6)))
+
+    form, size = chance.randrange(3) if depth else 0, range(chance.randrange(4))
+    if form == 1:
+        return [any_tree(chance, depth - 1) for _ in size]
+    if form == 2:
+        return {text("abc: #\n"): any_tree(chance, depth - 1) for _ in size}
+    return chance.choice(
+        [None, True, False, chance.randint(-(10**15), 10**15), text("ab: -#'\"\\\n\té~!&*[]{}?,|>%@`")]
+    )
 
 
-@given(tree=st.dictionaries(st.text("abc", min_size=1), _plain, min_size=1))
-def test_what_a_json_writer_wrote_is_read_back(tree: dict[str, Any]) -> None:
-    assert data(json.dumps(tree)) == tree
-    assert data(json.dumps(tree, ensure_ascii=False, indent=1)) == tree
+def test_what_a_json_writer_wrote_is_read_back() -> None:
+    chance = Random(1)  # noqa: S311 - no secret
+    for _ in range(100):
+        tree = {"a": any_tree(chance)}
+        assert data(json.dumps(tree)) == tree
+        assert data(json.dumps(tree, ensure_ascii=False, indent=1)) == tree
+
+
+def test_problems_stand_in_the_order_of_the_file() -> None:
+    findings = [
+        Finding(Position(2, 9), ("b",), "second of its line"),
+        Finding(Position(10, 1), ("c",), "last"),
+        Finding(Position(2, 1), ("a", 0, "x"), "first"),
+    ]
+    assert problems_of(findings, "sluiceway.yml") == (
+        Problem("sluiceway.yml", 2, "a[0].x", "first"),
+        Problem("sluiceway.yml", 2, "b", "second of its line"),
+        Problem("sluiceway.yml", 10, "c", "last"),
+    )
+
+
+def test_a_problem_of_another_file_names_it_and_keeps_its_turn() -> None:
+    findings = [
+        Finding(Position(9, 1), ("b",), "later"),
+        Finding(Position(3, 1), ("a",), "earlier", "web/x.yaml", 77),
+    ]
+    assert [(problem.file, problem.line) for problem in problems_of(findings, "sluiceway.yaml")] == [
+        ("web/x.yaml", 77),
+        ("sluiceway.yaml", 9),
+    ]
+
+
+def test_text_of_a_file_is_made_fit_for_one_line() -> None:
+    assert printable("é a\nb\x1b[0m\u2028") == "é a\\nb\\x1b[0m\\u2028"
+    assert printable("x" * 300) == "x" * (LONGEST - 1) + "…"

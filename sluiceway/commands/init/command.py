@@ -17,7 +17,7 @@ from sluiceway.commands.init.config_text import config_text
 from sluiceway.commands.init.proposals import Proposed, proposed
 from sluiceway.commands.output import Output, write_whole
 from sluiceway.config.file import NAMES
-from sluiceway.config.rules import REPOSITORY
+from sluiceway.config.keys import REPOSITORY
 from sluiceway.git_checkout import default_branch, origin_name, top_of
 from sluiceway.model.text import number, visible
 

@@ -6,7 +6,7 @@ from pathlib import Path
 from sluiceway.adapters.base import Proposal, Proposes
 from sluiceway.adapters.layout import SAMPLES, samples_above
 from sluiceway.adapters.registry import find_adapter, known_tools
-from sluiceway.config import rules
+from sluiceway.config.keys import repo_path
 from sluiceway.model.stacks import Stack
 
 Proposed = list[tuple[str, Proposal]]
@@ -30,7 +30,7 @@ def proposed(root: Path) -> Proposed:
 
 def _refused(root: Path, tool: str, proposal: Proposal) -> str:
     try:
-        rules.path(proposal.path).encode()
+        repo_path(proposal.path).encode()
     except ValueError:
         return "a name that can't be written as a path"
     adapter = find_adapter(tool)

@@ -1,0 +1,167 @@
+# The options of a Helm stack. Names of releases and values files were tried with helm v3.18.0 and v4.3.0.
+# test_cases.py explains the format.
+
+release:
+  file: 'stacks: [{path: web, tool: helm, options: {namespace: shop, chart: ./, release: $value}}]'
+  at: '1 stacks[0].options.release: '
+  valid: [a, '1', a.b, a-b, a--b, '1.2', a.b-c, aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa]
+  invalid:
+    - values: ['', a..b, a.-b, a-.b, a-, -a, a., .a, A, a_b, a b, é, "a\n", --x, aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa]
+      problem: expected at most 53 lower-case letters, digits, `-` and `.`, a letter or digit first and last and around
+        each `.`
+    - values: [1]
+      problem: 'expected text, found a number: write it in quotes, `"1"`'
+    - values: [null]
+      problem: expected text, found no value
+  editorAccepts: ["a\n"]
+
+a chart without a version:
+  file: 'stacks: [{path: web, tool: helm, options: {release: web, namespace: shop, chart: $value}}]'
+  at: '1 stacks[0].options.chart: '
+  valid: [., .., ./, ./chart, ../charts/web, ./a b, ./a/../b, ./é, ./a..b]
+  invalid:
+    - values: ['']
+      problem: 'is empty: write it, or leave it out'
+    - values: [redis, a/b/c, -a/b, a/-b, a/.., ~/chart, .hidden/chart, '...', 'file://../chart', 'oci://host', 'oci://host/Charts',
+        'oci://user:password@host/chart', 'oci://host/chart@sha256:0a', 'OCI://host/chart']
+      problem: expected `./path` or `../path` for a chart of this repo, or `repo/name` or `oci://host/path` for any other
+    - values: ['oci://host/chart:1.2.3']
+      problem: 'holds a tag: write the version as `version`'
+    - values: ['https://example.com/x.tgz']
+      problem: 'is a URL: let `helm repo add` name its repository, and write `repo/name`'
+    - values: [/chart]
+      problem: "is absolute: write a chart of this repo as `./path`, relative to the stack's directory"
+    - values: [./a\b]
+      problem: 'holds a backslash: write forward slashes'
+    - values: ['./a ']
+      problem: 'ends in white space, which helm drops: take it out'
+    - values: ["./a\0", "a/b\n"]
+      problem: "holds a line break or another character that can't be seen: take it out"
+    - values: [1]
+      problem: 'expected text, found a number: write it in quotes, `"1"`'
+    - values: [null]
+      problem: expected text, found no value
+    - values: [[./x]]
+      problem: expected text, found a list
+  editorAccepts: ['./a ']
+
+a chart with a version:
+  file: 'stacks: [{path: web, tool: helm, options: {release: web, namespace: shop, version: 1.2.3, chart: $value}}]'
+  at: '1 stacks[0].options.chart: '
+  valid: [bitnami/redis, my_repo/Chart.x-y_z, 'oci://registry.example.com/charts/redis', 'oci://localhost:5000/a', 'oci://registry.example.com/charts/redis@sha256:0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a']
+  invalid:
+    - values: ['']
+      problem: 'is empty: write it, or leave it out'
+    - values: [redis, a/b/c, -a/b, a/-b, a/.., ~/chart, .hidden/chart, '...', 'file://../chart', 'oci://host', 'oci://host/Charts',
+        'oci://user:password@host/chart', 'oci://host/chart@sha256:0a', 'OCI://host/chart']
+      problem: expected `./path` or `../path` for a chart of this repo, or `repo/name` or `oci://host/path` for any other
+    - values: ['oci://host/chart:1.2.3']
+      problem: 'holds a tag: write the version as `version`'
+    - values: ['https://example.com/x.tgz']
+      problem: 'is a URL: let `helm repo add` name its repository, and write `repo/name`'
+    - values: [/chart]
+      problem: "is absolute: write a chart of this repo as `./path`, relative to the stack's directory"
+    - values: ["a/b\n"]
+      problem: "holds a line break or another character that can't be seen: take it out"
+    - values: [1]
+      problem: 'expected text, found a number: write it in quotes, `"1"`'
+    - values: [null]
+      problem: expected text, found no value
+    - values: [[./x]]
+      problem: expected text, found a list
+  editorAccepts: ["a/b\n"]
+
+version:
+  file: 'stacks: [{path: web, tool: helm, options: {release: web, namespace: shop, chart: bitnami/redis, version: $value}}]'
+  at: '1 stacks[0].options.version: '
+  valid: [1.2.3, v1.2.3, 0.0.0, 1.2.3-rc.1, 1.2.3-0a.x-y, 1.2.3+build.01, 1.2.3-a+b, 10.20.30]
+  invalid:
+    - values: ['', latest, '1', '1.2', 1.x, 1.2.x, 1.2.*, '*', '>=1.2.3', =1.2.3, ^1.2.3, ~1.2.3, 1.2.3 - 2.0.0, 1.2.3
+          || 1.2.4, '1.2.3,1.2.4', ' 1.2.3', '1.2.3 ', "1.2.3\n", 01.2.3, 1.2.3-01, V1.2.3, 1.2.3-, 1.2.3+, 1.2.3.4, -1.2.3,
+        1.2.3-a..b]
+      problem: 'expected one exact version, such as `1.2.3` or `1.2.3-rc.1`: no range, no `latest`'
+    - values: [null]
+      problem: expected text, found no value
+  editorAccepts: ["1.2.3\n"]
+
+valuesFiles:
+  file: 'stacks: [{path: web, tool: helm, options: {release: web, namespace: shop, chart: ./, valuesFiles: [x.yaml, $value]}}]'
+  at: '1 stacks[0].options.valuesFiles[1]: '
+  valid: [values.yaml, ./values.yaml, ../common.yaml, a b.yaml, a'b.yaml, a%20b.yaml, 'a?b#c.yaml', ~x.yaml, $HOME.yaml,
+    '[x]{y}*.yaml', é.yaml, a=b.yaml, =x, '@x.yaml', a//b.yaml, 'a/b:c.yaml', ' a.yaml', x]
+  invalid:
+    - values: ['']
+      problem: 'is empty: write it, or leave it out'
+    - values: ['-', ' - ']
+      problem: 'is `-`, which helm takes for its standard input: name a file'
+    - values: [--set=a=b]
+      problem: 'starts with `-`, as a flag does: write it with `./` before it'
+    - values: [/etc/values.yaml]
+      problem: "is absolute: write it relative to the stack's directory"
+    - values: ['https://example.com/values.yaml', 'http:b.yaml', 'oci:b.yaml', 'secrets://values.yaml', '1:b.yaml', ':b.yaml']
+      problem: 'holds a `:`, so that helm takes it for a URL: name a file of this repo, without a `:`'
+    - values: ['a,b.yaml']
+      problem: 'holds `,`, at which helm splits the flag: rename the file'
+    - values: [a"b.yaml]
+      problem: 'holds `"`, at which helm splits the flag: rename the file'
+    - values: [a%.yaml]
+      problem: "holds a `%` that helm takes for an escape of a URL and can't read: rename the file"
+    - values: [a\b.yaml]
+      problem: 'holds a backslash: write forward slashes'
+    - values: ["a\tb.yaml", "a\0.yaml", "a\u200b.yaml"]
+      problem: "holds a line break or another character that can't be seen: take it out"
+    - values: [values/, .., a/.]
+      problem: names a directory, expected a file
+  editorAccepts: [' - ', a%.yaml, "a\u200b.yaml", .., a/.]
+
+other keys:
+  file: 'stacks: [{path: web, tool: helm, options: {release: web, namespace: shop, $text}}]'
+  at: 1 stacks[0].options.
+  valid: ['chart: ./, valuesFiles: [values.yaml, ../common.yaml], createNamespace: true']
+  invalid:
+    - values: ['chart: bitnami/redis']
+      problem: 'version: is required for a chart that is not of this repo: write one exact version'
+    - values: ['chart: ./, version: 1.2.3']
+      problem: 'version: a chart of this repo is deployed as it stands here: leave `version` out'
+    - values: ['chart: ./, valuesFiles: values.yaml']
+      problem: 'valuesFiles: expected a list, found text: put it behind `- ` on a line of its own'
+    - values: ["chart: ./, createNamespace: 'true'"]
+      problem: 'createNamespace: expected true or false, found text: write true or false, without quotes'
+    - values: ['chart: ./, createNamespace: null']
+      problem: 'createNamespace: expected true or false, found no value'
+    - values: ['chart: ./, takeOwnership: true']
+      problem: 'takeOwnership: unknown key. Known here: release, namespace, chart, version, valuesFiles, createNamespace,
+        ignoreDifferences, wait, rollback'
+    - values: ['chart: ./, values_files: []']
+      problem: 'values_files: unknown key; did you mean `valuesFiles`? Known here: release, namespace, chart, version,
+        valuesFiles, createNamespace, ignoreDifferences, wait, rollback'
+    - values: ['chart: ./, prune: true']
+      problem: 'prune: unknown key. Known here: release, namespace, chart, version, valuesFiles, createNamespace, ignoreDifferences,
+        wait, rollback'
+
+a wrong key and a wrong combination do not hide each other:
+  file: 'stacks: [{path: web, tool: helm, options: $value}]'
+  at: 1 stacks[0].options.
+  invalid:
+    - values:
+        - {release: A, namespace: B, chart: ../x, version: 1.x, valuesFiles: [a, '-'], 'no': 1}
+      problem:
+        - 'release: expected at most 53 lower-case letters, digits, `-` and `.`, a letter or digit first and last and
+          around each `.`'
+        - 'namespace: expected a DNS label: at most 63 lower-case letters, digits and `-`, a letter or digit first and
+          last'
+        - 'version: expected one exact version, such as `1.2.3` or `1.2.3-rc.1`: no range, no `latest`'
+        - 'version: a chart of this repo is deployed as it stands here: leave `version` out'
+        - 'valuesFiles[1]: is `-`, which helm takes for its standard input: name a file'
+        - 'no: unknown key. Known here: release, namespace, chart, version, valuesFiles, createNamespace, ignoreDifferences,
+          wait, rollback'
+    - values:
+        - {chart: a/b}
+      problem:
+        - 'release: is required: the name of the release'
+        - 'namespace: is required: the namespace of the release (`--namespace`)'
+        - 'version: is required for a chart that is not of this repo: write one exact version'
+    - values:
+        - {release: web, namespace: shop}
+      problem: "chart: is required: the chart: `./path` or `../path` for one of this repo, relative to the stack's directory,\
+        \ else `repo/name` or `oci://host/path`"

@@ -1,0 +1,315 @@
+from collections.abc import Callable
+from pathlib import Path
+from random import Random
+
+import pytest
+
+from sluiceway.adapters.kubectl.options import KubectlOptions
+from sluiceway.adapters.registry import find_adapter
+from sluiceway.config import validation_errors
+from sluiceway.config.keys import DashboardKeys, FileKeys, ScanKeys, StackKeys
+from sluiceway.config.model import Config, Entry
+from sluiceway.config.reading import read
+from sluiceway.config.validation_errors import keys_of
+from sluiceway.model.stacks import Problem, Stack
+from tests.fakes import FakeAdapter
+
+Told = Callable[[str], list[str]]
+
+
+@pytest.fixture
+def load(tmp_path: Path) -> Callable[[str], Config | tuple[Problem, ...]]:
+    def loaded(text: str) -> Config | tuple[Problem, ...]:
+        (tmp_path / "sluiceway.yaml").write_text(text, encoding="utf-8")
+        reading = read(tmp_path, lambda tool: FakeAdapter() if tool == "fake" else find_adapter(tool))
+        return reading.problems or reading.config
+
+    return loaded
+
+
+@pytest.fixture
+def config(load: Callable[[str], Config | tuple[Problem, ...]]) -> Callable[[str], Config]:
+    def right(text: str) -> Config:
+        result = load(text)
+        assert isinstance(result, Config), result
+        return result
+
+    return right
+
+
+@pytest.fixture
+def told(load: Callable[[str], Config | tuple[Problem, ...]]) -> Told:
+    def wrong(text: str) -> list[str]:
+        result = load(text)
+        assert isinstance(result, tuple), result
+        assert {problem.file for problem in result} == {"sluiceway.yaml"}
+        return [f"{problem.line} {problem.key}: {problem.problem}" for problem in result]
+
+    return wrong
+
+
+def test_every_key_is_read(config: Callable[[str], Config]) -> None:
+    text = """
+stacks:
+  - path: ./apps/web/
+    name: prod
+    id: web@prod
+    tool: kubectl
+    options:
+      context: arn:aws:eks:eu-west-1:1:cluster/prod
+      namespace: shop
+      recursive: true
+      prune: true
+      forceConflicts: true
+      allowEmpty: true
+      fieldManager: sluiceway
+      concurrency: 64
+    inputs: [base/**, "*.yaml"]
+    previewTimeout: 5
+    deployTimeout: 30
+    dependsOn: ["."]
+    drift: {enabled: false}
+    envFile: apps/web.env
+    environment: production
+    tickers: [octocat, hubot_acme]
+  - {path: ., tool: kubectl}
+drift: {enabled: true}
+ignore:
+  - sandbox/**
+  - {glob: "legacy/*", reason: Moves to Helm first}
+deploys: false
+tickers: maintain
+scan: {unrelated: [docs/**], logDiff: true}
+dashboard:
+  title: Deploys
+  label: deploys
+  pin: true
+  redact: true
+  readOnly: true
+  showValues: [spec.replicas]
+  recentlyDeployed: 0
+  timeZone: Europe/Berlin
+  inSyncSection: false
+"""
+    assert config(text) == Config(
+        file="sluiceway.yaml",
+        entries=(
+            Entry(
+                0,
+                Stack(
+                    id="web@prod",
+                    path="apps/web",
+                    tool="kubectl",
+                    options={
+                        "context": "arn:aws:eks:eu-west-1:1:cluster/prod",
+                        "namespace": "shop",
+                        "recursive": True,
+                        "prune": True,
+                        "forceConflicts": True,
+                        "allowEmpty": True,
+                        "fieldManager": "sluiceway",
+                        "concurrency": 64,
+                    },
+                    name="prod",
+                    inputs=("base/**", "*.yaml"),
+                    preview_timeout=5,
+                    deploy_timeout=30,
+                    depends_on=(".",),
+                    drift_enabled=False,
+                    env_file="apps/web.env",
+                ),
+                environment="production",
+                tickers=("octocat", "hubot_acme"),
+            ),
+            Entry(1, Stack(id=".", path=".", tool="kubectl", drift_enabled=True), tickers="maintain"),
+        ),
+        ignore=("sandbox/**", "legacy/*"),
+        deploys=False,
+        tickers="maintain",
+        scan=ScanKeys.model_construct(unrelated=["docs/**"], log_diff=True),
+        dashboard=DashboardKeys.model_construct(
+            title="Deploys",
+            label="deploys",
+            pin=True,
+            redact=True,
+            read_only=True,
+            recently_deployed=0,
+            time_zone="Europe/Berlin",
+            in_sync_section=False,
+            show_values=["spec.replicas"],
+        ),
+    )
+
+
+def test_all_is_optional(config: Callable[[str], Config]) -> None:
+    assert config("stacks: []") == Config(file="sluiceway.yaml")
+
+
+def test_no_file_is_no_stacks(tmp_path: Path) -> None:
+    reading = read(tmp_path)
+    assert (reading.config, reading.problems) == (Config(file=None), ())
+
+
+def test_an_entry_alone_has_the_defaults(config: Callable[[str], Config]) -> None:
+    (entry,) = config("stacks: [{path: web, tool: kubectl}]").entries
+    assert entry == Entry(
+        0, Stack(id="web", path="web", tool="kubectl", options={}, preview_timeout=10, deploy_timeout=None)
+    )
+
+
+def test_options_that_are_as_by_default_are_left_out(config: Callable[[str], Config]) -> None:
+    (entry,) = config("stacks: [{path: web, tool: kubectl, options: {prune: false, recursive: true}}]").entries
+    assert entry.stack.options == {"recursive": True}
+    off = "{prune: false, recursive: false, forceConflicts: false, allowEmpty: false}"
+    assert config(f"stacks: [{{path: web, tool: kubectl, options: {off}}}]").entries[0].stack.options == {}
+    release = "{release: a, namespace: b, chart: ./, valuesFiles: [], createNamespace: false}"
+    (entry,) = config(f"stacks: [{{path: web, tool: helm, options: {release}}}]").entries
+    assert entry.stack.options == {"release": "a", "namespace": "b", "chart": "./"}
+
+
+@pytest.mark.parametrize(
+    ("keys", "stack_id"),
+    [
+        ("path: web", "web"),
+        ("path: ./web/", "web"),
+        ("path: web, name: eu", "web:eu"),
+        ("path: .", "."),
+        ("path: ./", "."),
+        ("path: ., name: eu", ".:eu"),
+        ("path: web, id: a/b:c@d+e-f_g.h", "a/b:c@d+e-f_g.h"),
+        ("path: web, name: eu, id: x", "x"),
+        ('path: "my apps/é"', "my apps/é"),
+    ],
+)
+def test_the_id_of_a_stack(config: Callable[[str], Config], keys: str, stack_id: str) -> None:
+    (entry,) = config(f"stacks: [{{{keys}, tool: kubectl}}]").entries
+    assert entry.stack.id == stack_id
+
+
+@pytest.mark.parametrize(
+    ("everywhere", "here", "enabled"),
+    [
+        ("", "", False),
+        ("drift: {enabled: true}", "", True),
+        ("drift: {enabled: true}", ", drift: {enabled: false}", False),
+        ("drift: {enabled: false}", ", drift: {enabled: true}", True),
+        ("drift: {enabled: true}", ", drift: {}", True),
+    ],
+)
+def test_an_entry_says_more_about_drift_than_the_file(
+    config: Callable[[str], Config], everywhere: str, here: str, *, enabled: bool
+) -> None:
+    (entry,) = config(f"stacks: [{{path: web, tool: kubectl{here}}}]\n{everywhere}").entries
+    assert entry.stack.drift_enabled is enabled
+
+
+def test_an_unknown_tool_lists_the_known_ones(told: Told) -> None:
+    (problem,) = told("stacks:\n  - path: web\n    tool: kubctl\n    options: {whatever: 1}\n")
+    assert problem.startswith("3 stacks[0].tool: no tool has the name `kubctl`; did you mean `kubectl`? Known tools: ")
+    assert "kubectl" in problem.rpartition(":")[2]
+
+
+@pytest.mark.parametrize("tool", ["''", "' '", "kubectl2/../x", '"a\\nb"'])
+def test_no_tool_has_such_a_name(told: Told, tool: str) -> None:
+    (problem,) = told(f"stacks: [{{path: web, tool: {tool}}}]")
+    assert problem.startswith("1 stacks[0].tool: no tool has the name `")
+
+
+def test_the_options_are_those_of_the_tool(told: Told) -> None:
+    assert told("stacks: [{path: web, tool: fake, options: {prune: true}}]") == [
+        "1 stacks[0].options.prune: unknown key. Known here: loud"
+    ]
+
+
+def test_a_long_circle_is_named_in_short(told: Told) -> None:
+    """It is longer than Python lets a function recurse."""
+    text = "stacks:\n" + "".join(
+        f"  - {{path: s{at}, tool: kubectl, dependsOn: [s{(at + 1) % 1100}]}}\n" for at in range(1100)
+    )
+    circle = "s0 → s1 → s2 → s3 → s4 → s5 → s6 → (1093 more) → s0"
+    assert told(text) == [f"1101 stacks[1099].dependsOn[0]: goes in a circle, of which one step has to go: {circle}"]
+
+
+def test_dependencies_that_meet_again_are_no_circle(config: Callable[[str], Config]) -> None:
+    text = """
+stacks:
+  - {path: a, tool: kubectl, dependsOn: [b, c, b]}
+  - {path: b, tool: kubectl, dependsOn: [d]}
+  - {path: c, tool: kubectl, dependsOn: [d]}
+  - {path: d, tool: kubectl}
+"""
+    assert config(text).entries[0].stack.depends_on == ("b", "c")
+
+
+@pytest.mark.parametrize(
+    ("text", "line"), [("".join(f"key{at}: 1\n" for at in range(15)), 10), (f"ignore: [{'1, ' * 15}]", 1)]
+)
+def test_too_many_problems_are_counted(told, monkeypatch, text, line):
+    monkeypatch.setattr(validation_errors, "MOST", 10)
+    assert told(text)[10:] == [f"{line} : and 5 problems more"]
+
+
+def test_what_a_file_holds_is_never_repeated(load: Callable[[str], Config | tuple[Problem, ...]]) -> None:
+    canary = "c4n4ry"
+    problems = load(
+        f"""
+stacks:
+  - path: web
+    tool: kubectl
+    name: "{canary} x"
+    envFile: /{canary}
+    environment: [{canary}]
+    tickers: "{canary}"
+    previewTimeout: "{canary}"
+    inputs: "{canary}"
+    options: {{namespace: "{canary.upper()}", token: {canary}, context: "{canary}\\n", fieldManager: "-{canary}"}}
+  - path: chart
+    tool: helm
+    options: {{release: {canary}_, namespace: {canary}_, chart: {canary}, version: {canary}, createNamespace: {canary},
+      valuesFiles: [-{canary}, "{canary}:", /{canary}, "{canary},"]}}
+dashboard: {{showValues: ["**{canary}"], timeZone: {canary}}}
+"""
+    )
+    assert len(problems) == 21
+    assert canary not in str(problems).lower()
+
+
+WORDS = (
+    *(key for model in (FileKeys, StackKeys, KubectlOptions) for key in keys_of(model)),
+    *("enabled", "glob", "showValues", "kubectl", "helm", "web", ".", "..", "~", "true", "1", "-1", "1e999", "0x1"),
+    *("<<", "", "*a", "&a", "!x", "é", "'", "\x1b", "\ud800", "\u2028", "#", "\t"),
+)
+
+
+def near_yaml(chance, depth=3):
+    """Return text that is near to a config file, so that more than the YAML reader is met."""
+    form, size = chance.randrange(3) if depth else 0, range(chance.randrange(5))
+    if form == 1:
+        return f"[{', '.join(near_yaml(chance, depth - 1) for _ in size)}]"
+    if form == 2:
+        return "{" + ", ".join(f"{chance.choice(WORDS)}: {near_yaml(chance, depth - 1)}" for _ in size) + "}"
+    return chance.choice(WORDS)
+
+
+@pytest.mark.parametrize("rounds", [50, pytest.param(5000, marks=pytest.mark.slow)])
+def test_no_file_whatever_raises(tmp_path, rounds):
+    chance = Random(1)  # noqa: S311 - no secret
+    for _ in range(rounds):
+        entry = f"{{path: a, tool: kubectl, {chance.choice(WORDS)}: {near_yaml(chance)}}}"
+        texts = (near_yaml(chance), f"stacks:\n- {near_yaml(chance)}\n- {near_yaml(chance)}\n", f"stacks: [{entry}]")
+        for data in (chance.randbytes(chance.randrange(200)), *(it.encode("utf-8", "surrogatepass") for it in texts)):
+            (tmp_path / "sluiceway.yaml").write_bytes(data)
+            assert all(it.problem.isprintable() and it.key.isprintable() for it in read(tmp_path).problems), data
+
+
+def test_ids_never_collide_in_silence(load):
+    chance = Random(1)  # noqa: S311 - no secret
+    paths, names = ["a", "b", "a:x", "./a", "a/"], ["", "name: x", "name: y", "id: a", "id: 'a:x'", "id: b, name: y"]
+    for count in [1, 2, 2, 3, 4, 6] * 20:
+        entries = (f"{{path: '{chance.choice(paths)}', tool: kubectl, {chance.choice(names)}}}" for _ in range(count))
+        result = load(f"stacks: [{', '.join(entries)}]")
+        if isinstance(result, Config):
+            assert len({entry.stack.id for entry in result.entries}) == count
+            assert len({(entry.stack.path, entry.stack.name) for entry in result.entries}) == count
+        else:
+            assert all("`stacks[" in problem.problem for problem in result)
