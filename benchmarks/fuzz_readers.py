@@ -18,7 +18,6 @@ from typing import Any
 from recorder.writing import dump
 from sluiceway.adapters.helm import errors as helm_failures
 from sluiceway.adapters.helm import manifests, release
-from sluiceway.adapters.helm import stderr as helm_said
 from sluiceway.adapters.helm.chart import charts, semver
 from sluiceway.adapters.helm.chart.charts import Unread
 from sluiceway.adapters.helm.diff_plugin import structured
@@ -225,8 +224,7 @@ def _render(data: bytes) -> Iterator[str]:
 
 def _helm_stderr(data: bytes) -> Iterator[str]:
     text = data.decode("utf-8", "replace")
-    said = helm_said.read(text)
-    yield repr(said)
+    yield repr(helm_failures.read_error(text))
     for doing in ("helm upgrade", "helm diff upgrade"):
         yield from _texts(helm_failures.failed(Outcome("exited", 1, b"", text), doing, release="web", namespace="shop"))
 

@@ -20,7 +20,9 @@ from unittest.mock import patch
 
 import yaml
 
+from sluiceway.adapters.helm.errors import ERRORS as HELM_ERRORS
 from sluiceway.adapters.helm.errors import failed as helm_failed
+from sluiceway.adapters.kubectl.errors import ERRORS as KUBECTL_ERRORS
 from sluiceway.adapters.kubectl.errors import failed as kubectl_failed
 from sluiceway.cli import run
 from sluiceway.model.reasons import Reason
@@ -137,10 +139,8 @@ def refusals() -> list[Message]:
 def reasons() -> list[Message]:
     """Return why a stack fails, each with its next step. One without is an error."""
     messages = []
-    for path, call in _calls({"Reason", "Pattern"}):
-        given = dict(zip(("kind", "what", "next_step"), call.args[-3:], strict=False))
-        if isinstance(call.func, ast.Name) and call.func.id == "Reason":
-            given = dict(zip(("kind", "what", "next_step"), call.args, strict=False))
+    for path, call in _calls({"Reason"}):
+        given = dict(zip(("kind", "what", "next_step"), call.args, strict=False))
         if any(isinstance(part, ast.Starred) for part in call.args) or not call.args:
             continue
         step = given.get("next_step")
@@ -149,6 +149,12 @@ def reasons() -> list[Message]:
         if (words := _words(given["what"])) is not None:
             messages.append(Message(words, _place(path, call), _words(step) or ""))
     return messages
+
+
+def known_errors() -> list[Message]:
+    """Return the entries of the tools' tables of errors."""
+    tables = (table for tool in (KUBECTL_ERRORS, HELM_ERRORS) for table in tool.tables.values())
+    return [Message(entry.what, entry.id, entry.next) for table in tables for entry in table if entry.what]
 
 
 def _calls(names: set[str]) -> Iterator[tuple[Path, ast.Call]]:
@@ -245,7 +251,7 @@ def reasons_told() -> str:
     known = {**{one["text"]: one["kind"] for one in _recorded()}, **_said_of_tools()}
     known |= {text: kind for kind, texts in cases()["reasons"].items() for text in texts}
     rows, left = [], []
-    messages, shortest_first = reasons(), sorted(known, key=len)
+    messages, shortest_first = reasons() + known_errors(), sorted(known, key=len)
     for message in messages:
         found = next((text for text in shortest_first if message.pattern.search(text) and _steps(message, text)), None)
         if found is None:

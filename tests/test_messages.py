@@ -24,8 +24,9 @@ def test_what_the_code_can_say_is_found(messages: dict[str, Any]) -> None:
     assert not {words for words in problems if "Glob" in words or "context that names" in words}
     assert "--hash takes the 16 characters 0-9 and a-f that `preview` or `drift` showed" in refusals
     assert reasons["\0 holds no object at all"].startswith("If that is meant, set allowEmpty: true")
-    assert reasons["the cluster can't be reached"].startswith("Check the kubeconfig")
-    assert len(reasons) > 80
+    assert len(reasons) > 40
+    known = {message.words: message.next_step for message in messages["known_errors"]()}
+    assert known["the cluster can't be reached"].startswith("Check the kubeconfig")
 
 
 def test_a_message_without_an_example_is_missed(messages: dict[str, Any]) -> None:

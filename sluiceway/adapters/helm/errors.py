@@ -1,212 +1,256 @@
-"""Why helm failed: our own words, with names cut from stderr by fixed patterns and checked."""
+"""Why helm failed: unwraps its error, and looks the cause up in ``errors.yaml``.
+
+Helm wraps one error in the next. The wrappers are taken off one by one from the start, because behind the cause come
+texts of others (a webhook, a chart's ``fail``) that may look like helm's own.
+"""
 
 import re
 from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import Literal, cast
 
 from sluiceway.adapters.helm import floors
-from sluiceway.adapters.helm import stderr as saying
-from sluiceway.adapters.helm.stderr import Said, State
-from sluiceway.adapters.kubernetes import replacing
 from sluiceway.adapters.kubernetes.errors import conflicts
 from sluiceway.adapters.kubernetes.errors.exits import not_exited, unexplained
-from sluiceway.adapters.kubernetes.errors.table import NAME, Match, Words, first_match
-from sluiceway.adapters.kubernetes.helm_ownership import OF_ANOTHER, hand_over
-from sluiceway.adapters.kubernetes.invalid import with_fields
-from sluiceway.adapters.kubernetes.objects import LiveObject, place_of
+from sluiceway.adapters.kubernetes.errors.table import LOGIN_FAILED, NAME, ErrorTables, Match
+from sluiceway.adapters.kubernetes.helm_ownership import hand_over
+from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.tool_versions import dotted
 from sluiceway.adapters.kubernetes.wording import listed
-from sluiceway.model.reasons import Detail, Reason
+from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
 
-TAKE_BACK = (
-    "`sluiceway drift` gives the hash of a deploy with --repair-drift, which takes it back. "
-    "Or leave the field to them: options.ignoreDifferences."
+FILE = r"[A-Za-z0-9_.][A-Za-z0-9_./+-]{0,300}"
+"""A file of a chart, as helm names it. One with another character in its name is not shown."""
+
+ERRORS = ErrorTables(Path(__file__).with_name("errors.yaml"), {"file": FILE})
+
+State = Literal["rolled-back", "uninstalled", "rollback-failed", "uninstall-failed", "nothing-to-go-back-to"]
+"""What became of a release whose deploy failed, where helm says it."""
+
+_AFTERMATH: dict[State | None, tuple[str, str]] = {
+    None: ("", ""),
+    "rolled-back": ("; the release was rolled back", ""),
+    "uninstalled": ("; the release was uninstalled", ""),
+    "rollback-failed": (
+        "; the rollback failed too",
+        " Then deploy again: that puts out all of the release, which is failed now.",
+    ),
+    "uninstall-failed": (
+        "; the uninstall of what it had installed failed too",
+        " Then preview again: it says how to go on from what is left.",
+    ),
+    "nothing-to-go-back-to": (
+        "; no revision was ever deployed, so there was none to go back to",
+        " Then deploy again.",
+    ),
+}
+"""How a reason ends in each state, and the step that is left where helm could not undo the deploy."""
+
+_HEAD = r"(?m)^Error: "
+_PLUGIN_ENDED = r'(?m)^Error: plugin "diff" exited with error\s*\Z'
+_PLUGIN_LOG = r"(?m)^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d (?!Error: Found duplicate key )"
+"""How the diff plugin logs what ended it. A whole manifest may follow."""
+
+_INNER_HELM = (
+    rf"Failed to (?:render chart|get release {NAME} in namespace {NAME}): (?:exit status \d+|signal: [a-z ]+): "
 )
-"""The next step for a field that another manager holds."""
+"""What the diff plugin puts before the whole stderr of the helm that it ran."""
 
-_NO_PLUGIN = 'Error: unknown command "diff" for "helm"'
-_BROKEN_PLUGIN = re.compile(r"Error: fork/exec [^\n]*: ([a-z ]{1,60})$", re.MULTILINE)
+_ONE_LINE_LOG = (
+    r"level=[A-Z]{1,10} |[IWEF](?:\d{4})? |coalesce\.go:\d+: warning: (?!.*\()|walk\.go:\d+: |"
+    r"WARNING: Kubernetes configuration file |Flag --|\d{4}/\d\d/\d\d \d\d:\d\d:\d\d Error: Found duplicate key |\Z"
+)
+"""How a log begins that surely is one line. Helm 3 writes values of several lines into some of its warnings."""
 
-_ENDS: dict[State, str] = {
-    "rolled-back": "; the release was rolled back",
-    "uninstalled": "; the release was uninstalled",
-    "rollback-failed": "; the rollback failed too",
-    "uninstall-failed": "; the uninstall of what it had installed failed too",
-    "nothing-to-go-back-to": "; no revision was ever deployed, so there was none to go back to",
-}
-_LEFT: dict[State, str] = {
-    "rollback-failed": "Then deploy again: that puts out all of the release, which is failed now.",
-    "uninstall-failed": "Then preview again: it says how to go on from what is left.",
-    "nothing-to-go-back-to": "Then deploy again.",
-}
+_MOST_WRAPPERS = 16
+
+_CONFLICT = (
+    rf"conflict occurred while applying object (?:{NAME})?/(?:(?P<object>{NAME})|[^\s]{{1,300}}) [A-Za-z0-9./-]+, "
+    rf"Kind=(?P<kind>{NAME}): Apply failed with \d+ conflicts?: "
+)
+_CONFLICT_LINE = r"(?P<text>[^\n]*?)(?P<end> && |: (?!\.)|\n|\Z)"
+
+
+@dataclass(frozen=True, slots=True)
+class HelmError:
+    """An error without its wrappers. ``cause`` may hold values: only the patterns of a table may cut from it.
+
+    ``names`` are the object, kind, file and line that the wrappers named; ``hook`` is the event (``pre-upgrade``) of a
+    hook that failed.
+    """
+
+    cause: str = field(repr=False)
+    state: State | None
+    hook: str
+    names: Mapping[str, str]
 
 
 def failed(outcome: Outcome, doing: str, *, release: str = "", namespace: str = "") -> Reason:
-    """Return why a command that did not end well failed; ``doing`` says what it was for (``helm upgrade``).
+    """Return why a command failed; ``doing`` says what it was for (``helm upgrade``).
 
     ``release`` and ``namespace`` are what the command was about: the next step names them.
     """
-    early = not_exited(outcome, doing, "helm") or _no_plugin(outcome, doing)
-    if early is not None:
-        return early
-    said = saying.read(outcome.stderr) if (outcome.exit_code or 0) > 0 else None
-    return _reason(outcome, doing, said, release, namespace) if said else unexplained(outcome, doing)
+    own = {key: name for key, name in (("release", release), ("namespace", namespace)) if name}
+    return (
+        not_exited(outcome, doing, "helm")
+        or _plugin_missing(outcome, doing)
+        or _explained(outcome, doing, own)
+        or unexplained(outcome, doing)
+    )
+
+
+def dependency_build_failed(outcome: Outcome, chart: str) -> Reason:
+    """Return why ``helm dependency build`` failed for the chart at a path."""
+    named = chart if chart.isprintable() else "a chart"
+    reason = failed(outcome, f"helm dependency build in {named}")
+    if outcome.ended != "exited":
+        return reason
+    names = {**reason.names, "chart": named}
+    head = re.search(_HEAD, outcome.stderr)
+    if head and (match := ERRORS.match(outcome.stderr[head.end() :], "dependency-build")):
+        names |= match.names
+        reason = replace(reason, what=f"{reason.what}: {ERRORS.what(match.entry, names)}", next_step=match.entry.next)
+    return replace(reason, kind="preparation-failed", names=names)
 
 
 def no_plugin(cause: str) -> Reason:
     """Return the reason for a diff plugin that helm can't run; ``cause`` is in our words."""
-    needed = dotted(floors.PLUGIN)
     return Reason(
         "tool-missing",
         f"{floors.PLUGIN_NAME} can't be started: {cause}",
         f"Run {floors.INSTALL_PLUGIN}; helm looks for it in HELM_PLUGINS.",
-        names={"tool": floors.PLUGIN_NAME, "needed": needed},
+        names={"tool": floors.PLUGIN_NAME, "needed": dotted(floors.PLUGIN)},
     )
 
 
-def _no_plugin(outcome: Outcome, doing: str) -> Reason | None:
+def state_of(stderr: str) -> State | None:
+    """Return what became of the release, as far as helm said it."""
+    error = read_error(stderr)
+    return error.state if error else None
+
+
+def read_error(stderr: str) -> HelmError | None:
+    """Find helm's error in its stderr and unwrap it; None where a line of a value could be taken for it."""
+    plugin = re.search(_PLUGIN_ENDED, stderr)
+    text = stderr[: plugin.start()] if plugin else stderr
+    _, head, last = text.rpartition("\nError: ")
+    if head and re.match(rf'[A-Za-z: ]{{1,100}} cluster unreachable: Get "[^"\n]*": {LOGIN_FAILED}', last):
+        return _unwrapped(last)
+    logged = re.search(_PLUGIN_LOG, text) if plugin else None
+    cause = text[logged.end() :] if logged else _behind_head(text)
+    return None if cause is None else _unwrapped(cause)
+
+
+def _behind_head(text: str) -> str | None:
+    """Return what follows the first ``Error: ``. Where there are several, only logs of one line may come before it."""
+    heads = [found.end() for found in re.finditer(_HEAD, text)]
+    if not heads:
+        return None
+    before = text[: heads[0]].splitlines()[:-1]
+    sure = len(heads) == 1 or all(re.match(_ONE_LINE_LOG, line) for line in before)
+    return text[heads[0] :] if sure else None
+
+
+def _unwrapped(cause: str) -> HelmError:
+    state, names = None, dict[str, str]()
+    for _ in range(_MOST_WRAPPERS):
+        if inner := re.match(_INNER_HELM, cause):
+            cause = _behind_head(cause[inner.end() :]) or ""
+        elif wrapper := ERRORS.match(cause, "wrappers"):
+            cause, state = wrapper.rest, state or wrapper.entry.state
+            names |= wrapper.names
+        else:
+            break
+    return HelmError(cause, cast("State | None", state), names.pop("hook", ""), names)
+
+
+def _plugin_missing(outcome: Outcome, doing: str) -> Reason | None:
     if not doing.startswith("helm diff"):
         return None
-    if _NO_PLUGIN in outcome.stderr.splitlines():
+    if 'Error: unknown command "diff" for "helm"' in outcome.stderr.splitlines():
         return no_plugin("helm knows no command diff")
-    broken = _BROKEN_PLUGIN.match(outcome.stderr)
+    broken = re.match(r"(?m)Error: fork/exec [^\n]*: ([a-z ]{1,60})$", outcome.stderr)
     return no_plugin(broken[1]) if broken else None
 
 
-def _reason(outcome: Outcome, doing: str, said: Said, release: str, namespace: str) -> Reason:
-    from sluiceway.adapters.helm.causes import CAUSES, PARTS  # noqa: PLC0415 - only what fails needs them
-
-    match = first_match(CAUSES, PARTS, said.cause)
-    if match is None and said.state is None:
-        return unexplained(outcome, doing)
-    names = _names(match, said)
-    if match is not None and match.pattern.detail == "release-pending":
-        names = {**names, **_own(release, namespace)}
-    if "owner_namespace" in names and release:
-        names.setdefault("owner", release)
-    words = _Words({**_own(release, namespace), **names})
-    cause = match.pattern.what.format_map(words) if match else _unknown(names)
-    step = replacing.next_step(match) if match else "Mend what it was."
-    if step == OF_ANOTHER and "owner" not in names:
-        found = LiveObject({"kind": names["kind"], "metadata": {**names, "name": names["object"]}})
-        step = hand_over([found], "<release>", "<namespace>")
-    return Reason(
-        "tool-error",
-        f"{doing} exited with code {outcome.exit_code}: {_where(said)}{cause}{_ENDS[said.state] if said.state else ''}",
-        _filled(_next_step(match, said, step), release, namespace),
-        exit_code=outcome.exit_code,
-        detail=_detail(match, said),
-        names=names,
-    )
+def _explained(outcome: Outcome, doing: str, own: Mapping[str, str]) -> Reason | None:
+    error = read_error(outcome.stderr) if (outcome.exit_code or 0) > 0 else None
+    if error is None:
+        return None
+    match = ERRORS.match(error.cause)
+    if match is not None:
+        names, detail = _names(error, match, own), match.entry.detail
+        cause, step = ERRORS.what(match.entry, {**own, **names}), _next_step(match, names)
+    elif error.state is not None:
+        names, detail = _names(error, None, own), None
+        at = f"at {names['kind']} {names['object']}" if {"kind", "object"} <= names.keys() else None
+        cause, step = f"it failed {at or 'for a reason that stands in the job log'}", "Mend what it was."
+    else:
+        return None
+    ending, then = _AFTERMATH[error.state]
+    if detail != "conflict":  # its repair deploys all of the release anyway
+        step += then
+    for key, name in {"tool": "helm", **own}.items():
+        step = step.replace(f"<{key}>", name)
+    what = f"{doing} exited with code {outcome.exit_code}: {_where(error)}{cause}{ending}"
+    return Reason("tool-error", what, step, outcome.exit_code, "rollback-failed" if then else detail, names)
 
 
-def _own(release: str, namespace: str) -> dict[str, str]:
-    return {key: name for key, name in (("release", release), ("namespace", namespace)) if name}
-
-
-def _where(said: Said) -> str:
-    names = dict(said.names)
-    line = f" (line {names['line']})" if "line" in names else ""
-    place = f"{names['file']}{line}" if "file" in names else ""
-    if said.hook:
-        return f"in its {said.hook} hooks{f' ({place})' if place else ''}, "
-    return f"in {place}, " if place else ""
-
-
-def _unknown(names: Mapping[str, str]) -> str:
-    return (
-        f"it failed at {names['kind']} {names['object']}"
-        if {"kind", "object"} <= names.keys()
-        else "it failed for a reason that stands in the job log"
-    )
-
-
-def _detail(match: Match | None, said: Said) -> Detail | None:
-    if said.state in ("rollback-failed", "uninstall-failed", "nothing-to-go-back-to"):
-        return "rollback-failed"
-    return match.pattern.detail if match else None
-
-
-def _next_step(match: Match | None, said: Said, step: str) -> str:
-    if said.state is None or said.state not in _LEFT or (match and match.pattern.detail == "conflict"):
-        return step  # a repair puts out all of the release by itself
-    return f"{step} {_LEFT[said.state]}"
-
-
-def _filled(text: str, release: str, namespace: str) -> str:
-    text = text.replace("<tool>", "helm")
-    for key, name in _own(release, namespace).items():
-        text = text.replace(f"<{key}>", name)
-    return text
-
-
-def _names(match: Match | None, said: Said) -> dict[str, str]:
-    names = {**_before(match, said), **(with_fields(match) if match else {})}
-    if match is not None and match.pattern.detail == "conflict":
+def _names(error: HelmError, match: Match | None, own: Mapping[str, str]) -> dict[str, str]:
+    """Join the names of the wrappers and of the cause; a wrapper's object goes where the cause is about another."""
+    names, found, detail = dict(error.names), match.names if match else {}, match and match.entry.detail
+    if ("object" in found and "policy" not in found) or found.get("kind", names.get("kind")) != names.get("kind"):
+        names = {key: name for key, name in names.items() if key not in ("kind", "object")}
+    names |= found
+    if match and detail == "conflict":
         names |= _conflict_names(match.rest)
     if "below" in names:  # of a registry: its host and the chart's path
         names["chart"] += names.pop("below")
-    return {**names, "hook": said.hook} if said.hook else names
-
-
-def _before(match: Match | None, said: Said) -> dict[str, str]:
-    """Return what helm named before the cause; its object only where the cause does not tell of another one."""
-    names = dict(said.names)
-    told = match.names if match else {}
-    if ("object" in told and "policy" not in told) or told.get("kind", names.get("kind")) != names.get("kind"):
-        names = {key: name for key, name in names.items() if key not in ("kind", "object")}
+    if error.hook:
+        names["hook"] = error.hook
+    if detail == "release-pending":
+        names |= own
+    if "owner_namespace" in names and "release" in own:  # helm names only the mark that differs
+        names.setdefault("owner", own["release"])
     return names
 
 
-_SECTION = re.compile(
-    rf"conflict occurred while applying object (?:{NAME})?/(?:(?P<object>{NAME})|[^\s]{{1,300}}) [A-Za-z0-9./-]+, "
-    rf"Kind=(?P<kind>{NAME}): Apply failed with \d+ conflicts?: "
-)
-_LINE = re.compile(r"(?P<told>[^\n]*?)(?P<end> && |: (?!\.)|\n|\Z)")
+def _next_step(match: Match, names: Mapping[str, str]) -> str:
+    if match.entry.id == "not-owned" and "owner" not in names:
+        unmarked = LiveObject({"kind": names["kind"], "metadata": {**names, "name": names["object"]}})
+        return hand_over([unmarked], "<release>", "<namespace>")
+    return match.entry.next_step(match.names.get("kind"))
 
 
-def _conflict_names(said: str) -> dict[str, str]:
+def _where(error: HelmError) -> str:
+    names = error.names
+    line = f" (line {names['line']})" if "line" in names else ""
+    place = f"{names['file']}{line}" if "file" in names else ""
+    if error.hook:
+        return f"in its {error.hook} hooks{f' ({place})' if place else ''}, "
+    return f"in {place}, " if place else ""
+
+
+def _conflict_names(text: str) -> dict[str, str]:
     """Return the managers, the fields and the objects of the conflicts; what follows them is not read."""
     objects, found = [], []
     at = 0
-    while section := _SECTION.match(said, at):
-        lines, at = _lines(said, section.end())
-        found.append(conflicts.read(lines, secret=section["kind"] == "Secret"))
-        if section["object"]:
-            objects.append(f"{section['kind']} {section['object']}")
+    while conflict := re.compile(_CONFLICT).match(text, at):
+        lines, at = _conflict_lines(text, conflict.end())
+        found.append(conflicts.read(lines, secret=conflict["kind"] == "Secret"))
+        if conflict["object"]:
+            objects.append(f"{conflict['kind']} {conflict['object']}")
     return {**conflicts.joined(found).names(), **({"object": listed(list(dict.fromkeys(objects)))} if objects else {})}
 
 
-def _lines(said: str, at: int) -> tuple[list[str], int]:
-    """Return the lines that tell of one object's conflicts, and where the next object's begin."""
+def _conflict_lines(text: str, at: int) -> tuple[list[str], int]:
+    """Return the lines of one object's conflicts, and where the next object's begin."""
     lines: list[str] = []
-    while line := _LINE.match(said, at):
-        if not conflicts.tells(line["told"]):
-            break
-        lines.append(line["told"])
+    while (line := re.compile(_CONFLICT_LINE).match(text, at)) and conflicts.tells(line["text"]):
+        lines.append(line["text"])
         at = line.end()
         if line["end"] != "\n":
             break
     return lines, at
-
-
-class _Words(Words):
-    """What a pattern of helm's may ask for besides its names."""
-
-    def __missing__(self, key: str) -> str:
-        get = self.get
-        if key == "template":
-            line = f" (line {self['line']})" if get("line") else ""
-            return f"the chart's template {self['file']}{line}" if get("file") else f"a template of the chart{line}"
-        if key == "owned":
-            owner = place_of(get("owner_namespace"), get("owner", ""))
-            return f"it belongs to the release {owner}" if owner else "it is not marked as helm's"
-        if key == "in_object":
-            return f"in {self['object']}, " if get("object") else ""
-        if key == "named":
-            return f" {self['object']}" if get("object") else ""
-        if key == "the_release":
-            return f"the release {self['release']}" if get("release") else "the release"
-        if key == "reference":
-            return f"{self['chart']} {self['version']}"
-        return super().__missing__(key)

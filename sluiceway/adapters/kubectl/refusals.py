@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from sluiceway.adapters.kubectl.cluster.client import Session, placed, with_set
 from sluiceway.adapters.kubectl.cluster.json_output import applied_words
-from sluiceway.adapters.kubectl.errors import CRASHED, failed
+from sluiceway.adapters.kubectl.errors import ERRORS, failed
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.ownership.former_deployers import is_former, unshared
 from sluiceway.adapters.kubectl.plan import word_of
@@ -13,8 +13,7 @@ from sluiceway.adapters.kubectl.pruning.inventory import inventory_name
 from sluiceway.adapters.kubernetes.managed_fields import Held, UnreadableFields, entries_of
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.refusals import INVALID
-from sluiceway.adapters.kubernetes.wording import FILLED_IN, listed
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import Path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import MISSING, at_path, leaves
@@ -30,7 +29,7 @@ def of_diff(
     session: Session, reason: Reason, manifests: tuple[Manifest, ...], live: Sequence[LiveObject] = ()
 ) -> Reason:
     """Sharpen why a diff failed. Where it names no object, a dry run of the apply does: that prints those it takes."""
-    crashed = reason.next_step == CRASHED.next_step
+    crashed = reason.next_step == ERRORS["diff-crashed"].next
     if not crashed and not _nameless(reason):
         return _way_out(reason, manifests, live, session.target.manager)
     tried = session.place.runner.run(session.commands.apply_dry())
@@ -67,7 +66,8 @@ def _named(session: Session, outcome: Outcome, doing: str, manifests: Sequence[M
 
 def _way_out(reason: Reason, manifests: Sequence[Manifest], objects: Sequence[LiveObject], manager: str) -> Reason:
     """Say what to do where an object is invalid by what the cluster keeps of it, and not by its manifest alone."""
-    if reason.next_step not in (INVALID.next_step, FILLED_IN):
+    invalid, default_kept = ERRORS["invalid"].next, ERRORS["default-kept"].next
+    if reason.next_step not in (invalid, default_kept):
         return reason
     who = (reason.names["kind"], reason.names.get("object"))
     stated = [one for one in manifests if (one.kind, one.name) == who]
@@ -86,13 +86,13 @@ def _way_out(reason: Reason, manifests: Sequence[Manifest], objects: Sequence[Li
         if others:
             step = f"The manifest does not state {field}, and {listed(others)} keeps it in the cluster."
             return replace(reason, next_step=f"{step} Make this change once by hand (`kubectl edit`), and take it out.")
-        if kept and not entries and (not moving or reason.next_step == FILLED_IN):
-            return replace(reason, next_step=FILLED_IN)
+        if kept and not entries and (not moving or reason.next_step == default_kept):
+            return replace(reason, next_step=default_kept)
     unfinished = unshared(live, manager) or not any(held.entry.applied_by(manager) for held in holders)
     moving += [held for held in holders if unfinished and is_former(held.entry, manager)]
     if names := listed(sorted({held.entry.manager for held in moving})):
-        return replace(reason, next_step=f"{INVALID.next_step} The object is still held by {names}, {_TAKE_OVER_FIRST}")
-    return replace(reason, next_step=INVALID.next_step)
+        return replace(reason, next_step=f"{invalid} The object is still held by {names}, {_TAKE_OVER_FIRST}")
+    return replace(reason, next_step=invalid)
 
 
 def _unstated(field: str, manifest: Manifest, live: LiveObject) -> list[Path]:

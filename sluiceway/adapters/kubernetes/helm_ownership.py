@@ -42,15 +42,12 @@ def hand_over(found: Sequence[LiveObject], release: str, namespace: str) -> str:
     return f"{HAND_OVER}: {label} and {annotate}."
 
 
-OF_ANOTHER = "Give the chart's object another name, or take it out of one of the two charts."
-"""The next step for one that is of another release."""
-
-
 def name_the_release(release: str, namespace: str) -> str:
-    """Return that step for a stack whose own release is not installed: most likely it means the other one."""
+    """Return the next step where another release has the object and the stack's own is not installed."""
     return (
         f"If this stack is meant to deploy that release, set `release: {release}` and `namespace: {namespace}` in its "
-        f"options. For a second release beside it: {OF_ANOTHER[0].lower()}{OF_ANOTHER[1:]}"
+        "options. For a second release beside it: give the chart's object another name, or take it out of one of the "
+        "two charts."
     )
 
 

@@ -13,8 +13,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from sluiceway.adapters.helm import stderr as said
-from sluiceway.adapters.helm.errors import failed
+from sluiceway.adapters.helm.errors import failed, read_error, state_of
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import End, Outcome
 
@@ -157,7 +156,7 @@ def test_the_plugins_note_of_a_double_object_is_no_error() -> None:
 
 
 def test_more_wraps_than_helm_makes_end() -> None:
-    assert said.read("Error: " + "UPGRADE FAILED: " * 10_000) is not None
+    assert read_error("Error: " + "UPGRADE FAILED: " * 10_000) is not None
 
 
 @pytest.mark.parametrize(
@@ -172,16 +171,16 @@ def test_more_wraps_than_helm_makes_end() -> None:
 )
 @pytest.mark.parametrize("version", ["3.18.0", "4.3.0"])
 def test_what_became_of_the_release(case: str, version: str, state: str | None) -> None:
-    assert said.state_of(TEXTS[f"{case}-{version}"]) == state
+    assert state_of(TEXTS[f"{case}-{version}"]) == state
 
 
 def test_an_uninstall_that_failed_too() -> None:
-    assert said.state_of(TEXTS["forbidden.install-3.18.0"]) == "uninstall-failed"
+    assert state_of(TEXTS["forbidden.install-3.18.0"]) == "uninstall-failed"
     assert "Then preview again" in told("forbidden.install-3.18.0").next_step
 
 
 def test_the_cause_is_in_no_repr() -> None:
-    found = said.read(f"Error: UPGRADE FAILED: {CANARY}")
+    found = read_error(f"Error: UPGRADE FAILED: {CANARY}")
     assert found is not None
     assert CANARY in found.cause
     assert CANARY not in repr(found)

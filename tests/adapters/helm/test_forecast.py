@@ -15,6 +15,7 @@ from sluiceway.adapters.helm.commands import RenderMode
 from sluiceway.adapters.helm.comparison import compare
 from sluiceway.adapters.helm.deploy.preflight import last_look
 from sluiceway.adapters.helm.deploy.result import ReleaseState
+from sluiceway.adapters.helm.errors import ERRORS
 from sluiceway.adapters.helm.live import lookup
 from sluiceway.adapters.helm.live.forecast import forecast
 from sluiceway.adapters.helm.live.lookup import ClusterState
@@ -23,7 +24,6 @@ from sluiceway.adapters.helm.preview import refusals
 from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.release import ApplyMethod, History
 from sluiceway.adapters.kubernetes.errors.conflicts import told
-from sluiceway.adapters.kubernetes.helm_ownership import OF_ANOTHER
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.stated_fields import beside
 from sluiceway.model.changes import Change
@@ -101,8 +101,8 @@ def test_what_is_not_the_releases_is_neither_taken_nor_deleted(session: HelmClie
 def test_only_a_stack_without_a_release_is_told_to_name_the_other_one(session: HelmClient) -> None:
     other = there(config(), marks={**OURS, "meta.helm.sh/release-namespace": "mall"})
     assert "set `release: web` and `namespace: mall`" in seen(session, None, config(), other).next_step
-    assert seen(session, config(), config(a="b"), other).next_step == OF_ANOTHER
-    of_helm = Reason("tool-error", "", OF_ANOTHER, names={"owner": "old"})
+    assert seen(session, config(), config(a="b"), other).next_step == ERRORS["not-owned"].next
+    of_helm = Reason("tool-error", "", ERRORS["not-owned"].next, names={"owner": "old"})
     assert (
         "set `release: old` and `namespace: shop`" in refusals.failed_install(session, of_helm, RenderMode()).next_step
     )

@@ -2,7 +2,6 @@
 
 import json
 import os
-import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import asdict, replace
 from pathlib import Path
@@ -10,15 +9,14 @@ from pathlib import Path
 from sluiceway.adapters.helm import commands
 from sluiceway.adapters.helm.chart import charts, dependencies
 from sluiceway.adapters.helm.chart.charts import Chart, Dependency, within
-from sluiceway.adapters.helm.errors import failed
+from sluiceway.adapters.helm.errors import dependency_build_failed
 from sluiceway.adapters.helm.target import Target
-from sluiceway.adapters.kubernetes.errors.exits import not_exited, succeeded
-from sluiceway.adapters.kubernetes.errors.table import NAME, Pattern, first_match
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.model.order import code_units
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
-from sluiceway.processes import Outcome, Runner
+from sluiceway.processes import Runner
 
 
 def _begin_copy(private: Path, missing: Iterable[Dependency]) -> Path:
@@ -97,7 +95,7 @@ def _build(chart: Chart, root: Path, runner: Runner, private: Path, built: Mappi
         originals = {str(made): str(root / path) for path, made in {**built, chart.path: copy}.items()}
         outcome = runner.run(commands.build_dependencies(copy, originals))
         if not succeeded(outcome):
-            return _failure(chart, outcome)
+            return Failure(dependency_build_failed(outcome, chart.path))
     _finish_copy(copy, directory, needs.stale)
     return copy
 
@@ -109,45 +107,3 @@ def _from_anywhere(dependency: Dependency, directory: Path, root: Path, built: M
         return dependency
     source = built.get(within(place, root) or "") or os.path.normpath(place.absolute())
     return replace(dependency, repository=f"{charts.LOCAL}{source}")
-
-
-def _failure(chart: Chart, outcome: Outcome) -> Failure:
-    named = chart.path if chart.path.isprintable() else "a chart"
-    doing = f"helm dependency build in {named}"
-    early = not_exited(outcome, doing, "helm")
-    return Failure(_unbuilt(named, failed(outcome, doing), outcome.stderr) if early is None else early)
-
-
-def _unbuilt(chart: str, reason: Reason, stderr: str) -> Reason:
-    """Return the reason of a build that failed, with the cause where helm's words are known ones."""
-    head = _HEAD.search(stderr)
-    found = first_match(_PATTERNS, {"<name>": NAME}, stderr[head.start() :]) if head else None
-    names = {"chart": chart, **(found.names if found else {})}
-    if found is not None:
-        what = f"{reason.what}: {found.pattern.what.format_map(names)}"
-        reason = replace(reason, what=what, next_step=found.pattern.next_step)
-    return replace(reason, kind="preparation-failed", names={**reason.names, **names})
-
-
-_HEAD = re.compile("^Error: ", re.MULTILINE)
-_PATTERNS = (
-    Pattern(
-        None,
-        "Error: can't get a valid version for "
-        '(?:dependency |[0-9]+ subchart\\(s\\): ")(?P<dependency><name>)(?:$|" \\()',
-        "there is no {dependency} of the version that is listed, or locked",
-        "Correct the version in the chart's list of dependencies, or in its lock file.",
-    ),
-    Pattern(
-        None,
-        "Error: (?:no repository definition for |no cached repository for )",
-        "helm does not know the repository of a dependency",
-        "Let the job add it with `helm repo add` first.",
-    ),
-    Pattern(
-        None,
-        r"Error: directory [^\n]{1,1000} not found$",
-        "a dependency names a directory that is not there",
-        "Correct its file:// repository.",
-    ),
-)

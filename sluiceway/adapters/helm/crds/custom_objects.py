@@ -8,12 +8,13 @@ from sluiceway.adapters.helm.commands import RenderMode
 from sluiceway.adapters.helm.comparison import ObjectDiff
 from sluiceway.adapters.helm.crds import directory
 from sluiceway.adapters.helm.crds.directory import Crds, apply_command
+from sluiceway.adapters.helm.errors import ERRORS
 from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import Event, Manifest, ObjectRef
 from sluiceway.adapters.helm.release import ApplyMethod
 from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.objects import LiveObject, group_of, is_built_in
-from sluiceway.adapters.kubernetes.wording import KIND_FIRST, NO_SUCH_KIND, listed
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.reasons import Reason
@@ -214,5 +215,5 @@ class CustomKinds:
 
 
 def _no_such_kind(named: ObjectRef) -> Reason:
-    names = {"kind": named.kind, "version": named.api_version}
-    return Reason("preparation-failed", NO_SUCH_KIND.format_map(names), KIND_FIRST, detail="kind-unknown", names=names)
+    known, names = ERRORS["kind-unknown"], {"kind": named.kind, "version": named.api_version}
+    return Reason("preparation-failed", ERRORS.what(known, names), known.next, detail=known.detail, names=names)

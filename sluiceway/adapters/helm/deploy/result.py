@@ -7,13 +7,13 @@ from typing import Any
 
 from sluiceway.adapters.helm import release, rollback
 from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.errors import State, state_of
 from sluiceway.adapters.helm.live import lookup
 from sluiceway.adapters.helm.live.forecast import not_arrived
 from sluiceway.adapters.helm.live.lookup import ClusterState, record
 from sluiceway.adapters.helm.manifests import ObjectRef
 from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.release import History, read_history
-from sluiceway.adapters.helm.stderr import State, state_of
 from sluiceway.adapters.kubernetes.errors.conflicts import told
 from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping

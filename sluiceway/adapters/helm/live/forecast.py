@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.comparison import ObjectDiff, changed
-from sluiceway.adapters.helm.errors import TAKE_BACK
+from sluiceway.adapters.helm.errors import ERRORS
 from sluiceway.adapters.helm.live import lookup
 from sluiceway.adapters.helm.live.apply import REPLICAS, ObjectApply, setting, stand_ins, taken_over
 from sluiceway.adapters.helm.live.lookup import ClusterState
@@ -16,14 +16,7 @@ from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.errors.conflicts import names_of, told
 from sluiceway.adapters.kubernetes.errors.table import NAME
-from sluiceway.adapters.kubernetes.helm_ownership import (
-    LABEL,
-    OF_ANOTHER,
-    by_hand,
-    hand_over,
-    name_the_release,
-    release_of,
-)
+from sluiceway.adapters.kubernetes.helm_ownership import LABEL, by_hand, hand_over, name_the_release, release_of
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.stated_fields import Field
@@ -77,7 +70,7 @@ def _of_another(there: LiveObject, owner: str, *, installed: bool) -> Reason:
     return Reason(
         "tool-error",
         f"{there.kind} {there.name} is there already, and is not this release's: it belongs to the release {owner}",
-        OF_ANOTHER if installed else name_the_release(*release_of(there)),
+        ERRORS["not-owned"].next if installed else name_the_release(*release_of(there)),
         names=_names(there, owner),
     )
 
@@ -153,7 +146,7 @@ class Forecast:
         return Reason(
             "tool-error",
             f"helm would fail: another field manager holds what the chart sets: {told(self.conflicts)}",
-            TAKE_BACK,
+            ERRORS["conflict"].next,
             detail="conflict",
             names=names_of(self.conflicts),
         )

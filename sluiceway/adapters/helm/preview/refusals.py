@@ -13,6 +13,7 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import Capabilities, RenderMode
 from sluiceway.adapters.helm.comparison import ObjectDiff, compare
 from sluiceway.adapters.helm.crds import unserved
+from sluiceway.adapters.helm.errors import ERRORS
 from sluiceway.adapters.helm.hooks import foreign_objects
 from sluiceway.adapters.helm.live import forecast, lookup
 from sluiceway.adapters.helm.live.lookup import ClusterState
@@ -20,7 +21,7 @@ from sluiceway.adapters.helm.manifests import Manifest, ObjectRef
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.errors.exits import succeeded
-from sluiceway.adapters.kubernetes.helm_ownership import HAND_OVER, OF_ANOTHER, name_the_release, release_of
+from sluiceway.adapters.kubernetes.helm_ownership import HAND_OVER, name_the_release, release_of
 from sluiceway.adapters.kubernetes.objects import is_built_in, mapping, text
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Running
@@ -28,7 +29,7 @@ from sluiceway.processes import Running
 
 def failed_install(client: HelmClient, reason: Reason, mode: RenderMode) -> Reason:
     """Return why a render failed. Where such an object is why, render without the cluster to find the others."""
-    if reason.next_step == OF_ANOTHER:
+    if reason.next_step == ERRORS["not-owned"].next:
         namespace = reason.names.get("owner_namespace", client.target.namespace)
         return replace(reason, next_step=name_the_release(reason.names["owner"], namespace))
     told = unserved.capabilities(client, mode) if reason.next_step.startswith(HAND_OVER) else None
@@ -118,11 +119,9 @@ def too_large(client: HelmClient) -> Reason | None:
     outcome = client.place.runner.run(client.commands.unless_sql())
     if not succeeded(outcome) or not outcome.stdout:
         return None
-    from sluiceway.adapters.helm.causes import MAKE_SMALLER, TOO_LARGE  # noqa: PLC0415 - only what fails needs them
-
-    largest = max(files, key=files.__getitem__)
-    what = f"{TOO_LARGE}; the largest is {largest}" if largest.isprintable() else TOO_LARGE
-    return Reason("preparation-failed", what, MAKE_SMALLER)
+    known, largest = ERRORS["release-too-large"], max(files, key=files.__getitem__)
+    what = f"{known.what}; the largest is {largest}" if largest.isprintable() else known.what
+    return Reason("preparation-failed", what, known.next)
 
 
 def _ignore_rules(chart: Path) -> list[str]:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 
 from sluiceway.adapters.base import Workplace, working_directory
 from sluiceway.adapters.kubectl.commands import Commands
-from sluiceway.adapters.kubectl.errors import failed
+from sluiceway.adapters.kubectl.errors import ERRORS, failed
 from sluiceway.adapters.kubectl.manifests import rendering
 from sluiceway.adapters.kubectl.manifests.documents import Manifest, RefusedManifest, stands_twice
 from sluiceway.adapters.kubectl.manifests.kustomize import Bases
@@ -17,7 +17,7 @@ from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.errors.table import NAME
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, mapping
 from sluiceway.adapters.kubernetes.secrets import values_of_secret
-from sluiceway.adapters.kubernetes.wording import EXPORTED, ODD_KIND, ODD_NAME, ODD_NAMESPACE, UNUSUAL
+from sluiceway.adapters.kubernetes.wording import UNUSUAL
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 
@@ -138,7 +138,7 @@ def _exported(reason: Reason, manifests: tuple[Manifest, ...]) -> Reason:
     ended = reason.what.partition(": ")[0]
     what = f"{ended}: {stated.place} states a metadata.resourceVersion that {stated.kind} {stated.name} no longer has"
     names = {**reason.names, "file": stated.file, "line": str(stated.line)}
-    return replace(reason, what=what, next_step=EXPORTED, names=names)
+    return replace(reason, what=what, next_step=ERRORS["managed-fields-stated"].next, names=names)
 
 
 def _meant(reason: Reason, manifests: Sequence[Manifest]) -> list[Manifest]:
@@ -172,12 +172,12 @@ def _has_the_flaw(manifest: Manifest, reason: Reason) -> bool:
     if UNUSUAL in reason.what:
         return manifest.kind == reason.names.get("kind") and not re.fullmatch(NAME, manifest.name)
     return {
-        EXPORTED: "managedFields" in _metadata(manifest),
-        ODD_KIND: not re.fullmatch(
+        ERRORS["managed-fields-stated"].next: "managedFields" in _metadata(manifest),
+        ERRORS["odd-kind"].next: not re.fullmatch(
             f"{NAME} (?:[A-Za-z0-9.-]+/)?[A-Za-z0-9.-]+", f"{manifest.kind} {manifest.api_version}"
         ),
-        ODD_NAME: bool(re.search(r"[/%]|^\.\.?$", manifest.name)),
-        ODD_NAMESPACE: not re.fullmatch(f"(?:{NAME})?", manifest.namespace or ""),
+        ERRORS["odd-name"].next: bool(re.search(r"[/%]|^\.\.?$", manifest.name)),
+        ERRORS["odd-namespace"].next: not re.fullmatch(f"(?:{NAME})?", manifest.namespace or ""),
     }.get(reason.next_step, False)
 
 

@@ -18,7 +18,7 @@ from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.cluster.json_output import applied_words
 from sluiceway.adapters.kubectl.cluster.live_objects import read_named
 from sluiceway.adapters.kubectl.cluster.readings import Readings
-from sluiceway.adapters.kubectl.errors import SAME_NODE_PORT, each_error, failed
+from sluiceway.adapters.kubectl.errors import ERRORS, each_error, failed
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.pairing import Pair, pair
 from sluiceway.adapters.kubectl.pieces import Pieces
@@ -48,12 +48,12 @@ class Clashes:
 
 def find_clashes(session: Session, manifests: tuple[Manifest, ...], refusal: Reason) -> Clashes | None:
     """Return the objects of the session's set that are invalid only by what a person did to them."""
-    if not _refused_places(refusal) and refusal.next_step != SAME_NODE_PORT.next_step:
+    if not _refused_places(refusal) and refusal.next_step != ERRORS["same-node-port"].next:
         return None
     outcome = session.place.runner.run(session.forcing().commands.apply_dry())
     reasons = [failed(error, "kubectl apply") for error in each_error(outcome)]
     places = {(it.names["kind"], it.names["object"]): at for it in reasons if (at := _refused_places(it))}
-    if any(it.next_step == SAME_NODE_PORT.next_step for it in reasons):  # that error names no object
+    if any(it.next_step == ERRORS["same-node-port"].next for it in reasons):  # that error names no object
         taken = set(applied_words(outcome.stdout))
         services = (it.name for it in manifests if it.kind == "Service" and f"service/{it.name}" not in taken)
         places = {("Service", name): {"spec.ports"} for name in services} | places

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from sluiceway.adapters.kubectl.cluster.client import Session
 from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.cluster.readings import read_diff_outcome
+from sluiceway.adapters.kubectl.errors import ERRORS
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.parts import in_parts
 from sluiceway.adapters.kubectl.pieces import Pieces
@@ -14,7 +15,7 @@ from sluiceway.adapters.kubectl.refusals import of_diff
 from sluiceway.adapters.kubectl.stages.old_versions import held_back, renew_entries
 from sluiceway.adapters.kubectl.stages.split import Split
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, differing
-from sluiceway.adapters.kubernetes.wording import WEBHOOK_DOWN, listed
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
@@ -60,7 +61,7 @@ def _checked(session: Session, manifests: tuple[Manifest, ...], split: Split) ->
         diffs = _diffs(session, manifests, tried=False)  # this time its words go to the job log
     if not isinstance(diffs, Failure):
         return _beyond_the_row(diffs, split)
-    if diffs.reason.next_step == WEBHOOK_DOWN:
+    if diffs.reason.next_step == ERRORS["webhook-down"].next:
         return None  # what answers for it may be among the rest, and would never be deployed
     if diffs.reason.detail == "kind-unknown":
         step = "Its CustomResourceDefinition was applied: `kubectl describe crd` says why it is not established."

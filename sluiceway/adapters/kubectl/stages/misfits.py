@@ -5,14 +5,14 @@ from dataclasses import replace
 
 from sluiceway.adapters.kubectl.cluster.client import Session
 from sluiceway.adapters.kubectl.cluster.live_objects import read_named
-from sluiceway.adapters.kubectl.errors import OTHER_NAMESPACE, WRONG_TYPE
+from sluiceway.adapters.kubectl.errors import ERRORS
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.stages.lacking import Lacking
 from sluiceway.adapters.kubectl.stages.needs import is_namespace
 from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.managed_fields import entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.wording import NAMESPACE_FIRST, listed
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.reasons import Detail, Reason
 from sluiceway.model.results import Failure
@@ -26,7 +26,7 @@ def misfit(manifest: Manifest, live: LiveObject | None, definition: LiveObject) 
         return _wrong(manifest, what, "Take the field out, or correct its name.", field=field)
     if field := _fields(crd.mistyped(stated, definition, version)):
         what = f"has another type in {field} than its CustomResourceDefinition in this stack declares"
-        return _wrong(manifest, what, WRONG_TYPE, field=field)
+        return _wrong(manifest, what, ERRORS["wrong-type-of-field"].next, field=field)
     if crd.has_webhook(definition):
         return _stranded(manifest, live, definition) if live else None
     if field := _fields(crd.undeclared(stated, definition, stored)):
@@ -60,7 +60,7 @@ def misplaced(session: Session, manifests: Sequence[Manifest], lacking: Lacking)
         namespace = needs.namespace(manifest)
         if namespace and option and namespace != option:
             what = f"names the namespace {namespace}, and the stack's option is {option}"
-            return _wrong(manifest, what, OTHER_NAMESPACE, found=namespace, namespace=option)
+            return _wrong(manifest, what, ERRORS["other-namespace"].next, found=namespace, namespace=option)
         if namespace and not any(map(is_namespace, needs.of(manifest))):
             elsewhere.setdefault(namespace, manifest)
     named = [replace(it, api_version="v1", kind="Namespace", namespace=None, name=at) for at, it in elsewhere.items()]
@@ -69,7 +69,9 @@ def misplaced(session: Session, manifests: Sequence[Manifest], lacking: Lacking)
         return None  # the account need not be one that may read namespaces
     for namespace in sorted(elsewhere.keys() - {each.name for each in found}):
         what = f"goes to the namespace {namespace}, which is not there"
-        return _wrong(elsewhere[namespace], what, NAMESPACE_FIRST, "namespace-missing", namespace=namespace)
+        return _wrong(
+            elsewhere[namespace], what, ERRORS["namespace-missing"].next, "namespace-missing", namespace=namespace
+        )
     return None
 
 
