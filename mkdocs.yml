@@ -79,7 +79,6 @@ nav:
       - ignore-differences.md
       - dashboard.md
       - troubleshooting.md
-      - messages.md
       - api.md
   - Explanation:
       - explanation/promises.md

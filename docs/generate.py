@@ -45,9 +45,9 @@ from sluiceway.runs.deploy import Approved, Decision
 ROOT = Path(__file__).resolve().parents[1]
 sys.path[:0] = [str(ROOT / "docs"), str(ROOT)]  # the modules beside this one, and the tests'
 from issues import ISSUES, pictured  # noqa: E402 - a module beside this one, whoever runs it
-from messages import problems_told, reasons_told, refusals_told  # noqa: E402 - a module beside this one, whoever runs it
 from pictures import PICTURES, Lines, Picture, drawn  # noqa: E402 - a module beside this one, whoever runs it
 
+from tests.messages.catalog import problems_told, reasons_told, refusals_told  # noqa: E402 - the same
 from tests.recorded import VERSIONS, minor_of, recorded  # noqa: E402 - the same
 
 SHARED_BY = 6
@@ -63,7 +63,7 @@ MARK = "CAN" + "ARY-"
 
 def files() -> list[Path]:
     """Return the Markdown files that may have generated parts."""
-    return [ROOT / "README.md", *sorted((ROOT / "docs").rglob("*.md"))]
+    return [ROOT / "README.md", ROOT / "tests/messages/catalog.md", *sorted((ROOT / "docs").rglob("*.md"))]
 
 
 def generated(text: str) -> str:

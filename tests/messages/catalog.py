@@ -1,6 +1,6 @@
 """Every message that a person may meet, with an example: what the code can say, and what it says of real cases.
 
-``messages.yaml`` holds the cases. What the code can say is read from it: the words of each problem, reason and refusal.
+``cases.yaml`` holds the cases. What the code can say is read from it: the words of each problem, reason and refusal.
 One that no case makes it say is an error, so a new message needs a case.
 """
 
@@ -9,7 +9,6 @@ import io
 import json
 import os
 import re
-import sys
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, redirect_stderr, redirect_stdout
 from dataclasses import dataclass
@@ -28,10 +27,10 @@ from sluiceway.cli import run
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
 
-ROOT = Path(__file__).resolve().parents[1]
+ROOT = Path(__file__).resolve().parents[2]
 WORKFLOW = ".github/workflows/sluiceway.yml"
 CODE = ROOT / "sluiceway"
-CASES = ROOT / "docs" / "messages.yaml"
+CASES = Path(__file__).with_name("cases.yaml")
 SAID = ROOT / "tests" / "adapters"
 """What tools wrote on real servers."""
 
@@ -167,7 +166,7 @@ def _calls(names: set[str]) -> Iterator[tuple[Path, ast.Call]]:
 
 
 def cases() -> dict[str, Any]:
-    """Return the cases of ``messages.yaml``."""
+    """Return the cases of ``cases.yaml``."""
     found: dict[str, Any] = yaml.safe_load(CASES.read_text(encoding="utf-8"))
     return found
 
@@ -259,7 +258,7 @@ def reasons_told() -> str:
         elif (known[found], found) not in rows:
             rows.append((known[found], found))
     if left:
-        raise LookupError("no example in docs/messages.yaml, reasons, of\n" + "\n".join(left))
+        raise LookupError("no example in tests/messages/cases.yaml, reasons, of\n" + "\n".join(left))
     stale = [
         text
         for texts in cases()["reasons"].values()
@@ -306,9 +305,5 @@ def _said_of_tools() -> dict[str, str]:
 def _whole(messages: list[Message], text: str) -> str:
     unseen = cases()["unseen"]
     if left := [each for each in missing(messages, text) if not any(words in each for words in unseen)]:
-        raise LookupError("no example in docs/messages.yaml of\n" + "\n".join(left))
+        raise LookupError("no example in tests/messages/cases.yaml of\n" + "\n".join(left))
     return text
-
-
-if __name__ == "__main__":
-    sys.exit("run docs/generate.py")

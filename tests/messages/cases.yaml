@@ -1,4 +1,4 @@
-# The cases that docs/messages.py makes Sluiceway speak of. A message that no case shows is an error.
+# Inputs that make Sluiceway print its messages, for catalog.py. A message without a case fails a test.
 
 problems:
   - says: "Keys and values:"

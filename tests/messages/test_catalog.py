@@ -1,0 +1,52 @@
+"""The catalog finds every message in the code, and demands an example and a next step of each."""
+
+from pathlib import Path
+
+import pytest
+
+from tests.messages import catalog
+
+
+@pytest.mark.slow
+def test_what_the_code_can_say_is_found() -> None:
+    problems = {message.words for message in catalog.problem_messages()}
+    refusals = {message.words for message in catalog.refusals()}
+    reasons = {message.words: message.next_step for message in catalog.reasons()}
+
+    assert "is absolute: write it relative to the root of the repo" in problems
+    assert "the alias `*\0` \0: write the value out" in problems
+    assert not {words for words in problems if "Glob" in words or "context that names" in words}
+    assert "--hash takes the 16 characters 0-9 and a-f that `preview` or `drift` showed" in refusals
+    assert reasons["\0 holds no object at all"].startswith("If that is meant, set allowEmpty: true")
+    assert len(reasons) > 40
+    known = {message.words: message.next_step for message in catalog.known_errors()}
+    assert known["the cluster can't be reached"].startswith("Check the kubeconfig")
+
+
+def test_a_message_without_an_example_is_missed() -> None:
+    known, new = catalog.Message("holds `\0`: mend it", "a.py:1"), catalog.Message("is new: use it", "a.py:2")
+
+    assert catalog.missing([known, new], "a: holds `x`: mend it") == ["a.py:2: is new: use it"]
+
+
+@pytest.mark.parametrize(("step", "fine"), [("", False), (', ""', False), (', "Do it."', True)])
+def test_a_reason_without_a_next_step_is_an_error(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, step: str, *, fine: bool
+) -> None:
+    (tmp_path / "model").mkdir()
+    (tmp_path / "model" / "reasons.py").write_text(f'x = Reason("tool-error", "it failed"{step})\n')
+    for name in ("CODE", "ROOT"):
+        monkeypatch.setattr(catalog, name, tmp_path)
+
+    if fine:
+        assert [message.next_step for message in catalog.reasons()] == ["Do it."]
+    else:
+        with pytest.raises(LookupError, match="names no next step"):
+            catalog.reasons()
+
+
+@pytest.mark.slow
+def test_what_no_case_can_show_is_still_said() -> None:
+    said = [message.words for message in catalog.problem_messages()]
+
+    assert [words for words in catalog.cases()["unseen"] if not any(words in each for each in said)] == []
