@@ -17,7 +17,7 @@ from pathlib import Path
 from sets import deployments
 
 from recorder import tools
-from recorder.clusters.base import open_cluster
+from recorder.clusters.start import open_cluster
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm import drift
 from sluiceway.adapters.helm.client import HelmClient

@@ -15,7 +15,7 @@ from pathlib import Path
 
 from helm import HELMS, environment_of, print_ratio, write_chart
 
-from recorder.clusters.base import open_cluster
+from recorder.clusters.start import open_cluster
 
 OBJECTS = 5
 

@@ -13,7 +13,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from recorder import leaving, tools
+from recorder import sigterm, tools
 from recorder.tools import Found
 
 BUILD_SECONDS = 3600.0
@@ -114,7 +114,7 @@ class _Go:
     def _run(self, *arguments: str) -> str:
         """Run Go and return its stdout; its stderr goes to the person, who may wait for long."""
         try:
-            result = leaving.run(
+            result = sigterm.run(
                 [self._go, *arguments],
                 cwd=self._directory,
                 env=self._environment,

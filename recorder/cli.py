@@ -10,11 +10,12 @@ from typing import Annotated
 
 import typer
 
-from recorder import cli_record, installing, needs, tools, versions
+from recorder import installing, required_tools, tools, versions
 from recorder.clusters import standing
 from recorder.clusters.base import ClusterError, ClusterKind
-from recorder.convert import convert
-from recorder.review.cli import review
+from recorder.commands import scenarios
+from recorder.commands.convert import convert
+from recorder.commands.review.cli import review
 from recorder.tools import Found, Missing
 
 app = typer.Typer(
@@ -25,7 +26,7 @@ app = typer.Typer(
 )
 cluster_app = typer.Typer(no_args_is_help=True, help="Clusters of the recorder's own, which stand until 'down'.")
 app.add_typer(cluster_app, name="cluster")
-cli_record.add_to(app)
+scenarios.add_to(app)
 app.command()(review)
 app.command()(convert)
 
@@ -43,11 +44,11 @@ def list_tools(
     form: Annotated[Format, typer.Option("--format", help="How to print it.")] = Format.text,
     install: Annotated[bool, typer.Option("--install", help="Get what is missing from conda-forge, or build.")] = False,
     build: Annotated[bool, typer.Option("--build", help="Build what is missing, with Go; may take an hour.")] = False,
-    home: cli_record.Home = Path(),
+    home: scenarios.Home = Path(),
 ) -> None:
     """Show the tools that scenarios/versions.yaml calls for: where each is, or the command that installs it."""
-    with cli_record.mistakes():
-        needed = needs.named(home, names) if names else needs.everything(home)
+    with scenarios.mistakes():
+        needed = required_tools.named(home, names) if names else required_tools.everything(home)
     fine = installing.install(needed, only_build=not install, guess=bool(names)) if install or build else True
     results = [(wanted, tools.find(name, wanted)) for name, wanted in needed]
     if form is Format.json:
@@ -64,7 +65,7 @@ def up(
     cluster: Annotated[ClusterKind, typer.Option(help="Containers by kind, or plain local processes.")] = "local",
 ) -> None:
     """Make clusters that stand until 'down', and print how to use each."""
-    with _errors(), cli_record.mistakes():
+    with _errors(), scenarios.mistakes():
         minors = minor or versions.minors(versions.applying(Path())) or versions.minors(versions.OURS)
         made = standing.up(cluster, minors, nodes=nodes)
     for each in made:

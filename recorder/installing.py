@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
 from pathlib import Path
 
-from recorder import building, leaving, tools
+from recorder import building, sigterm, tools
 from recorder.building import BuildError
 from recorder.tools import Found, MissingToolError
 
@@ -91,7 +91,7 @@ def _run(argv: Sequence[str], **variables: str) -> None:
     _say(shlex.join(argv))
     try:
         # Its stdout goes to stderr: ours may be JSON.
-        done = leaving.run(
+        done = sigterm.run(
             argv, env=os.environ | variables, stdin=subprocess.DEVNULL, stdout=2, timeout=INSTALL_SECONDS
         )
     except subprocess.TimeoutExpired:

@@ -4,15 +4,19 @@ from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 
-from recorder.located import ScenarioError
-from recorder.plugin import is_yaml
-from recorder.shelf import SNAPSHOTS, added_files
+from recorder.store import SNAPSHOTS, added_files
 from recorder.versions import FILE, versions
+from recorder.yaml_lines import ScenarioError
 from sluiceway.recordings import RecordingError
 from sluiceway.recordings.format import MANIFEST, SUFFIX
 
 Orphan = tuple[Path, str]
 """A file or directory, and why nothing plays it."""
+
+
+def is_yaml(file: Path) -> bool:
+    """Tell whether ``file`` is meant as YAML, however its ending is spelt. An editor's hidden file is not."""
+    return file.suffix.lower() in (".yaml", ".yml") and not file.name.startswith(".")
 
 
 def misplaced(scenarios: Path) -> Iterator[Orphan]:

@@ -9,7 +9,7 @@ from syrupy.extensions.json import JSONSnapshotExtension
 from syrupy.location import PyTestLocation
 
 from recorder.orphans import Played
-from recorder.shelf import SNAPSHOTS
+from recorder.store import SNAPSHOTS
 
 
 class ScenarioSnapshots(JSONSnapshotExtension):

@@ -6,8 +6,8 @@ Each function takes the directory of that file, and raises ``ScenarioError`` wit
 import re
 from pathlib import Path
 
-from recorder.located import Located
 from recorder.tools import TOOLS, numbers, satisfies
+from recorder.yaml_lines import Located
 
 FILE = "versions.yaml"
 

@@ -33,7 +33,7 @@ def register(project: dict[str, Any], site: Path) -> None:
 
 
 @pytest.fixture
-def installed(tmp_path: Path) -> dict[str, str]:
+def installed(tmp_path: Path, few_plugins) -> dict[str, str]:  # noqa: ARG001
     """Give the environment of a machine where the example's package is installed: what pip writes, by hand."""
     project = METADATA["project"]
     register(project, tmp_path / "site")
@@ -41,7 +41,7 @@ def installed(tmp_path: Path) -> dict[str, str]:
     program.parent.mkdir()
     module, _, function = project["scripts"]["filesync"].partition(":")
     program.write_text(
-        f"#!{sys.executable}\nimport sys\nsys.path.insert(0, {str(EXAMPLE)!r})\nsys.dont_write_bytecode = True\n"
+        f"#!{sys.executable} -S\nimport sys\nsys.path.insert(0, {str(EXAMPLE)!r})\n"
         f"from {module} import {function}\n{function}()\n"
     )
     program.chmod(0o755)
@@ -49,7 +49,7 @@ def installed(tmp_path: Path) -> dict[str, str]:
     return {
         "HOME": str(tmp_path),
         "PATH": f"{program.parent}{os.pathsep}{os.environ['PATH']}",
-        "PYTHONDONTWRITEBYTECODE": "1",
+        **{name: value for name, value in os.environ.items() if name.startswith("PYTEST_")},
         "PYTHONPATH": os.pathsep.join(map(str, [ROOT, EXAMPLE, tmp_path / "site"])),
         "TMPDIR": str(tmp_path / "tmp"),
     }
@@ -123,6 +123,7 @@ def test_what_is_wrong_with_its_options_is_said_like_that_of_any_other(
     assert "www holds no file: put some into it" in told
 
 
+@pytest.mark.slow
 def test_the_guide_records_a_tool_that_prints_ids_in_any_order(tmp_path: Path) -> None:
     repo = tmp_path / "repo"
     path = f"{Path(sys.executable).parent}:/usr/bin:/bin"

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from recorder.clusters import kubeconfig
-from recorder.clusters.files import write_private
+from recorder.clusters.kubeconfig import write_private
 
 SERVICE_RANGE = "10.96.0.0/16"
 """kind's range of cluster IPs: its first address is printed by every dry run of a Service."""

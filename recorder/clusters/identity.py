@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from dataclasses import asdict, dataclass
 from pathlib import Path
 
-from recorder.clusters.files import replace_private
+from recorder.clusters.kubeconfig import replace_private
 
 END_SECONDS = 20.0
 """How long an asked process may take to end before it is killed, in seconds."""

@@ -10,10 +10,10 @@ from types import TracebackType
 from typing import Literal, Self
 
 from recorder import tools
-from recorder.clusters import ownership
 from recorder.clusters.api import wait_until
 from recorder.clusters.base import ClusterError
 from recorder.clusters.held import Held
+from recorder.clusters.kubeconfig import refuse_foreign, server_of
 from recorder.tools import Missing, MissingToolError
 from recorder.versions import applying, images
 
@@ -118,7 +118,7 @@ class KindCluster:
 
     def check(self) -> None:
         """Raise ``ClusterError`` when the kubeconfig leads anywhere else than to the cluster that was made here."""
-        ownership.refuse_foreign(self.kubeconfig, context=self.context, server=self._server)
+        refuse_foreign(self.kubeconfig, context=self.context, server=self._server)
 
     def _create(self, kind: Path, image: str) -> None:
         held = self._held = Held(self._place)
@@ -137,7 +137,7 @@ class KindCluster:
             errors = [line for line in lines[:-TAIL_LINES] if line.startswith("ERROR: ")]
             tail = "\n".join(errors[:1] + lines[-TAIL_LINES:])
             raise ClusterError(f"kind could not make the cluster {self.name} (exit code {code}); its log ends:\n{tail}")
-        self._server = ownership.server_of(self.kubeconfig, context=self.context)
+        self._server = server_of(self.kubeconfig, context=self.context)
 
     def _need_ready_node(self, kubectl: Path) -> None:
         # When its --wait runs out, kind warns and exits with 0.

@@ -9,7 +9,7 @@ from types import TracebackType
 from typing import Any, Literal, Self, TypeVar
 
 from recorder import tools
-from recorder.clusters import contents, control_plane, kubeconfig, ownership
+from recorder.clusters import contents, control_plane, kubeconfig
 from recorder.clusters.api import Api, wait_until
 from recorder.clusters.base import ClusterError
 from recorder.clusters.control_plane import ADMIN, Layout
@@ -120,7 +120,7 @@ class LocalCluster:
     def check(self) -> None:
         """Raise ``ClusterError`` when a process has ended by itself, or the kubeconfig leads anywhere else."""
         self._check_processes()
-        ownership.refuse_foreign(self.kubeconfig, context=self.context, server=self.api.address)
+        kubeconfig.refuse_foreign(self.kubeconfig, context=self.context, server=self.api.address)
 
     def stop_apiserver(self) -> None:
         """End kube-apiserver; what it stored stays."""

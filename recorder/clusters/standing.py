@@ -11,9 +11,10 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from recorder.clusters import held, identity, kind
-from recorder.clusters.base import ClusterError, StandingCluster, open_clusters
-from recorder.clusters.files import replace_private
+from recorder.clusters.base import ClusterError, StandingCluster
 from recorder.clusters.identity import Identity
+from recorder.clusters.kubeconfig import replace_private
+from recorder.clusters.start import open_clusters
 
 STATE = "cluster.json"
 """What a finished cluster is, in its directory."""

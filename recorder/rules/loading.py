@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from itertools import chain
 from pathlib import Path
 
-from recorder.located import ScenarioError
+from recorder.yaml_lines import ScenarioError
 from sluiceway.adapters.recording import AnyOrder, Fixed, HasRecordingRules, Numbered, RecordingRules
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.recordings.paths import ROOT, TMP

@@ -1,7 +1,7 @@
 from dataclasses import replace
 from pathlib import Path
 
-from recorder import shelf
+from recorder import store
 from sluiceway.recordings import load_recording
 from tests.commands.conftest import Program
 from tests.recorded import recorded
@@ -24,5 +24,5 @@ def test_words_of_a_values_file_hide_no_kind_or_name(program: Program, tmp_path:
     kept, recording = load_recording(Path(recorded("helm/log-diff"))), tmp_path / "words.yaml"
     values = {"charts/web/values-shop.yaml": b"words: [Config, settings, changed]\n"}
     steps = tuple(replace(step, files={**step.files, **values}) for step in kept.steps)
-    shelf.save(replace(kept, path=recording, steps=steps))
+    store.save(replace(kept, path=recording, steps=steps))
     assert "shop, web-settings, ConfigMap (v1) has ***:" in program("diff", "charts/web", f"--replay={recording}").out

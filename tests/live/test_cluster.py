@@ -15,10 +15,11 @@ import pytest
 from recorder import tools
 from recorder.clusters import identity
 from recorder.clusters.api import Api
-from recorder.clusters.base import ClusterError, open_clusters
+from recorder.clusters.base import ClusterError
 from recorder.clusters.held import PROCESSES
 from recorder.clusters.kind import KindCluster, need_docker
 from recorder.clusters.local import APISERVER, CONTROLLER_MANAGER, LocalCluster
+from recorder.clusters.start import open_clusters
 from recorder.tools import MissingToolError
 from tests.recorded import MINORS
 from tests.recorder.programs import until

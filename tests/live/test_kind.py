@@ -5,16 +5,15 @@ from pathlib import Path
 
 import pytest
 
-from recorder import shelf
-from recorder.admin import Admin, wait_until
+from recorder import store
 from recorder.clusters import kind
+from recorder.clusters.admin import Admin, wait_until
 from recorder.clusters.base import ClusterError
-from recorder.pace import Pace
-from recorder.recording import Session, record
-from recorder.scenario import Scenario
-from recorder.settle import settle
-from recorder.stage import Stage
-from recorder.timeline import Timeline
+from recorder.clusters.settle import settle
+from recorder.record.pace import Pace, Timeline
+from recorder.record.resources import Resources
+from recorder.record.takes import Setup, record
+from recorder.scenarios.model import Scenario
 from recorder.versions import OURS, newest
 from tests.live.kind import install
 
@@ -25,26 +24,26 @@ pytestmark = pytest.mark.live
 
 
 @pytest.fixture(scope="module")
-def stage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stage]:
+def stage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Resources]:
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("PATH", install(tmp_path_factory.mktemp("kind")))
-        with Stage() as made:
+        with Resources() as made:
             yield made
         assert kind.names() == []
 
 
 @pytest.fixture
-def admin(stage: Stage) -> Admin:
+def admin(stage: Resources) -> Admin:
     made = stage.standing("kind", MINOR).admin
     made.reset(["shop"])
     return made
 
 
 @pytest.mark.parametrize("name", ["update", "immutable-template"])
-def test_a_recording_on_kind_is_the_one_that_is_kept(stage: Stage, name: str) -> None:
-    made = record(Session(Scenario.load(OURS / "kubectl" / f"{name}.yaml"), VERSION, stage, "kind")).recording
+def test_a_recording_on_kind_is_the_one_that_is_kept(stage: Resources, name: str) -> None:
+    made = record(Setup(Scenario.load(OURS / "kubectl" / f"{name}.yaml"), VERSION, stage, "kind")).recording
     assert made.cluster == "kind"
-    assert shelf.holds(made)
+    assert store.holds(made)
 
 
 def test_not_even_a_daemon_set_starts_a_pod_until_pods_are_allowed(admin: Admin) -> None:
@@ -81,6 +80,6 @@ def test_a_cluster_whose_node_is_not_ready_is_refused_and_deleted(
 ) -> None:
     monkeypatch.setenv("PATH", install(tmp_path, ready=False))
     monkeypatch.setattr(kind, "READY_SECONDS", 1)
-    with Stage() as stage, pytest.raises(ClusterError, match="but its node is not ready"):
+    with Resources() as stage, pytest.raises(ClusterError, match="but its node is not ready"):
         stage.standing("kind", MINOR)
     assert kind.names() == []

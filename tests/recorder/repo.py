@@ -5,7 +5,7 @@ import textwrap
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from recorder import shelf
+from recorder import store
 from sluiceway.recordings import load_recording
 
 VERSION = "v1.34.0"
@@ -78,7 +78,7 @@ class Repo:
         command = replace(
             kept.steps[0].commands[0], stdout=json.dumps({"clientVersion": {"gitVersion": said}}).encode()
         )
-        shelf.save(replace(kept, steps=(replace(kept.steps[0], commands=(command,)),)))
+        store.save(replace(kept, steps=(replace(kept.steps[0], commands=(command,)),)))
 
     def kubectl(self, version: str = VERSION, *, says: str = "", script: str = "") -> Path:
         """Write a kubectl of ``version`` that ``says`` another one; or a shell ``script`` for all but its version."""

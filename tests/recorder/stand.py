@@ -6,10 +6,10 @@ from pathlib import Path
 from typing import Any, Literal
 
 from recorder import tools
-from recorder.admin import Admin, Requests
+from recorder.clusters.admin import Admin, Requests
 from recorder.clusters.base import ClusterError
-from recorder.stage import Stage, Standing
-from recorder.timeline import Timeline
+from recorder.record.pace import Timeline
+from recorder.record.resources import Resources, Standing
 
 NOW = 1_796_000_000.0
 
@@ -86,7 +86,7 @@ class SaidAdmin(Admin):
 
 
 @dataclass
-class SaidStage(Stage):
+class SaidStage(Resources):
     """A stage whose clusters are only said to be there."""
 
     admin: SaidAdmin = field(default_factory=SaidAdmin)

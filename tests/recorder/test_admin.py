@@ -6,11 +6,11 @@ from typing import Any
 
 import pytest
 
-from recorder import admin as admin_module
-from recorder.admin import Admin, Kind
+from recorder.clusters import admin as admin_module
 from recorder.clusters import api
+from recorder.clusters.admin import Admin, Kind
 from recorder.clusters.base import ClusterError
-from recorder.kube import AdminError
+from recorder.clusters.client import AdminError
 from sluiceway.processes.signals import forget_interrupt, interrupt_all
 
 GIVEN: dict[str, dict[str, Any]] = {"configmaps/kube-root-ca.crt": {}, "serviceaccounts/default": {}}

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from typer.testing import CliRunner
 
-from recorder import building, cli, needs, tools
+from recorder import building, cli, required_tools, tools
 from recorder.building import BuildError, Recipe
 from recorder.tools import Found
 from tests.recorder.programs import Machine, until, write_program
@@ -50,7 +50,7 @@ def recipe(tool: str, wanted: str = "") -> Recipe:
 
 
 @pytest.mark.parametrize(
-    ("tool", "wanted"), [each for each in needs.everything(ROOT) if each[0] not in ("docker", tools.PLUGIN)]
+    ("tool", "wanted"), [each for each in required_tools.everything(ROOT) if each[0] not in ("docker", tools.PLUGIN)]
 )
 def test_every_program_can_be_built(tool: str, wanted: str) -> None:
     assert tools.satisfies(recipe(tool, wanted).version, wanted)

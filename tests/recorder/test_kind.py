@@ -8,8 +8,9 @@ from pathlib import Path
 import pytest
 
 from recorder.clusters import kind
-from recorder.clusters.base import ClusterError, open_cluster
+from recorder.clusters.base import ClusterError
 from recorder.clusters.kind import KindCluster
+from recorder.clusters.start import open_cluster
 from recorder.versions import OURS, images
 from tests.recorder.programs import Machine, until, write_program
 

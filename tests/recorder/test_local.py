@@ -5,11 +5,12 @@ from pathlib import Path
 import pytest
 
 from recorder.clusters import control_plane, local
-from recorder.clusters.base import ClusterError, open_cluster, open_clusters
+from recorder.clusters.base import ClusterError
 from recorder.clusters.control_plane import Layout
 from recorder.clusters.held import Held
 from recorder.clusters.identity import Identity
 from recorder.clusters.local import LocalCluster
+from recorder.clusters.start import open_cluster, open_clusters
 from tests.recorder.programs import Machine
 
 STAY = "exec sleep 60"

@@ -11,12 +11,13 @@ from pathlib import Path
 import pytest
 import yaml
 
-import recorder.differences
-import recorder.items  # loaded once, so that a class is the same one in every pytest of this file
-from recorder.replaying import Replayed, replay
+import recorder.record.differences
+from recorder.replay import Replayed, replay
 from sluiceway.recordings import load_recording
 from sluiceway.recordings.reading import files_in
 from tests.recorder.repo import OTHER, SCENARIO, VERSION, Repo
+
+pytestmark = pytest.mark.usefixtures("few_plugins")
 
 PREVIEW = SCENARIO.replace("check_version", "preview")
 
@@ -105,9 +106,9 @@ def test_a_failed_recording_writes_and_deletes_nothing(
     renamed.rename(renamed.with_suffix(".yml"))
     repo.scenario("version", SCENARIO + "  - check_version: recorded\n")
     monkeypatch.setattr(
-        recorder.differences,
+        recorder.record.differences,
         "replay",
-        lambda it, kept: replay(it, kept) if it.name == "sound" else Replayed({"check_version": []}),
+        lambda it, kept: replay(it, kept) if it.name == "sound" else Replayed(kept, {"check_version": []}),
     )
     before = files_in(repo.root)
     record(pytester, "rewrite", failed=2, passed=1).stdout.fnmatch_lines(["*its replay does not show what was seen*"])
@@ -380,7 +381,7 @@ def test_an_interruption_ends_the_tools_at_once_and_saves_nothing(repo: Repo, co
 
 def environment(repo: Repo) -> dict[str, str]:
     """Return what a pytest of its own needs to find the plugin and the kubectls of ``repo``."""
-    kept = {name: os.environ[name] for name in ("PATH", "HOME") if name in os.environ}
+    kept = {name: os.environ[name] for name in os.environ if name in ("PATH", "HOME") or name.startswith("PYTEST_")}
     return {**kept, "XDG_CACHE_HOME": str(repo.cache), "PYTHONPATH": os.pathsep.join(sys.path)}
 
 
@@ -398,14 +399,18 @@ def test_replay_needs_no_tool_and_no_cluster(pytester: pytest.Pytester, repo: Re
     assert (done.returncode, done.stdout.splitlines()[-1].split(" in ")[0]) == (0, "1 passed"), done.stdout
 
 
-@pytest.mark.parametrize(("blocked", "package"), [("recording", "pytest-recording"), ("syrupy", "syrupy")])
+@pytest.mark.parametrize(
+    ("blocked", "package"), [("pytest_recording.plugin", "pytest-recording"), ("syrupy", "syrupy")]
+)
 def test_without_what_it_builds_on_the_plugin_says_what_to_install(
     pytester: pytest.Pytester,
     repo: Repo,  # noqa: ARG001
+    monkeypatch: pytest.MonkeyPatch,
     blocked: str,
     package: str,
 ) -> None:
-    result = run(pytester, "-p", f"no:{blocked}")
+    monkeypatch.setenv("PYTEST_PLUGINS", os.environ["PYTEST_PLUGINS"].replace(blocked, "").strip(","))
+    result = run(pytester)
     assert result.ret == pytest.ExitCode.USAGE_ERROR
     result.stderr.fnmatch_lines([f"*the plugin recorder needs {package}: pip install 'sluiceway?recorder?'*"])
 

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from recorder.recording_runner import RecordingRunner, Tape
+from recorder.record.runner import RecordingRunner, Tape
 from sluiceway.processes import Command, Outcome, Runner
 
 SET = "/private/manifests.yaml"

@@ -11,10 +11,10 @@ from pathlib import Path
 import pytest
 from typer.testing import CliRunner
 
-from recorder import shelf
+from recorder import store
 from recorder.cli import app
-from recorder.review.hunks import between, undone
-from recorder.review.texts import Comparison
+from recorder.commands.review.hunks import between, undone
+from recorder.commands.review.texts import Comparison
 from sluiceway.recordings import load_recording
 
 ROOT = Path(__file__).parents[2]
@@ -47,7 +47,7 @@ class Home:
         for old, new in edits:
             commands = [replace(each, stdout=each.stdout.replace(old.encode(), new.encode())) for each in commands]
         recording = replace(recording, path=self.file(name, version), versions={"kubectl": version})
-        shelf.save(with_commands(recording, *commands))
+        store.save(with_commands(recording, *commands))
 
     def review(self, *words, answers="", code=0):
         result = CliRunner().invoke(app, ["review", f"--home={self.path}", *words], answers, catch_exceptions=False)
@@ -102,7 +102,7 @@ def test_equal_changes_are_one_and_snapshot_lines_stand_with_their_cause(refresh
 def test_an_edited_example_is_named_on_rejecting_and_on_accepting(home):
     (home.path / "examples/kubernetes-basic/new.txt").write_text("new")
     old = load_recording(home.file("update"))
-    shelf.save(replace(old, steps=(replace(old.steps[0], files={**old.steps[0].files, "new.txt": b"new"}),)))
+    store.save(replace(old, steps=(replace(old.steps[0], files={**old.steps[0].files, "new.txt": b"new"}),)))
 
     said = home.review(answers="r\nn\na\n")
 
@@ -216,7 +216,7 @@ def test_a_snapshot_line_is_not_blamed_on_a_change_that_only_came_with_it(home):
 def test_a_cause_that_no_replay_proves_is_not_claimed(home):
     home.refresh("update", (VERSION, "v1.20.0"))
     recording = load_recording(home.file("update"))
-    shelf.save(with_commands(recording, recording.steps[0].commands[0]))
+    store.save(with_commands(recording, recording.steps[0].commands[0]))
 
     shown = home.review("--list", code=1)
 
@@ -228,7 +228,7 @@ def test_a_cause_that_no_replay_proves_is_not_claimed(home):
 def test_what_a_tool_printed_stays_text_and_is_cut(home):
     recording = load_recording(home.file("version"))
     printed = b"\x1b[2J[red]\xff\r::error::a ##[group]\n" + b"x" * 50_000 + b"\nline" * 5000
-    shelf.save(with_commands(recording, replace(recording.steps[0].commands[0], stderr=printed)))
+    store.save(with_commands(recording, replace(recording.steps[0].commands[0], stderr=printed)))
 
     (shown,) = home.changes().values()
 
@@ -251,7 +251,7 @@ def test_a_recording_of_format_1_is_compared_by_its_texts_and_comes_back(home):
     recording.path.unlink()
     home.git("add", ".")
     home.git("commit", "-m", "As it was")
-    shelf.save(recording)
+    store.save(recording)
 
     assert "same texts" in home.review(answers="r\ny\n")
     assert home.status() == []

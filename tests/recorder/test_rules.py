@@ -8,10 +8,10 @@ from typing import Any
 
 import pytest
 
-from recorder.located import ScenarioError
 from recorder.rules import loading
 from recorder.rules.applying import apply, outputs
 from recorder.rules.values import Values, spans
+from recorder.yaml_lines import ScenarioError
 from sluiceway.adapters.recording import AnyOrder, Fixed, Numbered, RecordingRules
 from sluiceway.recordings import Asked, RecordedCommand
 from sluiceway.recordings.format import as_bytes

@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from recorder.checking import check
-from recorder.scenario import Ask, Edit, Outside, Remove, Scenario, ScenarioError, Write
+from recorder.scenarios.check import check
+from recorder.scenarios.model import Ask, Edit, Outside, Remove, Scenario, ScenarioError, Write
 from tests.recorder.repo import Repo
 
 ALL = """\

@@ -3,10 +3,10 @@ from typing import Any
 
 import pytest
 
-from recorder import admin as admin_module
-from recorder.admin import Admin, Requests
-from recorder.kube import AdminError
-from recorder.settle import settle, unsettled
+from recorder.clusters import admin as admin_module
+from recorder.clusters.admin import Admin, Requests
+from recorder.clusters.client import AdminError
+from recorder.clusters.settle import settle, unsettled
 from tests.recorder.stand import Nobody
 
 

@@ -6,9 +6,9 @@ import yaml
 from hypothesis import given
 from hypothesis import strategies as st
 
-from recorder import volatile
-from recorder.standins import StandIns
-from recorder.timeline import Timeline
+from recorder.record import volatile
+from recorder.record.pace import Timeline
+from recorder.record.standins import StandIns
 
 START = datetime(2026, 11, 30, 12, 30, 0, tzinfo=UTC).timestamp()
 ONE = "2f1a7f0e-9d6c-4d1b-8a57-0c2a4f0e1b11"

@@ -6,12 +6,12 @@ from unittest.mock import Mock
 
 import pytest
 
-from recorder.differences import checked_replay, difference
-from recorder.recording_runner import Taken, Tape
-from recorder.replaying import Replayed
-from recorder.scenario import Ask, Scenario
-from recorder.take import Finished, Take, TakeError, TakenStep, UnsteadyError, finish
-from recorder.timeline import Timeline
+from recorder.record.differences import checked_replay, difference
+from recorder.record.pace import Timeline
+from recorder.record.runner import Taken, Tape
+from recorder.record.take import Finished, Take, TakeError, TakenStep, UnsteadyError, finish
+from recorder.replay import Replayed
+from recorder.scenarios.model import Ask, Scenario
 from sluiceway.adapters.recording import AnyOrder, Fixed, Numbered, RecordingRules
 from sluiceway.processes import Outcome
 from sluiceway.recordings import Asked, Places, RecordedCommand, RecordedStep, RecordingError
@@ -201,9 +201,9 @@ def test_two_takes_that_differ_say_where(commands: list[Taken], said: str) -> No
 
 def test_ids_and_order_may_reach_the_row_but_not_change_its_state(monkeypatch: pytest.MonkeyPatch) -> None:
     made = take(ONE, seen=[{"state": "pending", "notes": ["took 3 s", "plan 2f1a"]}])
-    alike = Replayed({"preview": [{"state": "pending", "notes": ["plan <id-", "took 0 s"]}]})
-    wrong = [Replayed({"preview": [{"state": "failed"}]}), RecordingError("no answer"), KeyError()]
-    monkeypatch.setattr("recorder.differences.replay", Mock(side_effect=[alike, *wrong]))
+    alike = Replayed(None, {"preview": [{"state": "pending", "notes": ["plan <id-", "took 0 s"]}]})
+    wrong = [Replayed(None, {"preview": [{"state": "failed"}]}), RecordingError("no answer"), KeyError()]
+    monkeypatch.setattr("recorder.record.differences.replay", Mock(side_effect=[alike, *wrong]))
     assert checked_replay(made.scenario, declared(made)) is alike
     for kind in (RecordingError, RecordingError, KeyError):
         with pytest.raises(kind, match="give the stand-in a text of the same form"):

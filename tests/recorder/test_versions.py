@@ -4,7 +4,7 @@ from pathlib import Path
 import pytest
 
 from recorder import tools, versions
-from recorder.located import ScenarioError
+from recorder.yaml_lines import ScenarioError
 
 SERVERS = "servers: {helm: {v3: '1.34', v4: '1.37'}}\n"
 IMAGE = f"kindest/node:v1.99.0@sha256:{'0' * 64}"

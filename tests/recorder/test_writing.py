@@ -9,8 +9,7 @@ import yaml
 from hypothesis import given
 from hypothesis import strategies as st
 
-from recorder.scalars import block, inline
-from recorder.writing import dump
+from recorder.writing import block, dump, inline
 from sluiceway.recordings import Asked, RecordedCommand, RecordedStep, Recording, RecordingError
 from sluiceway.recordings.format import as_bytes, as_text
 from sluiceway.recordings.reading import parse

@@ -1,0 +1,1 @@
+"""The commands of ``sluiceway-recorder`` that work on scenarios and recordings."""

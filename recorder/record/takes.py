@@ -1,0 +1,287 @@
+"""Records a scenario: plays it against a cluster until two takes in a row are the same."""
+
+import shutil
+import subprocess
+import tempfile
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Final
+
+from recorder import store
+from recorder.clusters.client import AdminError
+from recorder.record.differences import difference
+from recorder.record.pace import Pace, Timeline
+from recorder.record.resources import Resources, Standing
+from recorder.record.runner import RecordingRunner, Tape
+from recorder.record.take import Finished, Take, TakeError, TakenStep, UnsteadyError, finish
+from recorder.rules.loading import UNDECLARED, declared_variables, rules_of
+from recorder.scenarios import workdir
+from recorder.scenarios.check import tools_of
+from recorder.scenarios.model import Ask, Outside, Publish, Scenario, ScenarioError
+from recorder.scenarios.player import Player, failure_of
+from recorder.services.charts import publish, remove_times
+from recorder.services.starting import open_services
+from recorder.tools import PLUGIN, MissingToolError, described
+from recorder.versions import server_minor
+from sluiceway.model.stacks import Stack
+from sluiceway.processes import ProcessRunner, Runner
+from sluiceway.recordings import Places
+from sluiceway.recordings.reading import files_in
+
+TAKES = 10
+"""How many takes one recording gets at most."""
+
+OUTSIDE_SECONDS = 60.0
+"""How long a command of someone else may take, in seconds."""
+
+STEP_MINUTES = 2.0
+"""How long a step of Sluiceway may take, in minutes, a deploy too: a recorder waits for nothing without a limit."""
+
+GRACE_SECONDS = 5.0
+"""How long a command that is ended may take to end, in seconds."""
+
+NODES: Final = {"helm": 1}
+"""How many nodes stand in for a tool that waits until pods are ready; kubectl's recordings are made without."""
+
+_PODS = (
+    "\nHelm waits for pods and volume claims. On kind the node must be able to run them; "
+    "a local cluster binds a claim only to a PersistentVolume that the scenario makes."
+)
+_MAY_FAIL = "\nNothing was saved. If the step is meant to fail, add `may_fail: true` to it."
+
+
+@dataclass(frozen=True, slots=True)
+class Setup:
+    """What one recording is made with: a scenario, a tool's version, and where. ``kind`` is the cluster's.
+
+    ``say`` gets each line that a tool wrote on stderr, and why a take was taken again. ``stopped`` tells whether to
+    give up before the next step. ``taking`` gets the number of each take as it begins.
+    """
+
+    scenario: Scenario
+    version: str
+    resources: Resources
+    kind: str
+    say: Callable[[str], None] = lambda _line: None
+    stopped: Callable[[], bool] = lambda: False
+    taking: Callable[[int], None] = lambda _number: None
+
+
+def find_tools(setup: Setup) -> None:
+    """Raise ``MissingToolError`` unless the scenario's tools, services and cluster can run. Starts none of them."""
+    for tool, version in tools_of(setup.scenario, setup.version).values():
+        setup.resources.tools(tool, version)
+        if tool == "helm":
+            setup.resources.plugin()
+    scenario = setup.scenario
+    if missing := setup.resources.missing(setup.kind, _minor(setup), NODES.get(scenario.tool, 0), scenario.services):
+        raise MissingToolError(missing)
+
+
+def _minor(setup: Setup) -> str | None:
+    """Return the Kubernetes minor to record on; None where no cluster is needed."""
+    scenario = setup.scenario
+    return server_minor(scenario.home / "scenarios", scenario.tool, setup.version) if scenario.needs_cluster else None
+
+
+def record(setup: Setup) -> Finished:
+    """Return the scenario's recording: a take gave the bytes of the one before, or those kept.
+
+    Raises ``TakeError`` when that did not happen in :data:`TAKES` takes, and whatever makes a take impossible.
+    """
+    before: Finished | None = None
+    trouble = ""
+    for number in range(1, TAKES + 1):
+        setup.taking(number)
+        try:
+            finished = finish(take(setup))
+        except UnsteadyError as error:
+            before, trouble = None, str(error)
+            setup.say(f"taken again: {trouble}")
+            continue
+        if store.holds(finished.recording):
+            return finished
+        if before is not None:
+            if (found := difference(before, finished)) is None:
+                return finished
+            trouble = f"two takes differ in {found}"
+            # Without a cluster nothing races: taking again until two agree by luck would hide a missing rule.
+            if finished.rules != UNDECLARED and finished.recording.cluster == "none":
+                raise TakeError(f"{setup.scenario.name} {setup.version}: {trouble}")
+            setup.say(f"taken again: {trouble.splitlines()[0]}")
+        before = finished
+    raise TakeError(f"{setup.scenario.name} {setup.version}: no two of {TAKES} takes in a row were alike; {trouble}")
+
+
+def take(setup: Setup) -> Take:
+    """Play the scenario once, from a fresh copy of its example and empty namespaces."""
+    with (
+        tempfile.TemporaryDirectory(prefix="take-", dir=setup.resources.directory) as directory,
+        open_services(setup.scenario.services, Path(directory, "services"), setup.stopped) as variables,
+    ):
+        return _Taking(setup, Path(directory), variables).play()
+
+
+class _Taking:
+    """One take in the making, in a private directory of its own."""
+
+    def __init__(self, setup: Setup, directory: Path, service_variables: Mapping[str, str]) -> None:
+        self.service_variables = service_variables
+        self.setup = setup
+        self.scenario = setup.scenario
+        self.directory = directory
+        self.root = directory / "root"
+        self.source = directory / "source"
+        self.nodes = NODES.get(self.scenario.tool, 0)
+        self.tools = tools_of(self.scenario, setup.version)
+        self.rules = rules_of(self.scenario.tool)
+        self.standing = self._standing()
+        self.timeline = Timeline(self.standing.since if self.standing else 0)
+        self.steps: list[TakenStep] = []
+        self.pace = Pace(self.standing.admin if self.standing else None, self.timeline, pods=self.nodes > 0)
+
+    def play(self) -> Take:
+        """Do every step in order."""
+        workdir.start(self.scenario, self.source)
+        shutil.copytree(self.source, self.root, symlinks=True)
+        if self.standing:
+            # A scenario empties namespaces: only ever of a cluster that still is the recorder's own.
+            self.standing.cluster.check()
+            self.standing.admin.reset(self.scenario.namespaces)
+            self.standing.admin.allow_pods(allowed=self.nodes > 0)
+        for number, step in enumerate(self.scenario.steps, 1):
+            with self.scenario.at("steps", number - 1), self._waiting():
+                if isinstance(step, Ask):
+                    self._ask(step, number)
+                elif isinstance(step, Outside):
+                    self._begin(number)
+                    self._outside(step, number)
+                elif isinstance(step, Publish):
+                    self._publish(step, number)
+                else:
+                    workdir.change(step, self.source)
+                    workdir.change(step, self.root)
+        return Take(
+            self.scenario,
+            self.standing.cluster.kind if self.standing else "none",
+            self._versions(),
+            self.timeline,
+            Places(self.root, self.directory, {}),
+            self.steps,
+            self.rules,
+        )
+
+    def _standing(self) -> Standing | None:
+        if (minor := _minor(self.setup)) is None:
+            return None
+        if self.setup.kind == "none":
+            raise TakeError(f"{self.scenario.name} needs a cluster: --cluster=kind or --cluster=local says which")
+        return self.setup.resources.standing(self.setup.kind, minor, nodes=self.nodes)
+
+    def _versions(self) -> dict[str, str]:
+        plugin = {PLUGIN: self.setup.resources.plugin().version} if self.scenario.tool == "helm" else {}
+        server = {"server": self.standing.cluster.server_version} if self.standing else {}
+        return {self.scenario.tool: self.setup.version, **plugin, **server}
+
+    @contextmanager
+    def _waiting(self) -> Iterator[None]:
+        """Tell a wait that ran out as the step's failure, with the usual cause."""
+        try:
+            yield
+        except AdminError as error:
+            raise ScenarioError(f"{error}{_PODS if self.nodes else ''}") from None
+
+    def _begin(self, number: int) -> None:
+        if self.setup.stopped():
+            raise TakeError(f"{self.scenario.name}: stopped before step {number}")
+        self.pace.before_step(number)
+
+    def _ask(self, ask: Ask, number: int) -> None:
+        self._begin(number)
+        workdir.check_out(self.source, self.root, self.rules.state_files)
+        tape = Tape() if ask.recorded else None
+        files = files_in(self.source)
+        environment = self._environment(self.scenario.tool, self.setup.version, number)
+
+        @contextmanager
+        def open_runner(_stack: Stack, minutes: float | None, private: Path) -> Iterator[Runner]:
+            limit = min(minutes or STEP_MINUTES, STEP_MINUTES)
+            with ProcessRunner(
+                environment=environment,
+                relay=self.setup.say,
+                shown=_unseen,
+                limit=limit,
+                grace=GRACE_SECONDS,
+                write_grace=GRACE_SECONDS,
+            ) as runner:
+                yield RecordingRunner(runner, self.root, private, tape, self.pace.before_command)
+                if tape is not None:
+                    tape.finish()
+
+        seen = Player(self.root, self.scenario.repository, open_runner, self.directory).play(ask)
+        if tape is not None:
+            for each in tape.commands:
+                if each.outcome and each.outcome.ended == "timed-out":
+                    raise AdminError(f"{each.asked} timed out: a step has at most {STEP_MINUTES:g} minutes")
+            self.steps.append(TakenStep(ask, tape, files, seen))
+        elif not ask.may_fail and (failed := [f"{it['stack']}: {why}" for it in seen if (why := failure_of(it))]):
+            raise ScenarioError("\n  ".join([f"the arranged {ask.does} failed", *failed]) + _MAY_FAIL)
+
+    def _outside(self, step: Outside, number: int, advice: str = _MAY_FAIL) -> None:
+        tool, version = self.tools[step.argv[0]]
+        environment = self._environment(tool, version, number)
+        done = _run_outside(step, described(tool).program, self.root, environment)
+        if done is None:
+            return
+        for line in done.stderr.decode("utf-8", "replace").splitlines():
+            self.setup.say(line)
+        if done.returncode and not step.may_fail:
+            raise ScenarioError(f"{step.argv[0]} ended with exit code {done.returncode}{advice}")
+        if tool == "helm":
+            remove_times(done.stdout, self.root)
+
+    def _publish(self, step: Publish, number: int) -> None:
+        def helm(*arguments: str) -> None:
+            self._outside(Outside(("helm", *arguments)), number, f": {step.chart} is not published")
+
+        publish(step.chart, step.to, self.directory / "services", helm)
+
+    def _environment(self, tool: str, version: str, number: int) -> dict[str, str]:
+        # A fresh HOME for each step, as a job on a fresh machine has: no discovery cache from a step before.
+        home, temporary = self.directory / f"home-{number}", self.directory / "tmp"
+        state = self.directory / "state"
+        for each in (home, temporary, state):
+            each.mkdir(mode=0o700, exist_ok=True)
+        variables = {**self.setup.resources.variables(tool, version, home, temporary), **self.service_variables}
+        variables |= declared_variables(self.rules, state)
+        return variables | (self.standing.cluster.environment() if self.standing else {})
+
+
+def _run_outside(
+    step: Outside, program: str, directory: Path, environment: Mapping[str, str]
+) -> subprocess.CompletedProcess[bytes] | None:
+    """Run ``step``; return how it ended, None when it was killed as it says."""
+    seconds = step.killed_after or OUTSIDE_SECONDS
+    try:
+        done = subprocess.run(
+            [program, *step.argv[1:]],
+            cwd=directory,
+            env=environment,
+            stdin=subprocess.DEVNULL,
+            capture_output=True,
+            timeout=seconds,
+            check=False,
+        )
+    except subprocess.TimeoutExpired:
+        if step.killed_after:
+            return None
+        raise ScenarioError(f"{step.argv[0]}: not within {seconds:g} seconds") from None
+    if step.killed_after:
+        raise ScenarioError(f"{step.argv[0]} ended before it was killed, after {seconds:g} seconds")
+    return done
+
+
+def _unseen(_line: str) -> None:
+    """Show nothing: a recorder has no person to show a tool's stdout to."""

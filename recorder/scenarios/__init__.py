@@ -1,0 +1,1 @@
+"""Scenario files: what they hold, their mistakes, and how their steps are played."""

@@ -1,0 +1,93 @@
+"""Finds the mistakes of a scenario that show in its files: its steps are gone through without a tool or a cluster."""
+
+from collections.abc import Iterable
+from pathlib import Path
+
+from recorder.scenarios import workdir
+from recorder.scenarios.model import Ask, Outside, Publish, Scenario, ScenarioError
+from recorder.scenarios.player import WrongStacks, chosen, stacks_in
+from recorder.services.catalog import SERVICES
+from recorder.tools import described
+from recorder.versions import all_versions, outside_tool
+from recorder.yaml_lines import told
+from sluiceway.adapters.registry import BUILT_IN
+from sluiceway.config.discovery import key_path
+from sluiceway.processes.temp_dirs import private_directory
+from sluiceway.recordings.reading import files_in
+
+Files = dict[str, dict[str, bytes]]
+"""The files that each recorded step sees, by the step's name."""
+
+
+def check(scenario: Scenario, versions: Iterable[str] = ()) -> Files:
+    """Go through ``scenario``, and return the files that its recordings must hold.
+
+    Raises :class:`ScenarioError`, with file and line, when it can't be played with ``versions``.
+    """
+    files: Files = {}
+    _check_services(scenario)
+    with private_directory() as scratch:
+        root = scratch / "root"
+        workdir.start(scenario, root)
+        for index, step in enumerate(scenario.steps):
+            if isinstance(step, Ask):
+                _check_stacks(scenario, index, step, root)
+                if step.recorded:
+                    files[step.name] = files_in(root)
+            elif isinstance(step, Publish):
+                if not (root / step.chart / "Chart.yaml").is_file():
+                    raise ScenarioError(f"{scenario.where('steps', index)}: {step.chart} holds no Chart.yaml")
+            elif not isinstance(step, Outside):
+                with scenario.at("steps", index):
+                    workdir.change(step, root)
+    for version in versions:
+        tools_of(scenario, version)
+    return files
+
+
+def _check_services(scenario: Scenario) -> None:
+    """Refuse the use of a service that is not started: the recording would hold a failed look-up of its name."""
+    for key, entries in (("stacks", scenario.stacks), ("steps", scenario.steps)):
+        for index, entry in enumerate(entries):
+            for name, service in SERVICES.items():
+                used = entry.to == name if isinstance(entry, Publish) else f"://{service.address}" in str(entry)
+                if used and name not in scenario.services:
+                    raise ScenarioError(f"{scenario.where(key, index)}: {name} is not started: add it to services")
+
+
+def _check_stacks(scenario: Scenario, index: int, ask: Ask, root: Path) -> None:
+    try:
+        stacks = stacks_in(root)
+    except WrongStacks as wrong:
+        # After a step has changed sluiceway.yaml, its keys are no longer those of the scenario's own stacks.
+        changed = any(getattr(step, "file", "") == workdir.CONFIG for step in scenario.steps[:index])
+        lines = [
+            f"{scenario.where(*key_path(it.key))}: at step {index + 1}, {it.key}: {it.problem}"
+            if scenario.stacks and not changed and it.file == workdir.CONFIG
+            else f"{scenario.where('steps', index)}: {told([it])}"
+            for it in wrong.problems
+        ]
+        raise ScenarioError("\n".join(lines)) from None
+    with scenario.at("steps", index, "stack"):
+        for stack in chosen(ask, stacks):
+            # Only the scenario's tool is on PATH. Another package's adapter may well run it under another name.
+            if stack.tool != scenario.tool and stack.tool in {*BUILT_IN, *all_versions(scenario.home / "scenarios")}:
+                raise ScenarioError(
+                    f"the stack {stack.id} needs {stack.tool}, but scenarios/{scenario.tool}/ is for {scenario.tool}"
+                )
+
+
+def tools_of(scenario: Scenario, version: str) -> dict[str, tuple[str, str]]:
+    """Return the tool and version behind each name that ``scenario`` runs when it is recorded with ``version``."""
+    found = dict.fromkeys((scenario.tool, described(scenario.tool).program), (scenario.tool, version))
+    for index, step in enumerate(scenario.steps):
+        name = step.argv[0] if isinstance(step, Outside) else "helm" if isinstance(step, Publish) else scenario.tool
+        if name not in found:
+            tool = outside_tool(scenario.home / "scenarios", name, scenario.tool, version)
+            if tool is None:
+                raise ScenarioError(
+                    f"{scenario.where('steps', index)}: {name} is no tool that scenarios/versions.yaml lists "
+                    f"for use with {scenario.tool} {version}"
+                )
+            found[name] = tool
+    return found

@@ -1,0 +1,295 @@
+"""A scenario: what is done to a cluster and asked of an adapter.
+
+One YAML file, ``scenarios/<tool>/<name>.yaml``. A step is a mapping whose first key names what it does.
+"""
+
+import re
+from collections import Counter
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
+from functools import partial
+from pathlib import Path, PurePosixPath
+from typing import Any, Final, Literal, get_args
+
+from recorder.clusters.admin import SYSTEM
+from recorder.services.catalog import SERVICES
+from recorder.yaml_lines import Located, ScenarioError
+from sluiceway.model.paths import Segment
+
+Does = Literal["check_version", "prepare", "preview", "drift", "diff", "deploy"]
+ASKS: Final[tuple[Does, ...]] = get_args(Does)
+NAMESPACE = "shop"
+"""Where a scenario's stacks are deployed when it names no other: a fixed name, so that outputs are the same."""
+_DNS_LABEL = r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?"
+
+
+@dataclass(frozen=True, slots=True)
+class Edit:
+    """Replace ``old``, which must occur exactly once in ``file``, by ``new``."""
+
+    file: str
+    old: str
+    new: str
+
+
+@dataclass(frozen=True, slots=True)
+class Write:
+    """Write ``text`` to ``file``, new or not."""
+
+    file: str
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
+class Remove:
+    """Remove ``file``, which must exist: a file, or a directory with all it holds."""
+
+    file: str
+
+
+@dataclass(frozen=True, slots=True)
+class Outside:
+    """Run a command that someone else runs against the cluster. ``argv[0]`` is a tool, or ``tool-<version>``.
+
+    With ``killed_after`` it is killed after so many seconds, as a job that is cancelled is; it must still run then.
+    """
+
+    argv: tuple[str, ...]
+    killed_after: float | None = None
+    may_fail: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Publish:
+    """Publish the chart in the directory ``chart``, as it is now, ``to`` one of the scenario's services."""
+
+    chart: str
+    to: str
+
+
+@dataclass(frozen=True, slots=True)
+class Ask:
+    """A step of Sluiceway on ``stack`` (empty: each stack in turn), recorded or only arranged.
+
+    A deploy approves whatever its fresh preview shows, unless ``hash`` says what was approved. An arranged step
+    that fails stops the recording, unless it ``may_fail``.
+    """
+
+    name: str
+    does: Does
+    recorded: bool
+    stack: str = ""
+    hash: str = ""
+    repair_drift: bool = False
+    may_fail: bool = False
+
+
+Step = Edit | Write | Remove | Outside | Publish | Ask
+
+
+@dataclass(frozen=True, slots=True)
+class Scenario:
+    """One scenario. ``stacks`` are entries of ``sluiceway.yaml`` that replace the example's own, if there are any."""
+
+    file: Path
+    description: str
+    example: str
+    repository: str
+    stacks: tuple[dict[str, Any], ...]
+    namespaces: tuple[str, ...]
+    steps: tuple[Step, ...]
+    services: tuple[str, ...] = ()
+    document: Located | None = field(default=None, compare=False, repr=False, kw_only=True)
+
+    @property
+    def name(self) -> str:
+        """The scenario's name: its file's."""
+        return self.file.stem
+
+    @property
+    def tool(self) -> str:
+        """The tool whose adapter is asked: the name of the file's directory."""
+        return self.file.parent.name
+
+    @property
+    def home(self) -> Path:
+        """The directory that holds ``scenarios``, ``examples`` and ``recordings``."""
+        return self.file.parents[2]
+
+    @property
+    def recorded(self) -> tuple[Ask, ...]:
+        """The steps whose commands a recording holds."""
+        return tuple(step for step in self.steps if isinstance(step, Ask) and step.recorded)
+
+    @property
+    def needs_cluster(self) -> bool:
+        """Whether a step reaches a cluster; a version check does not."""
+        return any(
+            isinstance(step, Outside) or (isinstance(step, Ask) and step.does not in _FILES) for step in self.steps
+        )
+
+    def where(self, *path: Segment) -> str:
+        """Return ``file:line`` of the key or item at ``path``, such as ``"steps", 0``."""
+        return self.document.where(*path) if self.document else str(self.file)
+
+    @contextmanager
+    def at(self, *path: Segment) -> Iterator[None]:
+        """Put the file and line of ``path`` in front of a :class:`ScenarioError` that is raised inside."""
+        try:
+            yield
+        except ScenarioError as error:
+            raise ScenarioError(f"{self.where(*path)}: {error}") from None
+
+    @classmethod
+    def load(cls, file: Path) -> "Scenario":
+        """Read ``file``; raise :class:`ScenarioError` with its line for whatever is not as it must be."""
+        if file.suffix != ".yaml":
+            raise ScenarioError(f"{file}:1: a scenario's file ends in .yaml: rename it to {file.stem}.yaml")
+        keys = ("description", "example", "repository", "namespaces", "services", "stacks", "steps")
+        document = Located.load(file)
+        parts = document.mapping(keys, required=("description", "example", "repository", "steps"))
+        steps = _named(parts["steps"].items())
+        if not any(isinstance(step, Ask) and step.recorded for step in steps):
+            parts["steps"].fail("no step is recorded")
+        return cls(
+            file=file.absolute(),
+            description=" ".join(parts["description"].text().split()),
+            example=_inside(parts["example"]),
+            repository=parts["repository"].text(),
+            stacks=tuple(_stack(item) for item in parts["stacks"].items()) if "stacks" in parts else (),
+            namespaces=_namespaces(parts["namespaces"]) if "namespaces" in parts else (NAMESPACE,),
+            steps=steps,
+            services=_services(parts["services"]) if "services" in parts else (),
+            document=document,
+        )
+
+
+_FILES: Final = ("check_version", "prepare")
+
+
+def _step(node: Located) -> Step:
+    keys = node.keys()
+    kind = keys[0] if keys else ""
+    if kind not in _STEPS:
+        node.fail(f"a step starts with one of {', '.join(_STEPS)}")
+    return _STEPS[kind](node)
+
+
+def _edit(node: Located) -> Edit:
+    parts = node.mapping(("edit", "old", "new"), required=("old", "new"))
+    return Edit(_inside(parts["edit"]), parts["old"].text(), parts["new"].text())
+
+
+def _write(node: Located) -> Write:
+    parts = node.mapping(("write", "text"), required=("text",))
+    return Write(_inside(parts["write"]), parts["text"].text())
+
+
+def _remove(node: Located) -> Remove:
+    return Remove(_inside(node.mapping(("remove",))["remove"]))
+
+
+def _outside(node: Located) -> Outside:
+    parts = node.mapping(("outside", "killed_after", "may_fail"))
+    argv = parts["outside"].texts() or parts["outside"].fail("a command is expected")
+    return Outside(argv, _seconds(parts["killed_after"]) if "killed_after" in parts else None, _flag(parts, "may_fail"))
+
+
+def _publish(node: Located) -> Publish:
+    parts = node.mapping(("publish", "to"), required=("to",))
+    return Publish(_inside(parts["publish"]), parts["to"].one_of(("registry", "charts")))
+
+
+def _services(node: Located) -> tuple[str, ...]:
+    return tuple(sorted({item.one_of(tuple(SERVICES)) for item in node.items()}))
+
+
+def _seconds(node: Located) -> float:
+    return float(node.matching(r"[1-9]\d?", "a number of seconds is expected, 1 to 99"))
+
+
+def _name(node: Located) -> str:
+    # It follows the colon of --replay, and is a directory in a recording of format 1.
+    return node.matching(r"\w[^/\\:\x00-\x1f]*", "a name is expected: a letter or digit first, and no slash or colon")
+
+
+def _flag(parts: dict[str, Located], key: str) -> bool:
+    return key in parts and parts[key].one_of(("true", "false")) == "true"
+
+
+def _ask(does: Does, node: Located) -> Ask:
+    only_deploys = ("hash", "repair_drift") if does == "deploy" else ()
+    parts = node.mapping((does, "name", "stack", "may_fail", *only_deploys))
+    recorded = parts[does].one_of(("recorded", "arranged")) == "recorded"
+    if recorded and "may_fail" in parts:
+        parts["may_fail"].fail("may_fail is for arranged steps: the failure of a recorded step goes into the snapshot")
+    return Ask(
+        name=_name(parts["name"]) if "name" in parts else "",
+        does=does,
+        recorded=recorded,
+        stack=parts["stack"].text() if "stack" in parts else "",
+        hash=parts["hash"].text() if "hash" in parts else "",
+        repair_drift=_flag(parts, "repair_drift"),
+        may_fail=_flag(parts, "may_fail"),
+    )
+
+
+_STEPS: Final[dict[str, Callable[[Located], Step]]] = {
+    "edit": _edit,
+    "write": _write,
+    "remove": _remove,
+    "outside": _outside,
+    "publish": _publish,
+    **{does: partial(_ask, does) for does in ASKS},
+}
+
+
+def _namespaces(node: Located) -> tuple[str, ...]:
+    names: list[str] = []
+    for item in node.items():
+        name = item.matching(_DNS_LABEL, "a namespace is expected: at most 63 lower-case letters, digits and -")
+        if name in names:
+            item.fail(f"the namespace {name} is listed twice")
+        if name in SYSTEM:
+            item.fail(f"the namespace {name} counts as the cluster's own and is never emptied: choose another name")
+        names.append(name)
+    return tuple(names)
+
+
+def _stack(node: Located) -> dict[str, Any]:
+    entry = node.plain()
+    if not isinstance(entry, dict) or "path" not in entry:
+        node.fail("an entry of sluiceway.yaml's stacks is expected: a mapping with path")
+    return entry
+
+
+def _inside(node: Located) -> str:
+    text = node.text()
+    path = PurePosixPath(text)
+    if path.is_absolute() or ".." in path.parts or not path.parts:
+        node.fail("a relative path inside the example is expected")
+    if re.search(rb"\0|[^/]{256}", text.encode()):
+        node.fail("no file can have this name")
+    return text
+
+
+def _named(nodes: list[Located]) -> tuple[Step, ...]:
+    """Name each unnamed step after what it does. Names of recorded steps are unique: the second is numbered 2."""
+    taken: Counter[str] = Counter()
+    result: list[Step] = []
+    for node in nodes:
+        step = _step(node)
+        if isinstance(step, Ask):
+            name = step.name or step.does
+            taken[name] += step.recorded
+            if step.recorded and taken[name] > 1:
+                name = f"{name}-{taken[name]}"
+            if step.recorded and any(isinstance(it, Ask) and it.recorded and it.name == name for it in result):
+                node.fail(f"an earlier step is named {name} too: give one of them another name")
+            step = replace(step, name=name)
+        result.append(step)
+    return tuple(result)
+
+
+__all__ = ["ASKS", "Ask", "Edit", "Outside", "Remove", "Scenario", "ScenarioError", "Step", "Write"]

@@ -1,0 +1,93 @@
+"""The files of a scenario: the example copied fresh, and the steps that change them."""
+
+import os
+import shutil
+from collections.abc import Iterable
+from pathlib import Path
+
+import yaml
+
+from recorder.scenarios.model import Edit, Remove, Scenario, ScenarioError, Write
+
+CONFIG = "sluiceway.yaml"
+
+# The example's README is for its reader: no tool is shown it, and a new word in it must not age a recording. The others
+# are what helm builds, left by someone who tried the example where it stands; git ignores them too.
+_LEFT_OUT = ("README.md", "Chart.lock", "*.tgz")
+
+
+def start(scenario: Scenario, root: Path) -> None:
+    """Copy the scenario's example to ``root``, which must not exist, and write its stacks to ``sluiceway.yaml``."""
+    example = scenario.home / "examples" / scenario.example
+    if not example.is_dir():
+        raise ScenarioError(f"{scenario.where('example')}: there is no example {scenario.example} in {example.parent}")
+    shutil.copytree(example, root, symlinks=True, ignore=shutil.ignore_patterns(*_LEFT_OUT))
+    if scenario.stacks:
+        text = yaml.safe_dump({"stacks": list(scenario.stacks)}, sort_keys=False, allow_unicode=True)
+        (root / CONFIG).write_text(text, "utf-8")
+
+
+def check_out(source: Path, root: Path, state_files: Iterable[str]) -> None:
+    """Make ``root`` what a job finds: the files of ``source``, and of what a step left there only ``state_files``."""
+    before = root.rename(root.with_name("before"))
+    shutil.copytree(source, root, symlinks=True)
+    for glob in state_files:
+        for path in before.glob(glob):
+            kept = root / path.relative_to(before)
+            kept.parent.mkdir(parents=True, exist_ok=True)
+            if path.is_dir():
+                shutil.rmtree(kept, ignore_errors=True)
+                shutil.copytree(path, kept, symlinks=True)
+            else:
+                path.replace(kept)
+    shutil.rmtree(before)
+
+
+def change(step: Edit | Write | Remove, root: Path) -> None:
+    """Do ``step`` to the files in ``root``; raise :class:`ScenarioError` when it can't be done as it says."""
+    path = root / step.file
+    changed = path.parent if isinstance(step, Remove) else path
+    if not Path(os.path.realpath(changed)).is_relative_to(root.resolve()):
+        raise ScenarioError(f"{step.file}: a link leads out of the example")
+    match step:
+        case Edit():
+            _edit(step, path)
+        case Write():
+            _write(step, path)
+        case Remove():
+            _remove(step, path)
+            _drop_empty(path.parent, root)
+
+
+def _edit(step: Edit, path: Path) -> None:
+    if not path.is_file():
+        raise ScenarioError(f"edit {step.file}: there is no such file")
+    text = path.read_bytes()
+    found = text.count(step.old.encode())
+    if found != 1:
+        raise ScenarioError(f"edit {step.file}: the text to replace occurs {found} times, not once")
+    path.write_bytes(text.replace(step.old.encode(), step.new.encode()))
+
+
+def _write(step: Write, path: Path) -> None:
+    try:
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(step.text, "utf-8")
+    except OSError as error:
+        raise ScenarioError(f"write {step.file}: no file can be made there ({error.strerror})") from None
+
+
+def _remove(step: Remove, path: Path) -> None:
+    if path.is_dir() and not path.is_symlink():
+        shutil.rmtree(path)
+    elif path.exists() or path.is_symlink():
+        path.unlink()
+    else:
+        raise ScenarioError(f"remove {step.file}: there is no such file")
+
+
+def _drop_empty(directory: Path, root: Path) -> None:
+    """Drop a directory with its last file, as Git does: a recording holds no empty one, so a replay finds none."""
+    while directory != root and not any(directory.iterdir()):
+        directory.rmdir()
+        directory = directory.parent

@@ -1,0 +1,159 @@
+"""What the repository keeps of real tools: whole, stable, and with no value where none may stand."""
+
+import json
+import os
+import re
+import socket
+import subprocess
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from recorder import tools
+from recorder.record import volatile
+from recorder.replay import Replayed, Replays
+from recorder.scenarios.model import Scenario
+from recorder.versions import server_minor, versions
+from sluiceway.model.rows import Row
+from sluiceway.reports.json import rows_document, written
+from sluiceway.reports.lines import as_text
+from sluiceway.reports.markdown import rows_markdown
+from sluiceway.reports.text import closing_lines, row_lines
+
+HOME = Path(__file__).parents[2]
+TOOLS = sorted(path for path in (HOME / "scenarios").iterdir() if path.is_dir())
+SCENARIOS = sorted(path for tool in TOOLS for path in tool.glob("*.yaml"))
+PLAYED = [(file, version) for file in SCENARIOS for version in versions(HOME / "scenarios", file.parent.name)]
+
+# CANARY in base64, at each of the three places where it can start.
+CANARY = re.compile("CANARY|Q0FOQVJZ|NBTkFSW|DQU5BUl")
+IN_SECRETS = re.compile("CANARY-(?:credentials|mail)|Q0FOQVJZ|NBTkFSW|DQU5BUl")
+
+
+@pytest.fixture(scope="module")
+def played(replays: Replays) -> list[tuple[Scenario, str, Replayed]]:
+    """Every scenario with every version. Its own test shares the replay, which has no tool, process or network."""
+
+    def refuse(*_: object, **__: object) -> None:
+        raise AssertionError("a replay reached for the world")
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("PATH", "")
+        for owner, name in ((subprocess, "Popen"), (os, "posix_spawn"), (os, "fork"), (socket, "socket")):
+            patch.setattr(owner, name, refuse)
+        return [(replays.checked(file), version, replays.of(file, version)) for file, version in PLAYED]
+
+
+def surfaces(rows: list[Row]) -> Iterator[tuple[str, str]]:
+    """Yield everything that Sluiceway makes of ``rows``, by name."""
+    yield "repr", repr(rows)
+    yield "JSON", written(rows_document(rows))
+    yield "Markdown", rows_markdown(rows)
+    yield "text", as_text([line for row in rows for line in row_lines(row)])
+    yield "text seen", as_text([line for row in rows for line in row_lines(row, seen=True)])
+    yield "closing", as_text(closing_lines(rows))
+
+
+BASIC = {
+    "kubectl": {
+        "version", "new-stack", "no-changes", "update", "kustomize-update", "changed-secret", "mixed",
+        "removed-object", "immutable-field", "conflict", "invalid-manifest", "kustomize-error", "missing-namespace",
+        "same-diff-twice", "deploy", "deploy-failed", "log-diff-changed-secret", "prune-first", "prune",
+        "drift-deleted", "drift-changed", "drift-conflict", "recursive",
+    },
+    "helm": {
+        "version", "new-stack", "no-changes", "update", "create", "delete", "mixed", "changed-secret",
+        "same-diff-twice", "program-error", "deploy", "deploy-failed", "unstable-render", "log-diff", "dependencies",
+        "dependencies-failed", "dependencies-nested", "drift", "drift-and-change", "drift-hooks", "drift-repaired",
+        "create-namespace",
+    },
+}  # fmt: skip
+
+
+@pytest.mark.parametrize("tool", BASIC)
+def test_every_basic_scenario_is_there(tool: str) -> None:
+    assert BASIC[tool] <= {file.stem for file in SCENARIOS if file.parent.name == tool}
+
+
+def test_a_recording_says_which_cluster_and_versions_made_it(played) -> None:
+    for scenario, version, replayed in played:
+        recording = replayed.recording
+        assert recording.cluster in (("kind", "local") if scenario.needs_cluster else ("none",)), recording.path
+        if scenario.needs_cluster:
+            minor = server_minor(HOME / "scenarios", scenario.tool, version)
+            assert recording.versions["server"].startswith(f"v{minor}."), recording.path
+        if scenario.tool == "helm":
+            plugin = recording.versions[tools.PLUGIN].removeprefix("v")
+            assert tools.satisfies(plugin, tools.PLUGIN_WANTED), recording.path
+        names = {scenario.tool, "server", *([tools.PLUGIN] if scenario.tool == "helm" else [])}
+        assert recording.versions.keys() == (names if scenario.needs_cluster else names - {"server"}), recording.path
+        assert recording.description == scenario.description, recording.path
+
+
+def test_nothing_in_a_recording_is_of_one_run_or_one_machine(played) -> None:
+    here = [str(Path.home()), socket.gethostname(), str(HOME)]
+    texts = {}
+    for _, _, replayed in played:
+        recording = replayed.recording
+        files = b"\n".join(data for step in recording.steps for data in step.files.values()).decode("utf-8", "replace")
+        asked = repr([command.asked for step in recording.steps for command in step.commands])
+        for place, text in [("commands", asked), *((place, data.decode()) for place, data in recording.printed())]:
+            texts.setdefault(text, []).append((recording.path, place, files))
+    for text, places in texts.items():
+        if any(volatile.find(text)):
+            assert [place for *place, files in places if any(volatile.find(text, stated=files))] == []
+        for name in (name for name in here if name in text):
+            assert not re.search(rf"(?<![\w-]){re.escape(name)}(?![\w-])", text), places[0][:2]
+
+
+def test_no_canary_reaches_a_row_a_report_or_what_is_seen(played) -> None:
+    for _, _, replayed in played:
+        for name, text in [*surfaces(replayed.rows), ("seen", json.dumps(replayed.seen))]:
+            assert not CANARY.search(text), (replayed.recording.path, name)
+
+
+def test_no_canary_of_a_secret_reaches_the_job_log(played) -> None:
+    for _, _, replayed in played:
+        # The tool's own diff is for a person to see, and masks a Secret itself.
+        assert not IN_SECRETS.search("\n".join(replayed.relayed)), replayed.recording.path
+
+
+def test_no_canary_and_nothing_volatile_is_in_a_snapshot() -> None:
+    for path in HOME.glob("scenarios/*/snapshots/*/*.json"):
+        text = path.read_text("utf-8")
+        assert not CANARY.search(text), path
+        assert list(volatile.find(text)) == [], path
+        assert '"seconds"' not in text, path
+
+
+PRINTED = {
+    "kubectl": [
+        "CANARY-settings-greeting", "CANARY-web-banner", "CANARY-service-note", "CANARY-clock-banner",
+        "CANARY-migrate-target",
+        "Q0FOQVJZLWNyZWRlbnRpYWxzLXRva2Vu",
+    ],
+    "helm": [
+        "CANARY-settings-greeting", "CANARY-settings-page", "CANARY-web-banner", "CANARY-service-note",
+        "CANARY-worker-banner", "CANARY-queue-address", "CANARY-base-owner", "CANARY-by-hand",
+        "Q0FOQVJZLWNyZWRlbnRpYWxzLXRva2Vu",
+    ],
+}  # fmt: skip
+
+
+@pytest.mark.parametrize("tool", PRINTED)
+def test_the_canaries_are_where_they_should_be_missed(played, tool: str) -> None:
+    """Without this the tests above could pass on nothing: the values do stand in what the tools print."""
+    printed = "".join(
+        text.decode()
+        for scenario, _, replayed in played
+        if scenario.tool == tool
+        for _, text in replayed.recording.printed()
+    )
+    assert [canary for canary in PRINTED[tool] if canary not in printed] == []
+
+
+def test_an_error_is_relayed_without_the_object_that_it_quotes(played) -> None:
+    relayed = "".join(line for _, _, replayed in played for line in replayed.relayed)
+    assert "field is immutable" in relayed
+    assert "CANARY-migrate-target" not in relayed

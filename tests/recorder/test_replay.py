@@ -1,0 +1,120 @@
+"""Replays of a recording that was made with a fake kubectl, through the real adapter."""
+
+import subprocess
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from recorder import store
+from recorder.record import takes
+from recorder.record.takes import Setup, record
+from recorder.replay import replay
+from recorder.scenarios.model import Scenario
+from sluiceway.recordings import Asked, RecordedCommand, Recording, RecordingError
+from tests.recorder.repo import VERSION, Repo
+from tests.recorder.stand import Clock, SaidStage, in_cache
+
+TEXT = """\
+description: A stack in sync, before and after an edit.
+example: small
+repository: octo-org/small
+steps:
+  - preview: recorded
+  - edit: app/settings.yaml
+    old: CANARY
+    new: CANARY again
+  - preview: recorded
+    name: after
+"""
+
+
+@pytest.fixture
+def repo(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Repo:
+    made = Repo(tmp_path / "repo", tmp_path / "cache")
+    made.set_up()
+    made.kubectl(script="[ $1 = diff ] && echo a warning with CANARY >&2 || :")
+    monkeypatch.setattr(takes, "Timeline", Clock().timeline)
+    scenario = Scenario.load(made.scenario("a", TEXT))
+    with SaidStage(need=in_cache(made.cache)) as stage:
+        finished = record(Setup(scenario, VERSION, stage, "local"))
+    store.save(finished.recording)
+    return made
+
+
+def load(repo: Repo) -> Scenario:
+    return Scenario.load(repo.root / "scenarios/kubectl/a.yaml")
+
+
+def kept(repo: Repo) -> Recording:
+    return store.kept(load(repo), VERSION)
+
+
+def test_a_replay_shows_what_was_seen_and_starts_nothing(repo: Repo, monkeypatch: pytest.MonkeyPatch) -> None:
+    def refuse(*_: object, **__: object) -> None:
+        raise AssertionError("a process was started")
+
+    monkeypatch.setattr(subprocess, "Popen", refuse)
+    monkeypatch.setenv("PATH", "")
+    replayed = replay(load(repo), kept(repo))
+    assert [seen[0]["state"] for seen in replayed.seen.values()] == ["in-sync", "in-sync"]
+    assert list(replayed.seen) == ["preview", "after"]
+    assert [row.stack for row in replayed.rows] == ["app", "app"]
+    assert replayed.relayed == ["a warning with CANARY", "a warning with CANARY"]
+    assert "seconds" not in replayed.seen["preview"][0]
+
+
+def test_a_recording_that_is_missing_says_how_to_record(repo: Repo) -> None:
+    with pytest.raises(RecordingError, match=r"there is no recording at .*\n  record: "):
+        store.kept(load(repo), "v9.0.0")
+
+
+def with_commands(repo: Repo, change) -> Recording:
+    made = kept(repo)
+    first, after = made.steps
+    return replace(made, steps=(replace(first, commands=tuple(change(first.commands))), after))
+
+
+def test_a_command_that_is_recorded_otherwise_fails_the_test(repo: Repo) -> None:
+    def client_side(command):
+        argv = tuple(word for word in command.asked.argv if word != "--server-side")
+        return replace(command, asked=replace(command.asked, argv=argv))
+
+    with pytest.raises(RecordingError) as error:
+        replay(load(repo), with_commands(repo, lambda commands: map(client_side, commands)))
+    assert "step preview" in str(error.value)
+    assert "argument 2: asked '--server-side', recorded '-f'" in str(error.value)
+
+
+def test_a_command_that_is_left_over_fails_the_test(repo: Repo) -> None:
+    more = RecordedCommand(Asked(("kubectl", "apply"), "<root>/app"))
+    with pytest.raises(
+        RecordingError, match=r"Recorded and not asked for:\n  kubectl apply \(step preview, command \d\)"
+    ):
+        replay(load(repo), with_commands(repo, lambda commands: [*commands, more]))
+
+
+@pytest.mark.parametrize(
+    ("old", "new"), [("name: after", "name: later"), ("preview:", "drift:"), ("octo-org/small", "octo-org/other")]
+)
+def test_a_recording_of_another_scenario_is_refused(repo: Repo, old: str, new: str) -> None:
+    repo.scenario("a", TEXT.replace(old, new))
+    with pytest.raises(RecordingError, match=r"is of another a.yaml\n  record: "):
+        replay(load(repo), kept(repo))
+
+
+def test_a_recording_of_an_example_that_changed_is_refused(repo: Repo) -> None:
+    repo.write("examples/small/app/more.yaml", "{}\n")
+    with pytest.raises(RecordingError, match=r"step preview are not what a.yaml now makes of examples/small"):
+        replay(load(repo), kept(repo))
+
+
+def test_an_edit_that_changed_is_noticed_too(repo: Repo) -> None:
+    repo.scenario("a", TEXT.replace("CANARY again", "CANARY anew"))
+    with pytest.raises(RecordingError, match=r"step after are not what a.yaml now makes of examples/small"):
+        replay(load(repo), kept(repo))
+
+
+def test_the_examples_readme_is_no_part_of_a_recording(repo: Repo) -> None:
+    repo.write("examples/small/README.md", "Other words.\n")
+    replay(load(repo), kept(repo))
