@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 from hypothesis import HealthCheck, settings
 
+from sluiceway.adapters.registry import BUILT_IN, find_adapter
 from tests.fakes import World
 
 # A busy machine is slow, not wrong: how long an example takes says nothing about what is tested.
@@ -53,6 +54,8 @@ def tmp_path(tmp_path_factory: pytest.TempPathFactory) -> Path:
 @pytest.fixture
 def few_plugins(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let a pytest that the test starts load only what the recorder's plugin builds on."""
+    for name in BUILT_IN:  # pytester forgets each module that its pytest is the first to import
+        find_adapter(name).options  # noqa: B018
     monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
     monkeypatch.setenv("PYTEST_PLUGINS", "pytest_recording.plugin,syrupy")
 

@@ -19,6 +19,8 @@ from tests.recorder.repo import OTHER, SCENARIO, VERSION, Repo
 
 pytestmark = pytest.mark.usefixtures("few_plugins")
 
+ONCE = {}
+UNUSED = [f"-pno:{name}" for name in ("cacheprovider", "doctest", "junitxml", "legacypath", "logging", "pastebin")]
 PREVIEW = SCENARIO.replace("check_version", "preview")
 
 
@@ -32,8 +34,18 @@ def repo(pytester: pytest.Pytester, monkeypatch: pytest.MonkeyPatch) -> Repo:
     return made
 
 
+@pytest.fixture
+def recorded(pytester: pytest.Pytester, repo: Repo) -> None:
+    """The repo's scenario has its recording and its snapshot: recorded for the first test, copied for the others."""
+    if not ONCE:
+        record(pytester, "once", passed=1)
+        ONCE.update({path.relative_to(repo.root): path.read_text() for path in (repo.recording(), snapshot(repo))})
+    for name, text in ONCE.items():
+        repo.write(name, text)
+
+
 def run(pytester: pytest.Pytester, *arguments: str, outcome: dict[str, int] | None = None) -> pytest.RunResult:
-    result = pytester.runpytest_inprocess("-p", "recorder", "-p", "no:cacheprovider", *arguments)
+    result = pytester.runpytest_inprocess("-p", "recorder", *UNUSED, *arguments)
     if outcome is not None:
         result.assert_outcomes(**outcome)
     return result
@@ -134,8 +146,8 @@ def test_a_misplaced_scenario_and_a_missing_snapshot_are_told_plainly(pytester: 
     assert "def plays" not in said
 
 
+@pytest.mark.usefixtures("recorded")
 def test_a_recording_that_was_copied_from_another_version_fails(pytester: pytest.Pytester, repo: Repo) -> None:
-    record(pytester, "once", passed=1)
     repo.versions(VERSION, OTHER)
     repo.write(f"recordings/kubectl/{OTHER}/version.yaml", repo.recording().read_text())
     result = run(pytester, "--snapshot-update", outcome={"passed": 1, "failed": 1})
@@ -161,18 +173,18 @@ def test_mode_none_only_replays(pytester: pytest.Pytester, repo: Repo) -> None:
     assert answer(repo) == VERSION
 
 
+@pytest.mark.usefixtures("recorded")
 def test_mode_once_records_what_has_no_recording_and_nothing_else(pytester: pytest.Pytester, repo: Repo) -> None:
-    record(pytester, "once", passed=1)
     repo.kubectl(script="exit 1")
     repo.says("v1.34.5")
     record(pytester, "once", passed=1)
     assert answer(repo) == "v1.34.5"
 
 
+@pytest.mark.usefixtures("recorded")
 def test_mode_new_episodes_records_a_scenario_that_asks_for_something_new(
     pytester: pytest.Pytester, repo: Repo
 ) -> None:
-    record(pytester, "once", passed=1)
     repo.scenario("version", SCENARIO + "  - check_version: recorded\n    name: again\n")
     record(pytester, "once", failed=1)
     record(pytester, "new_episodes", passed=1)
@@ -183,8 +195,8 @@ def test_mode_new_episodes_records_a_scenario_that_asks_for_something_new(
 
 
 @pytest.mark.parametrize("mode", ["all", "rewrite"])
+@pytest.mark.usefixtures("recorded")
 def test_modes_all_and_rewrite_record_anew_and_whole(pytester: pytest.Pytester, repo: Repo, mode: str) -> None:
-    record(pytester, "once", passed=1)
     manifest = repo.recording()
     manifest.write_text(manifest.read_text().replace("says its version", "said"))
     record(pytester, mode, passed=1)
@@ -249,8 +261,8 @@ def test_another_kind_of_cluster_is_a_usage_error(pytester: pytest.Pytester, rep
     result.stderr.fnmatch_lines(["*--cluster: invalid choice: 'mine'*"])
 
 
+@pytest.mark.usefixtures("recorded")
 def test_a_replay_reaches_no_network_also_when_nobody_asks_for_that(pytester: pytest.Pytester, repo: Repo) -> None:
-    record(pytester, "once", passed=1)
     repo.write("conftest.py", PEEK)
     for arguments in ([], ["--block-network"]):
         result = run(pytester, *arguments, outcome={"passed": 1})
@@ -281,10 +293,10 @@ def test_the_snapshot_is_what_sluiceway_shows_without_seconds(pytester: pytest.P
     ]
 
 
+@pytest.mark.usefixtures("recorded")
 def test_a_snapshot_that_no_longer_holds_fails_the_test_and_only_an_update_changes_it(
     pytester: pytest.Pytester, repo: Repo
 ) -> None:
-    record(pytester, "rewrite", passed=1)
     snapshot(repo).write_text("[]\n")
     run(pytester, outcome={"failed": 1})
     result = run(pytester, "--record-mode=rewrite", "--cluster=none", outcome={"failed": 1})
@@ -294,18 +306,17 @@ def test_a_snapshot_that_no_longer_holds_fails_the_test_and_only_an_update_chang
     run(pytester, outcome={"passed": 1})
 
 
-@pytest.mark.parametrize(
-    "subset",
-    [
-        ["-k", VERSION],
-        ["-k", "one"],
-        ["scenarios/kubectl/one.yaml"],
-        [f"scenarios/kubectl/one.yaml::{VERSION}"],
-        ["scenarios", "--deselect", "scenarios/kubectl/two.yaml"],
-        [],
-    ],
-)
-def test_a_subset_never_deletes_other_snapshots(pytester: pytest.Pytester, repo: Repo, subset: list[str]) -> None:
+SUBSETS = [
+    ["-k", VERSION],
+    ["-k", "one"],
+    ["scenarios/kubectl/one.yaml"],
+    [f"scenarios/kubectl/one.yaml::{VERSION}"],
+    ["scenarios", "--deselect", "scenarios/kubectl/two.yaml"],
+    [],
+]
+
+
+def test_a_subset_never_deletes_other_snapshots(pytester: pytest.Pytester, repo: Repo) -> None:
     repo.versions(VERSION, OTHER)
     repo.kubectl(OTHER)
     for name in ("one", "two"):
@@ -315,8 +326,9 @@ def test_a_subset_never_deletes_other_snapshots(pytester: pytest.Pytester, repo:
     assert len(snapshots) == 6
     # Without its recording a test does not get as far as its snapshot.
     repo.recording("one", OTHER).unlink()
-    run(pytester, "--snapshot-update", *subset)
-    assert sorted(repo.root.rglob("snapshots/*/*.json")) == snapshots
+    for subset in SUBSETS:
+        run(pytester, "--snapshot-update", *subset)
+        assert sorted(repo.root.rglob("snapshots/*/*.json")) == snapshots, subset
 
 
 def test_the_snapshot_of_a_scenario_that_is_gone_is_unused(pytester: pytest.Pytester, repo: Repo) -> None:
@@ -385,8 +397,8 @@ def environment(repo: Repo) -> dict[str, str]:
     return {**kept, "XDG_CACHE_HOME": str(repo.cache), "PYTHONPATH": os.pathsep.join(sys.path)}
 
 
-def test_replay_needs_no_tool_and_no_cluster(pytester: pytest.Pytester, repo: Repo) -> None:
-    record(pytester, "once", passed=1)
+@pytest.mark.usefixtures("recorded")
+def test_replay_needs_no_tool_and_no_cluster(repo: Repo) -> None:
     (repo.cache / "sluiceway/assets/kubectl/v1.34.0/kubectl").unlink()
     done = subprocess.run(
         [sys.executable, "-m", "pytest", "-p", "recorder", "-q", "--block-network", "-p", "no:cacheprovider"],
