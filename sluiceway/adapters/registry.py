@@ -1,5 +1,6 @@
 """Finding the adapter of a tool, without loading any other."""
 
+from functools import cache
 from importlib import import_module
 from typing import TYPE_CHECKING, cast
 
@@ -36,6 +37,7 @@ def known_tools() -> tuple[str, ...]:
     return sorted_unique([*BUILT_IN, *(point.name for point in _entry_points())])
 
 
+@cache
 def _entry_points() -> "list[EntryPoint]":
     from importlib.metadata import entry_points  # noqa: PLC0415 - heavy, and only needed for tools of other packages
 

@@ -24,6 +24,7 @@ def installed(monkeypatch: pytest.MonkeyPatch) -> fakes.FakeAdapter:
         EntryPoint("broken", "tests.no_such_module:adapter", GROUP),
     ]
     monkeypatch.setattr("importlib.metadata.entry_points", lambda group: points if group == GROUP else [])
+    monkeypatch.setattr(registry, "_entry_points", registry._entry_points.__wrapped__)
     return adapter
 
 
