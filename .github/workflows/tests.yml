@@ -33,6 +33,7 @@ jobs:
       - run: pip install --no-deps --require-hashes -r requirements-dev.lock
       - run: pip install -e '.[dev]'
       - run: pytest
+      - run: pytest -m slow
 
   house:
     name: Lint, types, import contracts
