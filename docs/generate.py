@@ -185,7 +185,7 @@ def screen(recording: str, act: str, stack: str, *options: str) -> str:
     A deploy approves whatever its fresh preview shows; the hash stands in the command that is shown.
     """
     form = Format(options[options.index("--format") + 1]) if "--format" in options else Format.TEXT
-    settings = Arguments(replay=recorded(recording), quiet=True, on_stage=True, format=form)
+    settings = Arguments(replay=recorded(recording), quiet=True, in_demo=True, format=form)
     stdout = io.StringIO()
     with redirect_stderr(io.StringIO()):
         approved = _act(act, stack, settings, Output(stdout))
@@ -204,7 +204,7 @@ def _act(act: str, stack: str, settings: Arguments, output: Output) -> list[str]
     elif act == "deploy":
         with open_context(settings, output, act) as opened:
             approval = Agreeing(opened, {})
-            deploy.put_out(opened, deploy.Order((stack,)), approval)
+            deploy.deploy_approved(opened, deploy.Request((stack,)), approval)
             return ["--hash", approval.approved]
     else:
         preview.run(settings, output, [stack], drift=act == "drift", exit_code=False)
@@ -265,7 +265,7 @@ def pictures() -> dict[Path, str]:
 
 
 def _printed(shown: Picture) -> list[Line]:
-    settings = Arguments(replay=recorded(shown.recording), quiet=True, on_stage=True)
+    settings = Arguments(replay=recorded(shown.recording), quiet=True, in_demo=True)
     lines = Lines(lambda text: _SECONDS.sub("0.4", text))
     with redirect_stderr(io.StringIO()):
         names = [shown.stack] if shown.stack else []

@@ -268,7 +268,7 @@ def _deployed(recording: str, stack: str) -> Row:
 
 @contextmanager
 def _opened(recording: str, act: str) -> Iterator[CommandContext]:
-    settings = Arguments(replay=recorded(recording), quiet=True, on_stage=True)
+    settings = Arguments(replay=recorded(recording), quiet=True, in_demo=True)
     with redirect_stderr(io.StringIO()), open_context(settings, Output(io.StringIO()), act) as opened:
         yield opened
 

@@ -8,7 +8,7 @@ import inspect
 import os
 import sys
 from collections.abc import Callable, Sequence
-from functools import wraps
+from functools import cache, wraps
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, Final
 
@@ -16,7 +16,7 @@ import typer
 from typer.core import TyperCommand
 
 from sluiceway import __version__
-from sluiceway.commands.arguments import Act, Arguments, Exit, Format, Which
+from sluiceway.commands.arguments import Arguments, DemoCommand, Exit, Format, SchemaName
 
 if TYPE_CHECKING:
     from sluiceway.commands.output import Output
@@ -250,8 +250,8 @@ def deploy(  # noqa: PLR0913 - each an option of the command line
     """
     from sluiceway.commands import deploy
 
-    order = deploy.Order(tuple(stacks), tuple(hash or ()), repair_drift, timeout)
-    return deploy.run(args, output, order)
+    request = deploy.Request(tuple(stacks), tuple(hash or ()), repair_drift, timeout)
+    return deploy.run(args, output, request)
 
 
 @command(
@@ -264,11 +264,11 @@ def schema(
     _args: Arguments,
     output: "Output",
     which: Annotated[
-        Which,
+        SchemaName,
         typer.Argument(
-            metavar="|".join(Which), help="Of sluiceway.yaml, of what --format json prints, or of a --result file."
+            metavar="|".join(SchemaName), help="Of sluiceway.yaml, of what --format json prints, or of a --result file."
         ),
-    ] = Which.CONFIG,
+    ] = SchemaName.CONFIG,
 ) -> int:
     """Print the JSON Schema of sluiceway.yaml, for an editor."""
     from sluiceway.commands import schema
@@ -285,7 +285,7 @@ def demo(
     args: Arguments,
     output: "Output",
     act: Annotated[
-        Act | None, typer.Argument(metavar="COMMAND", help="Only this command: preview, drift, diff or deploy.")
+        DemoCommand | None, typer.Argument(metavar="COMMAND", help="Only this command: preview, drift, diff or deploy.")
     ] = None,
 ) -> int:
     """Show all this on an example, with no tool and no cluster.
@@ -416,7 +416,7 @@ def run(arguments: Sequence[str]) -> int:
     """Do what ``arguments`` say and return the exit code. No exception but ``KeyboardInterrupt`` leaves it."""
     _open_closed_streams()
     try:
-        app(args=list(arguments), prog_name="sluiceway")
+        _program()(args=list(arguments), prog_name="sluiceway")
     except SystemExit as ended:
         return _flushed(ended.code if isinstance(ended.code, int) else Exit.DONE)
     except OSError as error:
@@ -433,11 +433,17 @@ def run(arguments: Sequence[str]) -> int:
     return Exit.DONE
 
 
+@cache
+def _program() -> Callable[..., object]:
+    """Return the parser of all commands; typer would build it anew for each call of ``app``."""
+    return typer.main.get_command(app)
+
+
 def _broken(error: Exception, *, verbose: bool) -> int:
-    from sluiceway.commands.errors import told
+    from sluiceway.commands.errors import safe_traceback
     from sluiceway.model.reasons import internal_error
 
-    sys.stderr.write(f"sluiceway: {internal_error(error).text}\n" + (f"{told(error)}\n" if verbose else ""))
+    sys.stderr.write(f"sluiceway: {internal_error(error).text}\n" + (f"{safe_traceback(error)}\n" if verbose else ""))
     return Exit.FAILED
 
 

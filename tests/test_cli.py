@@ -213,7 +213,7 @@ def test_a_bug_below_the_commands_shows_no_traceback(
     def broken(**_given: object) -> None:
         raise ValueError(CANARY)
 
-    monkeypatch.setattr("sluiceway.cli.app", broken)
+    monkeypatch.setattr("sluiceway.cli._program", broken)
     assert run(["check"]) == 1
     assert capsys.readouterr().err == (
         "sluiceway: Sluiceway itself failed (ValueError). Please report it, with the command and the version.\n"

@@ -96,7 +96,7 @@ class Player:
         if ask.does == "prepare":
             failures = _prepared(job, stacks)
             return [{"stack": stack.id, **_reason(failures.get(stack.id))} for stack in stacks]
-        job.readiness.ensure(job, stacks)
+        job.make_ready(stacks)
         if ask.does == "diff":
             return [{"stack": stack.id, **_tool_diff(job, stack)} for stack in stacks]
         return [_document(self._row(job, ask, stack), shapes.get(stack.id)) for stack in stacks]
@@ -155,16 +155,16 @@ def _version(job: Job, stack: Stack) -> Reason | None:
 def _prepared(job: Job, stacks: tuple[Stack, ...]) -> dict[str, Reason]:
     first = stacks[0]
     with job.open_private() as private, job.open_runner(first, first.preview_timeout, private) as runner:
-        failures = job.readiness.prepare(job, stacks, runner)
+        failures = job.prepare(stacks, runner)
     return {stack_id: failure.reason for stack_id, failure in failures.items()}
 
 
 def _tool_diff(job: Job, stack: Stack) -> Seen:
-    failure = job.readiness.failure(job, stack)
+    failure = job.obstacle(stack)
     if failure is not None:
         return _reason(failure.reason)
-    with job.open_private() as private, job.open_runner(stack, stack.preview_timeout, private) as runner:
-        shown = job.adapter(stack).tool_diff(job.place(stack, runner, private))
+    with job.open_private() as private, job.workplace(stack, stack.preview_timeout, private) as place:
+        shown = job.adapter(stack).tool_diff(place)
     return {"differs": shown.differs} if isinstance(shown, ToolDiff) else _reason(shown.reason)
 
 

@@ -16,7 +16,7 @@ class Format(StrEnum):
     JUNIT = "junit"
 
 
-class Which(StrEnum):
+class SchemaName(StrEnum):
     """What a schema is of: ``sluiceway.yaml``, what is printed with ``--format json``, or a file of ``--result``."""
 
     CONFIG = "config"
@@ -24,7 +24,7 @@ class Which(StrEnum):
     RESULT = "result"
 
 
-class Act(StrEnum):
+class DemoCommand(StrEnum):
     """A command that the tour of ``demo`` shows."""
 
     PREVIEW = "preview"
@@ -51,7 +51,7 @@ class Arguments:
     """The options that all commands share. None stands for an option that was not given.
 
     ``environ`` is the environment of the process. ``output`` holds ``FORMAT=FILE`` as it was typed. ``replay`` is
-    ``DIR`` or ``DIR:STEP``. ``on_stage`` is a tour: other commands are shown as in a repo of one's own.
+    ``DIR`` or ``DIR:STEP``. ``in_demo`` is a tour: other commands are shown as in a repo of one's own.
     ``by_tick`` says that stacks are deployed by a tick on the dashboard, and no report gives a command for it.
     """
 
@@ -65,7 +65,7 @@ class Arguments:
     concurrency: int | None = None
     no_color: bool = False
     replay: str | None = None
-    on_stage: bool = False
+    in_demo: bool = False
     by_tick: bool = False
     environ: Mapping[str, str] = field(default_factory=dict, repr=False)
 
@@ -79,7 +79,7 @@ class Arguments:
         """The options that another command has to repeat to speak of the same stacks; None where there is none."""
         if self.by_tick:
             return None
-        if self.on_stage:
+        if self.in_demo:
             return ()
         given = {"--root": self.root, "--repository": self.repository, "--replay": self.replay}
         return tuple(word for option, value in given.items() if value is not None for word in (option, str(value)))

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from sluiceway.commands.arguments import Arguments, Exit, Format, UsageProblem
 from sluiceway.commands.output import Output, copies, write_copies
-from sluiceway.commands.project import Problems, Project, annotate, open_project
+from sluiceway.commands.project import Problems, Project, annotate_problems, open_project
 from sluiceway.git_checkout import default_branch, top_of
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.stacks import Problem, Stack
@@ -66,8 +66,8 @@ def _branch(args: Arguments, top: Path) -> str | None:
 def _annotate(args: Arguments, problems: tuple[Problem, ...], warnings: tuple[Problem, ...]) -> None:
     if args.github:
         with JobLog(sys.stderr, github=True) as log:
-            annotate(log, args, "error", problems)
-            annotate(log, args, "warning", warnings)
+            annotate_problems(log, args, "error", problems)
+            annotate_problems(log, args, "warning", warnings)
 
 
 def _report(

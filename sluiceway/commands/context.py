@@ -14,10 +14,10 @@ from sluiceway import __version__
 from sluiceway.adapters.base import working_directory
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.commands.arguments import Arguments, UsageProblem
-from sluiceway.commands.errors import explained, told
+from sluiceway.commands.errors import reason_for, safe_traceback
 from sluiceway.commands.output import Output
-from sluiceway.commands.progress import Live, Plain, Quiet, Shown
-from sluiceway.commands.project import Project, annotate, open_project
+from sluiceway.commands.progress import LogProgress, Progress, TerminalProgress
+from sluiceway.commands.project import Project, annotate_problems, open_project
 from sluiceway.job_log.log import JobLog
 from sluiceway.job_log.masking import Concealed, without_logins
 from sluiceway.model.reasons import Reason
@@ -27,9 +27,8 @@ from sluiceway.model.stacks import Stack
 from sluiceway.model.text import visible
 from sluiceway.processes import ProcessRunner, Runner, interrupted_by, tool_environment
 from sluiceway.processes.env_files import EnvFileProblem, read_env_file
-from sluiceway.processes.environment import missing_kubeconfig
-from sluiceway.processes.runner import SEAL_KEY
-from sluiceway.processes.signals import Ending, ending_on_signals
+from sluiceway.processes.environment import SEAL_KEY, missing_kubeconfig
+from sluiceway.processes.signals import SignalHandler, handling_signals
 from sluiceway.processes.temp_dirs import keep_no_core, private_directory, sweep
 from sluiceway.runs.job import Job
 
@@ -44,14 +43,14 @@ _SHORTEST_KEY = 32
 
 @dataclass(frozen=True)
 class CommandContext:
-    """What one command works with. ``ending`` holds signals back while results are made and reported."""
+    """What one command works with. ``signals`` holds signals back while results are made and reported."""
 
     args: Arguments
     project: Project
     output: Output
     log: JobLog
-    progress: Shown
-    ending: Ending
+    progress: Progress
+    signals: SignalHandler
     private: Path
     concealed: Concealed = field(default_factory=Concealed)
     _added: dict[str, Mapping[str, str]] = field(default_factory=dict, repr=False)
@@ -61,20 +60,20 @@ class CommandContext:
 
     def job(self) -> Job:
         """Return the job over all stacks of the project."""
-        place = self.project.place
+        project = self.project
         return Job(
-            root=place.root,
+            root=project.root,
             stacks=self.project.stacks,
             find_adapter=find_adapter,
-            repository=place.repository,
+            repository=project.repository,
             shows=ShowValues(self.project.config.dashboard.show_values),
-            open_runner=self._process_runner if place.replay is None else partial(self._replayer, place.replay),
+            open_runner=self._process_runner if project.replay is None else partial(self._replayer, project.replay),
             open_private=private_directory,
             private=self.private,
             conceal=self.concealed.add,
             concurrency=self.args.concurrency or cores(),
             interrupted=lambda: interrupted_by() is not None,
-            hindrance=self._hindrance,
+            set_up=self._hindrance,
             report_bug=self._report_bug,
             explain=self._explain,
             holds_secret=self.concealed.holds_secret,
@@ -83,7 +82,7 @@ class CommandContext:
             shared=self._shared,
             environment=self._environment,
             # A recording answers for an environment that is not here.
-            seal_key=_seal_key(self.args.environ) if place.replay is None else "",
+            seal_key=_seal_key(self.args.environ) if project.replay is None else "",
         )
 
     def show(self, line: str) -> None:
@@ -100,7 +99,7 @@ class CommandContext:
         )
 
     def _environment(self, stack: Stack) -> dict[str, str]:
-        root = self.project.place.root
+        root = self.project.root
         added = self._added.get(stack.id, {})
         return tool_environment(self.args.environ, added, root=root, directory=working_directory(stack, root))
 
@@ -108,7 +107,7 @@ class CommandContext:
         """Return what the stacks share that surely reach one cluster as one account. A recording answers for each."""
         environment = self._environment(stack)
         own = any(path and not path.startswith("/") for path in environment.get("KUBECONFIG", "").split(":"))
-        if own or self.project.place.replay is not None:
+        if own or self.project.replay is not None:
             return {}
         return self._read.setdefault(frozenset(environment.items()), {})
 
@@ -122,10 +121,10 @@ class CommandContext:
 
     def _hindrance(self, stack: Stack) -> Failure | None:
         """Read the stack's env file. A recording needs none: it answers for an environment that is not here."""
-        if self.project.place.replay is not None:
+        if self.project.replay is not None:
             return None
         if stack.env_file is not None:
-            found = read_env_file(self.project.place.root / stack.env_file)
+            found = read_env_file(self.project.root / stack.env_file)
             if isinstance(found, EnvFileProblem):
                 return Failure(unreadable_env_file(stack.env_file, found))
             self.concealed.add(found.values())
@@ -149,10 +148,10 @@ class CommandContext:
                 self.log.say(f"sluiceway: {text}")
 
     def _explain(self, error: Exception) -> Reason:
-        return unanswered() if self._is_unanswered(error) else explained(error)
+        return unanswered() if self._is_unanswered(error) else reason_for(error)
 
     def _is_unanswered(self, error: Exception) -> bool:
-        if self.project.place.replay is None:
+        if self.project.replay is None:
             return False
         from sluiceway.recordings import RecordingError  # noqa: PLC0415 - loaded: a replay is open
 
@@ -162,7 +161,7 @@ class CommandContext:
         if self._is_unanswered(error):
             self.log.say(str(error))
         elif self.args.verbose:
-            self.log.say(f"{stack.id}: {told(error)}")
+            self.log.say(f"{stack.id}: {safe_traceback(error)}")
 
 
 def _seal_key(environ: Mapping[str, str]) -> str:
@@ -211,7 +210,7 @@ def open_context(args: Arguments, output: Output, does: str) -> Iterator[Command
     ``does`` is the command's step in a recording. Main thread only: it takes the signals. Raises what
     :func:`open_project` raises, and ``PrivateDirectoryError`` where there is no safe place for private files.
     """
-    with ending_on_signals() as ending:
+    with handling_signals() as signals:
         project = open_project(args, does)
         keep_no_core()
         sweep()
@@ -219,25 +218,25 @@ def open_context(args: Arguments, output: Output, does: str) -> Iterator[Command
         # What a tool wrote must stand in one stream: in a job's log, `diff` itself is a tool's words.
         stream = sys.stdout if args.github and does == "diff" else sys.stderr
         with (
-            closing(project.place.replay) if project.place.replay else nullcontext(),
+            closing(project.replay) if project.replay else nullcontext(),
             private_directory() as private,
             JobLog(cast("TextIO", live or stream), github=args.github) as log,
-            closing(live or (Quiet() if args.quiet else Plain(log))) as progress,
+            closing(live or (Progress() if args.quiet else LogProgress(log))) as progress,
         ):
             _begin(args, project, log)
-            yield CommandContext(args, project, output, log, progress, ending, private)
+            yield CommandContext(args, project, output, log, progress, signals, private)
 
 
-def _live(args: Arguments) -> Live | None:
+def _live(args: Arguments) -> TerminalProgress | None:
     dumb = args.quiet or args.github or args.environ.get("TERM") == "dumb"
-    return None if dumb or not sys.stderr.isatty() else Live(sys.stderr, no_color=args.no_color)
+    return None if dumb or not sys.stderr.isatty() else TerminalProgress(sys.stderr)
 
 
 def _begin(args: Arguments, project: Project, log: JobLog) -> None:
     if args.verbose:
-        name = project.place.repository or "a repository without a name"
-        log.say(f"sluiceway {__version__}, {name} in {project.place.root}")
+        name = project.repository or "a repository without a name"
+        log.say(f"sluiceway {__version__}, {name} in {project.root}")
     if not args.quiet:
-        annotate(log, args, "warning", project.warnings)
+        annotate_problems(log, args, "warning", project.warnings)
     if not project.stacks and (project.config.file is None or not args.quiet):
         log.say(project.nothing())

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Final
 
 from sluiceway.commands import deploy, diff, preview
-from sluiceway.commands.arguments import Act, Arguments, Exit
+from sluiceway.commands.arguments import Arguments, DemoCommand, Exit
 from sluiceway.commands.context import open_context
 from sluiceway.commands.deploy import Approval
 from sluiceway.commands.output import Output
@@ -31,7 +31,7 @@ class Stop:
     ``code`` is the exit code that a person would get.
     """
 
-    act: Act
+    act: DemoCommand
     scenario: str
     step: str
     words: str
@@ -41,41 +41,42 @@ class Stop:
     repair_drift: bool = False
 
 
+_PREVIEW, _DRIFT, _DIFF, _DEPLOY = DemoCommand.PREVIEW, DemoCommand.DRIFT, DemoCommand.DIFF, DemoCommand.DEPLOY
 TOUR: Final = (
-    Stop(Act.PREVIEW, "new-stack", "preview", "A first preview: nothing is in the cluster yet."),
-    Stop(Act.DEPLOY, "deploy", "deploy", "A deploy puts out exactly what was approved: its hash."),
-    Stop(Act.PREVIEW, "named-lines", "preview", "A line for each change; values only where showValues lists them."),
-    Stop(Act.PREVIEW, "changed-secret", "preview", "A Secret changed: the row says where, and never what."),
-    Stop(Act.DIFF, "log-diff-changed-secret", "diff", "The tool's own diff has the values, but for a Secret's."),
-    Stop(Act.DRIFT, "drift-changed", "drift", "Someone changed the cluster by hand: the row says what, and who."),
-    Stop(Act.PREVIEW, "prune", "preview", "A manifest was removed: its object goes, and that is said first."),
-    Stop(Act.PREVIEW, "conflict", "preview", "An autoscaler holds a field: the row says what to do.", code=Exit.FAILED),
+    Stop(_PREVIEW, "new-stack", "preview", "A first preview: nothing is in the cluster yet."),
+    Stop(_DEPLOY, "deploy", "deploy", "A deploy puts out exactly what was approved: its hash."),
+    Stop(_PREVIEW, "named-lines", "preview", "A line for each change; values only where showValues lists them."),
+    Stop(_PREVIEW, "changed-secret", "preview", "A Secret changed: the row says where, and never what."),
+    Stop(_DIFF, "log-diff-changed-secret", "diff", "The tool's own diff has the values, but for a Secret's."),
+    Stop(_DRIFT, "drift-changed", "drift", "Someone changed the cluster by hand: the row says what, and who."),
+    Stop(_PREVIEW, "prune", "preview", "A manifest was removed: its object goes, and that is said first."),
+    Stop(_PREVIEW, "conflict", "preview", "An autoscaler holds a field: the row says what to do.", code=Exit.FAILED),
     Stop(
-        Act.PREVIEW, "dependencies-nested", "preview", "A Helm release, made of local charts: they are built first.",
+        _PREVIEW, "dependencies-nested", "preview", "A Helm release, made of local charts: they are built first.",
         "charts/worker", tool="helm",
     ),
     Stop(
-        Act.PREVIEW, "lost-empty-map", "preview", "An empty selector lets everyone in; helm's diff plugin is silent.",
+        _PREVIEW, "lost-empty-map", "preview", "An empty selector lets everyone in; helm's diff plugin is silent.",
         "charts/web", tool="helm",
     ),
     Stop(
-        Act.DRIFT, "drift", "drift", "Someone changed objects of a release with kubectl.", "charts/web", tool="helm",
+        _DRIFT, "drift", "drift", "Someone changed objects of a release with kubectl.", "charts/web", tool="helm",
     ),
     Stop(
-        Act.DEPLOY, "drift-repaired", "deploy", "A deploy that was asked to puts that right.", "charts/web",
+        _DEPLOY, "drift-repaired", "deploy", "A deploy that was asked to puts that right.", "charts/web",
         tool="helm", repair_drift=True,
     ),
 )  # fmt: skip
 
 
-def run(args: Arguments, output: Output, act: Act | None, recordings: Path | None = None) -> int:
+def run(args: Arguments, output: Output, act: DemoCommand | None, recordings: Path | None = None) -> int:
     """Show the tour, or only the stops of ``act``. Fails where one does not end as it should."""
     codes = []
     stops = [stop for stop in TOUR if act in (None, stop.act)]
     for number, stop in enumerate(stops):
         output.lines(_opening(stop, first=not number))
         place = (recordings or _newest(stop)) / stop.scenario
-        staged = replace(args, replay=f"{place}:{stop.step}", on_stage=True, quiet=True)
+        staged = replace(args, replay=f"{place}:{stop.step}", in_demo=True, quiet=True)
         codes.append(_shown(staged, output, stop))
     output.lines(_closing())
     return Exit.DONE if codes == [stop.code for stop in stops] else Exit.FAILED
@@ -89,13 +90,13 @@ def _newest(stop: Stop) -> Path:
 
 
 def _shown(args: Arguments, output: Output, stop: Stop) -> int:
-    if stop.act is Act.DIFF:
+    if stop.act is DemoCommand.DIFF:
         return diff.run(args, output, stop.stack)
-    if stop.act is Act.DEPLOY:
+    if stop.act is DemoCommand.DEPLOY:
         with open_context(args, output, stop.act) as context:
-            order = deploy.Order((stop.stack,), repair_drift=stop.repair_drift)
-            return deploy.put_out(context, order, Curtain(context, {}))
-    drift = stop.act is Act.DRIFT
+            request = deploy.Request((stop.stack,), repair_drift=stop.repair_drift)
+            return deploy.deploy_approved(context, request, Curtain(context, {}))
+    drift = stop.act is DemoCommand.DRIFT
     return preview.run(args, output, [stop.stack], drift=drift, exit_code=False)
 
 
@@ -113,8 +114,8 @@ def _opening(stop: Stop, *, first: bool) -> Iterator[Line]:
     if not first:
         yield line("")
     yield line(f"# {stop.words}", hang=2)
-    before = Act.DRIFT if stop.repair_drift else Act.PREVIEW
-    act = before if stop.act is Act.DEPLOY else stop.act
+    before = DemoCommand.DRIFT if stop.repair_drift else DemoCommand.PREVIEW
+    act = before if stop.act is DemoCommand.DEPLOY else stop.act
     yield _typed(f"sluiceway {act} {stop.stack}")
     yield line("")
 

@@ -17,7 +17,7 @@ from sluiceway.model.text import visible
 from sluiceway.processes import interrupted_by
 from sluiceway.reports.text import row_lines
 from sluiceway.reports.view import deploy_command
-from sluiceway.runs.deploy import INTERRUPTED, Approved, Decision, Declined, Terms, deploy_stacks
+from sluiceway.runs.deploy import INTERRUPTED, Approved, Decision, Declined, DeployOptions, deploy_stacks
 
 _LOOK = 0.1
 """Seconds between two looks at whether the person has ended the run instead."""
@@ -101,7 +101,7 @@ class Approval:
 
     def _asked(self, row: Row, page: Output) -> Decision:
         self.seen.add(row.stack)
-        with self.context.progress.aside():
+        with self.context.progress.paused():
             page.lines(row_lines(row))
             yes = page.lost is None and agrees(
                 f"Deploy {visible(row.stack)}?", page.text, lambda: interrupted_by() is not None
@@ -123,8 +123,8 @@ class Approval:
 
 
 @dataclass(frozen=True, slots=True)
-class Order:
-    """What is to be deployed: stack ids, hashes as they were typed, and terms. ``minutes`` limits each deploy."""
+class Request:
+    """What is to be deployed: stack ids, hashes as they were typed, and options. ``minutes`` limits each deploy."""
 
     names: tuple[str, ...]
     hashes: tuple[str, ...] = ()
@@ -132,20 +132,20 @@ class Order:
     minutes: float | None = None
 
 
-def run(args: Arguments, output: Output, order: Order) -> int:
-    """Deploy the stacks of ``order`` in the order of ``dependsOn``, and report how each ended."""
+def run(args: Arguments, output: Output, request: Request) -> int:
+    """Deploy the stacks of ``request`` in the order of ``dependsOn``, and report how each ended."""
     with open_context(args, output, "deploy") as context:
-        given = hashes(order.hashes, order.names, context.project.id_of)
-        return put_out(context, order, Approval(context, given))
+        given = hashes(request.hashes, request.names, context.project.id_of)
+        return deploy_approved(context, request, Approval(context, given))
 
 
-def put_out(context: CommandContext, order: Order, approval: Approval) -> int:
+def deploy_approved(context: CommandContext, request: Request, approval: Approval) -> int:
     """Deploy what ``approval`` approves, and return the exit code."""
-    stacks = context.project.chosen(order.names)
+    stacks = context.project.chosen(request.names)
     context.progress.expect(len(stacks))
-    terms = Terms(approval, repair_drift=order.repair_drift, minutes=order.minutes)
-    with context.ending.finishing():
-        deployed = deploy_stacks(context.job(), stacks, terms, progress=context.progress)
+    options = DeployOptions(approval, repair_drift=request.repair_drift, minutes=request.minutes)
+    with context.signals.deferred():
+        deployed = deploy_stacks(context.job(), stacks, options, progress=context.progress)
         rows = report(context, deployed, "deploy", lambda row: row.stack in approval.seen)
     return _code(rows, approval.unasked)
 

@@ -11,7 +11,7 @@ def run(args: Arguments, output: Output, name: str) -> int:
     """Show the tool's diff of stack ``name`` on stdout, live; differences are no failure."""
     with open_context(args, output, "diff") as context:
         (stack,) = context.project.chosen([name])
-        with context.ending.finishing():
+        with context.signals.deferred():
             shown = diff_stack(context.job(), stack)
             if isinstance(shown, Failure):
                 for line in (shown.reason.text, *shown.notes):

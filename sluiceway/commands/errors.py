@@ -9,7 +9,7 @@ from traceback import walk_tb
 
 from sluiceway.commands.arguments import Arguments, Exit, UsageProblem
 from sluiceway.commands.output import Output, copies
-from sluiceway.commands.project import Problems, annotate
+from sluiceway.commands.project import Problems, annotate_problems
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.reasons import Reason, internal_error
 
@@ -26,7 +26,7 @@ def frames(error: BaseException) -> list[str]:
     return found
 
 
-def told(error: BaseException) -> str:
+def safe_traceback(error: BaseException) -> str:
     """Return the type of ``error`` and of what led to it, each with our frames, one a line."""
     lines: list[str] = []
     seen: BaseException | None = error
@@ -36,7 +36,7 @@ def told(error: BaseException) -> str:
     return "\n".join(lines)
 
 
-def explained(error: Exception) -> Reason:
+def reason_for(error: Exception) -> Reason:
     """Return the reason for ``error``: what the machine refused, else that Sluiceway itself failed."""
     if isinstance(error, OSError) and error.errno:
         return Reason(
@@ -76,7 +76,7 @@ def _worked(args: Arguments, work: Work, output: Output, log: JobLog) -> int:
         copies(args)
         return work(output)
     except Problems as found:
-        annotate(log, args, "error", found.problems)
+        annotate_problems(log, args, "error", found.problems)
         log.say(f"sluiceway: {found} in what sluiceway.yaml says; nothing was run")
         return Exit.USAGE
     except UsageProblem as problem:
@@ -94,5 +94,5 @@ def _failed(args: Arguments, error: Exception, log: JobLog) -> int:
         return Exit.FAILED
     log.say(f"sluiceway: {internal_error(error).text}")
     if args.verbose:
-        log.say(told(error))
+        log.say(safe_traceback(error))
     return Exit.FAILED

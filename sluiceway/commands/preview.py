@@ -19,7 +19,7 @@ def run(args: Arguments, output: Output, names: Sequence[str], *, drift: bool, e
     with open_context(args, output, act) as context:
         stacks = context.project.chosen(names)
         context.progress.expect(len(stacks))
-        with context.ending.finishing():
+        with context.signals.deferred():
             previewed = preview_stacks(context.job(), stacks, drift=drift, progress=context.progress)
             rows = report(context, previewed, act, strict=exit_code)
     if context.project.config.file is None:

@@ -1,8 +1,8 @@
-"""The repo at hand: its root, its name, its stacks."""
+"""Opens the repo that a command works on, and finds its stacks by what a person typed."""
 
 import os
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from pathlib import Path, PurePosixPath
 from typing import TYPE_CHECKING
 
@@ -10,30 +10,10 @@ from sluiceway.commands.arguments import Arguments, UsageProblem
 from sluiceway.config import Config
 from sluiceway.config.discovery import Discovered, discover
 from sluiceway.config.file import NAMES
+from sluiceway.git_checkout import top_of
 from sluiceway.job_log.log import JobLog, Level
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import number, visible
-
-
-def annotate(log: JobLog, args: Arguments, level: Level, problems: Iterable[Problem]) -> None:
-    """Write an annotation for each of ``problems``."""
-    for problem in problems:
-        key = f"{problem.key}: " if problem.key else ""
-        log.annotate(level, f"{key}{problem.problem}", _place(args, problem.file), problem.line or None)
-
-
-def _place(args: Arguments, file: str) -> str:
-    """Return ``file`` of the root as GitHub knows it: from the top of the checkout. One elsewhere stays as it is."""
-    top = args.environ.get("GITHUB_WORKSPACE")
-    if not args.github or not top:
-        return file
-    place = (args.root or Path()).absolute() / file
-    known = Path(os.path.relpath(os.path.realpath(place), os.path.realpath(top))).as_posix()
-    return file if known.startswith("../") else known
-
-
-if TYPE_CHECKING:
-    from sluiceway.recordings import Replay
 
 _LISTED = 20
 
@@ -47,22 +27,16 @@ class Problems(Exception):
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
-    """Where the repo is, and its ``owner/name``. ``replay`` answers in the place of tools, where there is one."""
+class Project:
+    """A repo whose ``sluiceway.yaml`` has no problem. ``repository`` is its ``owner/name``, or empty."""
 
     root: Path
     repository: str
-    replay: "Replay | None" = None
-
-
-@dataclass(frozen=True, slots=True)
-class Project:
-    """A repo whose ``sluiceway.yaml`` has no problem."""
-
-    place: Place
     config: Config
     stacks: tuple[Stack, ...]
-    warnings: tuple[Problem, ...] = ()
+    warnings: tuple[Problem, ...]
+    replay: "Replay | None"
+    """What answers in the place of the tools, with ``--replay``."""
 
     def chosen(self, names: Sequence[str]) -> tuple[Stack, ...]:
         """Return the stacks with these ids, all where none is named; an unknown one raises :class:`UsageProblem`."""
@@ -97,7 +71,7 @@ class Project:
     def nothing(self) -> str:
         """Return a sentence that says why there are no stacks."""
         if self.config.file is None:
-            root = self.place.root.absolute()
+            root = self.root.absolute()
             above = _above(root)
             way = f"there is one in {above}: name that with --root" if above else "`sluiceway init` writes one"
             return f"No stacks: there is no sluiceway.yaml in {root}; {way}."
@@ -111,37 +85,52 @@ def _as_path(typed: str) -> str:
 
 def _above(root: Path) -> Path | None:
     """Return the next directory above ``root`` that has a ``sluiceway.yaml``, in the same checkout."""
-    from sluiceway.git_checkout import top_of  # noqa: PLC0415 - only where there is none
-
     top = top_of(root)
     places = [place for place in root.resolve().parents if top and place.is_relative_to(top)]
     return next((place for place in places if any((place / name).is_file() for name in NAMES)), None)
 
 
-def locate(args: Arguments, does: str = "") -> Place:
-    """Return where the repo is; ``does`` is the step that is looked for in a recording.
+def open_project(args: Arguments, command: str = "") -> Project:
+    """Return the project that ``args`` name; ``command`` is the step that is looked for in a recording.
 
-    Raises :class:`UsageProblem` where a recording can't be context, or is given beside what it brings itself.
+    Raises :class:`Problems` with all that is wrong with it, and :class:`UsageProblem` for a wrong ``--replay``.
     """
-    if args.replay is None:
-        name = args.environ.get("GITHUB_REPOSITORY", "") if args.repository is None else args.repository
-        return Place(args.root or Path(), name)
+    replay = None if args.replay is None else _open_replay(args, args.replay, command)
+    given = args.environ.get("GITHUB_REPOSITORY", "") if args.repository is None else args.repository
+    root, name = (replay.root, replay.repository) if replay else (args.root or Path(), given)
+    found = discover(root)
+    if not isinstance(found, Discovered):
+        raise Problems(found)
+    return Project(root, name or found.config.repository, found.config, found.stacks, found.warnings, replay)
+
+
+def _open_replay(args: Arguments, recording: str, command: str) -> "Replay":
     if args.root is not None or args.repository is not None:
         raise UsageProblem("--replay brings its own files and repository: leave out --root and --repository")
     from sluiceway.recordings import RecordingError, Replay  # noqa: PLC0415 - only a replay needs them
 
     try:
-        replay = Replay.open(args.replay, does=does, timed=args.on_stage)
+        return Replay.open(recording, does=command, timed=args.in_demo)
     except RecordingError as error:
         raise UsageProblem(f"--replay: {visible(str(error))}") from None
-    return Place(replay.root, replay.repository, replay)
 
 
-def open_project(args: Arguments, does: str = "") -> Project:
-    """Return the repo's project. Raises :class:`Problems` with all that is wrong, else as :func:`locate` does."""
-    place = locate(args, does)
-    found = discover(place.root)
-    if not isinstance(found, Discovered):
-        raise Problems(found)
-    place = replace(place, repository=place.repository or found.config.repository)
-    return Project(place, found.config, found.stacks, found.warnings)
+def annotate_problems(log: JobLog, args: Arguments, level: Level, problems: Iterable[Problem]) -> None:
+    """Write each problem so that GitHub Actions shows it at its line, or elsewhere so that an editor links it."""
+    for problem in problems:
+        key = f"{problem.key}: " if problem.key else ""
+        log.annotate(level, f"{key}{problem.problem}", _workspace_path(args, problem.file), problem.line or None)
+
+
+def _workspace_path(args: Arguments, file: str) -> str:
+    """Return ``file`` of the root as GitHub knows it: from the top of the checkout. One elsewhere stays as it is."""
+    top = args.environ.get("GITHUB_WORKSPACE")
+    if not args.github or not top:
+        return file
+    place = (args.root or Path()).absolute() / file
+    known = Path(os.path.relpath(os.path.realpath(place), os.path.realpath(top))).as_posix()
+    return file if known.startswith("../") else known
+
+
+if TYPE_CHECKING:
+    from sluiceway.recordings import Replay

@@ -64,7 +64,7 @@ def add_summary(context: CommandContext, rows: Sequence[Row], about: About) -> N
     """
     args = context.args
     name = args.environ.get("GITHUB_STEP_SUMMARY")
-    if not name or args.no_summary or args.on_stage:
+    if not name or args.no_summary or args.in_demo:
         return
     from sluiceway.reports.markdown import summary_markdown  # noqa: PLC0415 - only in a GitHub job
 
@@ -139,7 +139,7 @@ def _as_text(context: CommandContext, rows: Iterable[Row], shown: Callable[[Row]
 
 
 def _write(context: CommandContext, lines: Iterable[Line]) -> None:
-    with context.progress.aside():
+    with context.progress.paused():
         context.output.lines(lines)
 
 

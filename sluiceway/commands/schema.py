@@ -2,22 +2,22 @@
 
 import json
 
-from sluiceway.commands.arguments import Exit, Which
+from sluiceway.commands.arguments import Exit, SchemaName
 from sluiceway.commands.output import Output
 
 
-def run(output: Output, which: Which) -> int:
+def run(output: Output, which: SchemaName) -> int:
     """Print the schema."""
     output.text(json.dumps(_schema(which), indent=2, ensure_ascii=False) + "\n")
     return Exit.DONE
 
 
-def _schema(which: Which) -> dict[str, object]:
-    if which is Which.OUTPUT:
+def _schema(which: SchemaName) -> dict[str, object]:
+    if which is SchemaName.OUTPUT:
         from sluiceway.reports.schema import output_schema  # noqa: PLC0415 - only for this one
 
         return output_schema()
-    if which is Which.RESULT:
+    if which is SchemaName.RESULT:
         from sluiceway.dashboard.result import result_schema  # noqa: PLC0415 - only for this one
 
         return result_schema()

@@ -141,7 +141,7 @@ def _claimed(desk: Desk, one: Standing) -> bool:
 
 def _deployed(desk: Desk, one: Standing, stack: Stack) -> int:
     desk.session.progress.expect(1)
-    with desk.session.ending.finishing():
+    with desk.session.signals.deferred():
         ended = _put_out(desk, one, stack)
         report(desk.session, [ended.row], "deploy")
         cause = _cause(desk, ended)

@@ -46,7 +46,7 @@ def _claims(desk: Desk, stack: Stack) -> tuple[str, ...]:
     """Return the globs of the files that belong to a stack: its path, its inputs, and what its adapter reads."""
     more = (stack.env_file,) if stack.env_file else ()
     adapter = find_adapter(stack.tool)
-    root = desk.session.project.place.root
+    root = desk.session.project.root
     elsewhere = adapter.reads(stack, root) if isinstance(adapter, ReadsElsewhere) else ()
     real = os.path.relpath((root / stack.path).resolve(), root.resolve())
     return (*_all_of(stack.path), *_all_of(real), *stack.inputs, *more, *elsewhere, *_linked(root, stack.path))

@@ -105,7 +105,7 @@ def _other_project(desk: Desk, issue: Issue) -> str | None:
     root = parse(issue.body).root
     if root is None or root.project == desk.project:
         return None
-    place = desk.session.project.place.root / os.path.relpath(root.project or ".", desk.project or ".")
+    place = desk.session.project.root / os.path.relpath(root.project or ".", desk.project or ".")
     there = (name for name in NAMES if (place / name).is_file())
     return next(((Path(root.project) / name).as_posix() for name in there), None)
 

@@ -115,7 +115,7 @@ def looked_at(
 
     ``before`` are rows of this scan that were reported already.
     """
-    with session.ending.finishing():
+    with session.signals.deferred():
         rows = report(session, previews(session, job, stacks, drift), "scan", before=before)
         _log_diffs(session, job, rows)
     if job.interrupted():

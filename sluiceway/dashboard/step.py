@@ -79,7 +79,7 @@ class Desk:
     def project(self) -> str:
         """The directory of ``sluiceway.yaml``, from the top of the repo; empty where it is there."""
         top = self.session.args.environ.get("GITHUB_WORKSPACE")
-        own = os.path.realpath(self.session.project.place.root)
+        own = os.path.realpath(self.session.project.root)
         place = os.path.relpath(own, os.path.realpath(top)) if top else "."
         return "" if place == "." else place
 

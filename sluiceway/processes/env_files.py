@@ -1,4 +1,4 @@
-r"""Env files: what ``stacks[].envFile`` adds to the environment of a stack's tools.
+r"""Parses the file that ``stacks[].envFile`` names: variables for the environment of a stack's tools.
 
 What is understood, the common ground of the shell, Docker and the dotenv libraries:
 

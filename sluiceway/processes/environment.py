@@ -1,12 +1,18 @@
-"""Relative paths in the environment of tools.
+"""Builds the environment of a stack's tools.
 
-A tool runs in its stack's directory; who wrote ``KUBECONFIG=kube.yaml`` stands elsewhere. kubectl says nothing of a
-kubeconfig that is not there, and asks another cluster. So what is known to hold paths is made absolute first.
+A tool runs in its stack's directory, and whoever wrote ``KUBECONFIG=kube.yaml`` stands elsewhere. kubectl says nothing
+of a kubeconfig that is not there, and asks another cluster. So paths in known variables are made absolute.
 """
 
 import os
 from collections.abc import Mapping
 from pathlib import Path
+from types import MappingProxyType
+
+from sluiceway.processes.protocol import Command
+
+SEAL_KEY = "SLUICEWAY_SEAL_KEY"
+"""The variable with a key of somebody's own for the values that an approval covers."""
 
 _PATHS = frozenset(
     """
@@ -32,18 +38,44 @@ _PROGRAMS = frozenset({"KUBECTL_EXTERNAL_DIFF"})
 """Variables that hold a command: a path if there is a slash in its first word, else a name to look up."""
 
 
-def placed(variables: Mapping[str, str], stands: Path, runs: Path) -> dict[str, str]:
-    """Return ``variables`` with their relative paths counted from ``stands``, where the person stands.
+_HERE = Path()
+_NOTHING: Mapping[str, str] = MappingProxyType({})
 
-    A leading ``~`` is the home directory, as a shell has it. What is found only in ``runs``, the directory in which the
-    tool runs, stays as it is: the tool finds it there. An empty entry of a list stays empty.
+
+def tool_environment(
+    environ: Mapping[str, str], extra: Mapping[str, str] = _NOTHING, *, root: Path = _HERE, directory: Path = _HERE
+) -> dict[str, str]:
+    """Return the environment of a stack's tools: ``environ`` without what is for us alone, and ``extra`` on top.
+
+    Relative paths of ``environ`` count from the working directory, and those of ``extra`` from ``root``; what is found
+    only in the stack's ``directory`` stays as it is.
+    """
+    passed = {name: value for name, value in environ.items() if not _is_any(name, ("INPUT_*", SEAL_KEY))}
+    return with_absolute_paths(passed, _HERE, directory) | with_absolute_paths(extra, root, directory)
+
+
+def command_environment(environment: Mapping[str, str], command: Command) -> dict[str, str]:
+    """Return ``environment`` with what ``command`` adds and takes out."""
+    kept = {name: value for name, value in environment.items() if not _is_any(name, command.without)}
+    return dict(command.tuning) | kept | dict(command.env)
+
+
+def _is_any(name: str, patterns: tuple[str, ...]) -> bool:
+    return any(name == it or (it.endswith("*") and name.startswith(it[:-1])) for it in patterns)
+
+
+def with_absolute_paths(variables: Mapping[str, str], base: Path, tool_directory: Path) -> dict[str, str]:
+    """Return ``variables`` with their relative paths counted from ``base``, where the person stands.
+
+    A leading ``~`` is the home directory, as a shell has it. What is found only in ``tool_directory`` stays as it
+    is: the tool finds it there. An empty entry of a list stays empty.
     """
 
     def place(path: str) -> str:
         if not path or path.startswith("/"):
             return path
-        whole = str(Path(stands.absolute(), os.path.expanduser(path)))  # noqa: PTH111 - Path's own raises
-        elsewhere = not os.path.exists(whole) and os.path.exists(runs / path)  # noqa: PTH110 - the same
+        whole = str(Path(base.absolute(), os.path.expanduser(path)))  # noqa: PTH111 - Path's own raises
+        elsewhere = not os.path.exists(whole) and os.path.exists(tool_directory / path)  # noqa: PTH110 - the same
         return path if elsewhere else whole
 
     def settle(name: str, value: str) -> str:
@@ -59,5 +91,5 @@ def missing_kubeconfig(environment: Mapping[str, str]) -> str:
     """Return the ``KUBECONFIG`` of tools where not one of its files is there, else nothing."""
     value = environment.get("KUBECONFIG", "")
     files = [path for path in value.split(os.pathsep) if path]
-    # A relative one is there: placed() left it, because the tool finds it where it runs.
+    # A relative one is there: with_absolute_paths() left it, because the tool finds it where it runs.
     return "" if any(not path.startswith("/") or os.path.exists(path) for path in files) else value  # noqa: PTH110

@@ -5,16 +5,12 @@ import threading
 import time
 from collections.abc import Callable, Mapping
 from dataclasses import replace
-from pathlib import Path
-from types import MappingProxyType, TracebackType
+from types import TracebackType
 from typing import Self
 
-from sluiceway.processes.environment import placed
+from sluiceway.processes.environment import command_environment
 from sluiceway.processes.protocol import Command, Outcome
-from sluiceway.processes.supervision import Supervised, Terms
-
-_HERE = Path()
-_NOTHING: Mapping[str, str] = MappingProxyType({})
+from sluiceway.processes.supervision import RunnerState, RunningCommand
 
 
 class ProcessRunner:
@@ -31,7 +27,7 @@ class ProcessRunner:
     credential plugin opened) is left alone, and read from for a second at most.
     """
 
-    def __init__(  # noqa: PLR0913  # six independent terms, all by name
+    def __init__(  # noqa: PLR0913  # six independent options, all by name
         self,
         *,
         environment: Mapping[str, str],
@@ -41,7 +37,7 @@ class ProcessRunner:
         grace: float = 5.0,
         write_grace: float = 120.0,
     ) -> None:
-        self._terms = Terms(
+        self._state = RunnerState(
             environment=dict(environment),
             relay=relay,
             shown=shown,
@@ -51,17 +47,17 @@ class ProcessRunner:
             write_grace=write_grace,
             closing=threading.Event(),
         )
-        self._running: list[Supervised] = []
+        self._running: list[RunningCommand] = []
         self._starting = threading.Lock()
 
-    def start(self, command: Command) -> Supervised:
+    def start(self, command: Command) -> RunningCommand:
         """Start ``command`` and return once its process runs (or is known not to).
 
         ``not-started`` is an outcome like the others, with the cause in our words as its stderr.
         """
-        environment = _changed(self._terms.environment, command)
-        terms = replace(self._terms, environment=environment)
-        supervised = Supervised(command, find_tool(command.argv[0], environment), terms)
+        environment = command_environment(self._state.environment, command)
+        state = replace(self._state, environment=environment)
+        supervised = RunningCommand(command, find_tool(command.argv[0], environment), state)
         with self._starting:
             self._running = [running for running in self._running if not running.ended] + [supervised]
             supervised.launch()
@@ -77,32 +73,16 @@ class ProcessRunner:
     def __exit__(
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
     ) -> None:
-        self._terms.closing.set()
+        self._state.closing.set()
         try:
-            self._settle()
+            self._join()
         except BaseException:  # a signal that came while waiting: the tools end before it goes on its way
-            self._settle()
+            self._join()
             raise
 
-    def _settle(self) -> None:
+    def _join(self) -> None:
         for running in self._running:
-            running.settle()
-
-
-SEAL_KEY = "SLUICEWAY_SEAL_KEY"
-"""The variable with a key of somebody's own for the values that an approval covers."""
-
-
-def tool_environment(
-    environ: Mapping[str, str], extra: Mapping[str, str] = _NOTHING, *, root: Path = _HERE, directory: Path = _HERE
-) -> dict[str, str]:
-    """Return the environment of a stack's tools: ``environ`` without what is for us alone, and ``extra`` on top.
-
-    Relative paths of ``environ`` count from the working directory, and those of ``extra`` from ``root``; what is found
-    only in the stack's ``directory`` stays as it is (:func:`~sluiceway.processes.environment.placed`).
-    """
-    passed = {name: value for name, value in environ.items() if not _is_any(name, ("INPUT_*", SEAL_KEY))}
-    return placed(passed, _HERE, directory) | placed(extra, root, directory)
+            running.join()
 
 
 def find_tool(name: str, environment: Mapping[str, str]) -> str | None:
@@ -118,12 +98,3 @@ def find_tool(name: str, environment: Mapping[str, str]) -> str | None:
         if candidate.startswith("/") and os.path.isfile(candidate) and os.access(candidate, os.X_OK):  # noqa: PTH113
             return candidate
     return None
-
-
-def _changed(environment: Mapping[str, str], command: Command) -> dict[str, str]:
-    kept = {name: value for name, value in environment.items() if not _is_any(name, command.without)}
-    return dict(command.tuning) | kept | dict(command.env)
-
-
-def _is_any(name: str, patterns: tuple[str, ...]) -> bool:
-    return any(name == it or (it.endswith("*") and name.startswith(it[:-1])) for it in patterns)

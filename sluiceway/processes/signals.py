@@ -1,17 +1,17 @@
-"""SIGINT, SIGTERM and SIGHUP: the tools end, private files go, and what was done is still said.
+"""Handles SIGINT, SIGTERM and SIGHUP: the tools end, private files go, and what was done is still reported.
 
 A command that starts tools is written so::
 
-    with JobLog(...) as log, ending_on_signals() as ending:   # in the main thread, once
+    with JobLog(...) as log, handling_signals() as signals:   # in the main thread, once
         stacks = discover(...)            # a signal raises Interrupted here, at once
-        with ending.finishing():          # a signal ends the tools, and raises nothing
+        with signals.deferred():          # a signal ends the tools, and raises nothing
             results = deploy(stacks)      # ... each Running.wait() returns "interrupted", so results come back
             report(results)               # what was and was not deployed
     # Interrupted is raised on leaving, if a signal was held back
 
-- The **first** signal always calls :func:`~sluiceway.processes.interrupt_all`: tools get SIGINT, their grace, SIGKILL,
-  and none is started any more. Outside of ``finishing`` it then raises :class:`Interrupted` in the main thread.
-- The **second** signal sends SIGKILL to the tools at once, and raises :class:`Interrupted` in ``finishing`` too.
+- The **first** signal always calls :func:`interrupt_all`: tools get SIGINT, their grace, SIGKILL,
+  and none is started any more. Outside of ``deferred`` it then raises :class:`Interrupted` in the main thread.
+- The **second** signal sends SIGKILL to the tools at once, and raises :class:`Interrupted` in ``deferred`` too.
   Signals within a second of the first are the same one: ``timeout`` sends its own to the program and to its group.
 - It is raised once and no more, so that no signal cuts the cleaning up short. Later ones only end tools.
 - Whoever holds processes or private files cleans up by ``with`` on the way out, as for any exception.
@@ -30,7 +30,10 @@ from types import FrameType
 
 
 class _Mark:
-    """``by`` is the signal that asked, 0 while none has; ``at_once`` forgoes the grace."""
+    """The order to end every tool: ``by`` is the signal that gave it, 0 while none has; ``at_once`` forgoes the grace.
+
+    It has no lock, so that a signal handler may set it at any moment. The thread of each tool polls it.
+    """
 
     by = 0
     at_once = False
@@ -62,7 +65,7 @@ def forget_interrupt() -> None:
     _Mark.at_once = False
 
 
-_ENDING = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
+_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 ECHO_SECONDS = 1.0
 
 
@@ -79,7 +82,7 @@ class Interrupted(BaseException):
         return 128 + self.signal_number
 
 
-class Ending:
+class SignalHandler:
     """What the signals that came so far have done. ``signal_number`` is the first one's, None while none came."""
 
     def __init__(self) -> None:
@@ -89,7 +92,7 @@ class Ending:
         self._first_at = 0.0
 
     @contextmanager
-    def finishing(self) -> Iterator[None]:
+    def deferred(self) -> Iterator[None]:
         """Hold the first signal's exception back, so that a run returns its results and they are reported."""
         self._held += 1
         try:
@@ -112,27 +115,27 @@ class Ending:
 
 
 @contextmanager
-def ending_on_signals() -> Iterator[Ending]:
+def handling_signals() -> Iterator[SignalHandler]:
     """Let SIGINT, SIGTERM and SIGHUP end the tools and raise :class:`Interrupted`, as told above. Main thread only.
 
     On leaving, the handlers that were there are back, tools may be started again, and :class:`Interrupted` is raised
     for a signal that was held back (or whose exception was swallowed on the way).
     """
-    ending = Ending()
-    before = {number: signal.signal(number, _handler(number, ending)) for number in _ENDING}
+    signals = SignalHandler()
+    before = {number: signal.signal(number, _handler(number, signals)) for number in _SIGNALS}
     before[signal.SIGCHLD] = signal.signal(signal.SIGCHLD, signal.SIG_DFL)
     try:
-        yield ending
+        yield signals
     finally:
         for number, handler in before.items():
             signal.signal(number, signal.SIG_DFL if handler is None else handler)
         forget_interrupt()
-    if ending.signal_number is not None:
-        raise Interrupted(ending.signal_number)
+    if signals.signal_number is not None:
+        raise Interrupted(signals.signal_number)
 
 
-def _handler(number: int, ending: Ending) -> Callable[[int, FrameType | None], None] | signal.Handlers:
+def _handler(number: int, signals: SignalHandler) -> Callable[[int, FrameType | None], None] | signal.Handlers:
     if signal.getsignal(number) != signal.SIG_IGN:
-        return ending.receive
+        return signals.receive
     # A handler that does nothing ignores the signal as well, but no process that is started inherits it.
     return (lambda _number, _frame: None) if number == signal.SIGINT else signal.SIG_IGN

@@ -1,4 +1,4 @@
-"""What a tool writes, taken in as it comes and kept within bounds."""
+"""Buffers for a tool's stdout and stderr with size limits, and the filter of what the job log may have of it."""
 
 import io
 import re
@@ -14,7 +14,7 @@ MIB = 1 << 20
 _LINE_ENDS = re.compile(rb"\r\n|\n|\r")
 
 
-class Kept:
+class StdoutBuffer:
     """A tool's stdout, whole or not at all: past ``STDOUT_LIMIT_MIB`` nothing is kept, and ``too_large`` says so."""
 
     def __init__(self) -> None:
@@ -36,7 +36,7 @@ class Kept:
         return self._buffer.getvalue()
 
 
-class Ends:
+class StderrBuffer:
     """The first and the last ``bound`` bytes of a tool's stderr."""
 
     def __init__(self, bound: int = MIB) -> None:
@@ -66,7 +66,7 @@ class Ends:
             self._left_out += excess
 
 
-class Relayable:
+class StderrFilter:
     """Tells what of a command's stderr the job log may have, line by line (:class:`Command`)."""
 
     def __init__(self, command: Command) -> None:
@@ -90,16 +90,16 @@ class Relayable:
         return Gapped(line, gaps) if gaps else line
 
 
-class Held:
+class DeferredRelay:
     """Keeps lines back until :meth:`release`, then passes them on, and from there on each as it comes.
 
     At most ``bound`` characters are kept: what comes then is counted, not kept. Each line goes through
-    :class:`Relayable` first. Safe between threads.
+    :class:`StderrFilter` first. Safe between threads.
     """
 
     def __init__(self, emit: Callable[[str], None], command: Command, bound: int = MIB) -> None:
         self._emit = emit
-        self._relayable = Relayable(command)
+        self._filter = StderrFilter(command)
         self._room = bound
         self._lines: list[str] = []
         self._left_out = 0
@@ -108,7 +108,7 @@ class Held:
 
     def take(self, line: str) -> None:
         """Take one line."""
-        relayed = self._relayable(line)
+        relayed = self._filter(line)
         if relayed is not None:
             self._take(relayed, len(line))
 
@@ -133,7 +133,7 @@ class Held:
                 self._emit(line)
 
 
-class Lines:
+class LineSplitter:
     r"""Passes lines on as they become whole, without their ends (``\n``, ``\r\n``, and ``\r`` as progress bars use it).
 
     A line longer than ``bound`` bytes is not passed on but named by its size: cut in two, neither half could be

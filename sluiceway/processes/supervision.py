@@ -1,4 +1,4 @@
-"""One process under supervision: from its start to its last byte, with an end to every wait.
+"""Supervises one process from its start to its last byte, with a time limit on every wait.
 
 Each command has a thread of its own, which starts the process, reads what it writes, and ends it. No exception can be
 thrown into that thread by a signal (Python gives those to the main thread), so a process is never left unattended.
@@ -17,7 +17,7 @@ from functools import partial
 
 from sluiceway.processes import signals
 from sluiceway.processes.protocol import STDOUT_LIMIT_MIB, Command, End, Outcome
-from sluiceway.processes.streams import MIB, Ends, Held, Kept, Lines
+from sluiceway.processes.streams import MIB, DeferredRelay, LineSplitter, StderrBuffer, StdoutBuffer
 
 POLL = 0.05
 """Seconds between two looks at the clock, the interrupt mark and the process, while nothing is written."""
@@ -30,8 +30,8 @@ _CHUNK = 1 << 16
 
 
 @dataclass(frozen=True, slots=True)
-class Terms:
-    """What a runner grants each of its commands. ``limit`` is minutes, ``deadline`` on the monotonic clock."""
+class RunnerState:
+    """What all commands of a runner share. ``limit`` is minutes, ``deadline`` on the monotonic clock."""
 
     environment: Mapping[str, str] = field(repr=False)
     relay: Callable[[str], None]
@@ -55,18 +55,18 @@ class Terms:
         return self.limit if ended == "timed-out" else None
 
 
-class Supervised:
+class RunningCommand:
     """A command that was started (``Running``)."""
 
-    def __init__(self, command: Command, executable: str | None, terms: Terms) -> None:
+    def __init__(self, command: Command, executable: str | None, state: RunnerState) -> None:
         self._command = command
         self._executable = executable
-        self._terms = terms
+        self._state = state
         self._started = threading.Event()
         self._ended = threading.Event()
         self._outcome: Outcome | None = None
         self._error: BaseException | None = None
-        self._held = Held(terms.relay, command)
+        self._held = DeferredRelay(state.relay, command)
         self._thread = threading.Thread(target=self._supervise, name=f"sluiceway {command.argv[0]}")
 
     def launch(self) -> None:
@@ -83,7 +83,7 @@ class Supervised:
         assert self._outcome is not None  # noqa: S101  # one of the two is set before _ended is
         return self._outcome
 
-    def settle(self) -> None:
+    def join(self) -> None:
         """Wait until nothing of the command runs any more."""
         if self._thread.is_alive():
             self._thread.join()
@@ -103,13 +103,13 @@ class Supervised:
             self._ended.set()
 
     def _run(self) -> Outcome:
-        if (cause := self._terms.cause_to_end()) is not None:
-            return Outcome(cause, limit=self._terms.limit_of(cause))
-        started = _start(self._command, self._executable, self._terms.environment)
+        if (cause := self._state.cause_to_end()) is not None:
+            return Outcome(cause, limit=self._state.limit_of(cause))
+        started = _start(self._command, self._executable, self._state.environment)
         self._started.set()
         if isinstance(started, str):
             return Outcome("not-started", stderr=started)
-        return Watch(started, self._command, self._terms, self._held).until_over()
+        return ProcessWatcher(started, self._command, self._state, self._held).until_over()
 
 
 def _start(command: Command, executable: str | None, environment: Mapping[str, str]) -> "subprocess.Popen[bytes] | str":
@@ -137,16 +137,18 @@ def _start(command: Command, executable: str | None, environment: Mapping[str, s
         return f"{tool}: its command line holds a character that no program can be given"
 
 
-class Watch:
+class ProcessWatcher:
     """Reads a running process, and ends it when there is cause to."""
 
-    def __init__(self, process: "subprocess.Popen[bytes]", command: Command, terms: Terms, relayed: Held) -> None:
+    def __init__(
+        self, process: "subprocess.Popen[bytes]", command: Command, state: RunnerState, relayed: DeferredRelay
+    ) -> None:
         self._process = process
         self._command = command
-        self._terms = terms
-        self._kept = Kept()
-        self._ends = Ends()
-        self._lines = [Lines(partial(self._pass_on, relayed.take), bound=MIB)]
+        self._state = state
+        self._kept = StdoutBuffer()
+        self._ends = StderrBuffer()
+        self._lines = [LineSplitter(partial(self._pass_on, relayed.take), bound=MIB)]
         self._cause: End | None = None
         self._gone: float | None = None
         self._kill_at = 0.0
@@ -162,7 +164,7 @@ class Watch:
             self._listen(selector, stack)
             while not self._over(selector):
                 self._read(selector)
-                self._judge()
+                self._end_if_due()
         for lines in self._lines:
             lines.close()
         if self._fault is not None:
@@ -176,14 +178,16 @@ class Watch:
             exit_code=self._process.returncode,
             stdout=self._kept.content(),
             stderr=self._ends.text(),
-            limit=self._terms.limit_of(ended),
+            limit=self._state.limit_of(ended),
         )
 
     def _listen(self, selector: selectors.BaseSelector, stack: ExitStack) -> None:
         relayed = self._lines[0]
         sinks = [[self._kept.feed], [self._ends.feed, relayed.feed]]
         if self._command.shown:
-            shown = Lines(partial(self._pass_on, self._terms.shown), bound=STDOUT_LIMIT_MIB * MIB, keep_colour=True)
+            shown = LineSplitter(
+                partial(self._pass_on, self._state.shown), bound=STDOUT_LIMIT_MIB * MIB, keep_colour=True
+            )
             self._lines.append(shown)
             sinks[0].append(shown.feed)
         for pipe, feeds in zip((self._process.stdout, self._process.stderr), sinks, strict=True):
@@ -202,13 +206,13 @@ class Watch:
             for feed in key.data:
                 feed(chunk)
 
-    def _judge(self) -> None:
+    def _end_if_due(self) -> None:
         now = time.monotonic()
         if self._gone is None and self._has_exited():
             self._gone = now
         if self._cause is None and (cause := self._cause_to_end()) is not None:
             self._cause = cause
-            self._kill_at = now + (self._terms.write_grace if self._command.writes else self._terms.grace)
+            self._kill_at = now + (self._state.write_grace if self._command.writes else self._state.grace)
             self._signal(signal.SIGINT)
         if self._cause is not None and self._killed is None and (now >= self._kill_at or signals.at_once()):
             self._killed = now
@@ -217,7 +221,7 @@ class Watch:
     def _cause_to_end(self) -> End | None:
         if self._kept.too_large:
             return "too-large"
-        return None if self._gone is not None else self._terms.cause_to_end()
+        return None if self._gone is not None else self._state.cause_to_end()
 
     def _over(self, selector: selectors.BaseSelector) -> bool:
         now = time.monotonic()

@@ -11,7 +11,7 @@ from typing import Self
 
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import STDOUT_LIMIT_MIB, Command, Outcome, Runner
-from sluiceway.processes.streams import MIB, Lines, Relayable
+from sluiceway.processes.streams import MIB, LineSplitter, StderrFilter
 from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.recordings.format import (
     Asked,
@@ -169,8 +169,8 @@ class _Replayed:
         text = stderr.decode("utf-8", "replace")
         if self.recorded.exit_code is None:
             return Outcome("not-started", stderr=text)
-        relayable = Relayable(self.command)
-        _pass_on(stderr, lambda line: self._relay(relayable(line)))
+        stderr_filter = StderrFilter(self.command)
+        _pass_on(stderr, lambda line: self._relay(stderr_filter(line)))
         if self.command.shown:
             _pass_on(stdout, self.replayer.shown, keep_colour=True)
         return Outcome("exited", self.recorded.exit_code, stdout, text)
@@ -187,6 +187,6 @@ class _Replayed:
 
 
 def _pass_on(printed: bytes, emit: Callable[[str], None], *, keep_colour: bool = False) -> None:
-    lines = Lines(emit, bound=STDOUT_LIMIT_MIB * MIB, keep_colour=keep_colour)
+    lines = LineSplitter(emit, bound=STDOUT_LIMIT_MIB * MIB, keep_colour=keep_colour)
     lines.feed(printed)
     lines.close()

@@ -1,1 +1,1 @@
-"""What is done with stacks: preview, drift, deploy, and the pool. The same for every adapter, none named."""
+"""Previews, drift checks and deploys of stacks, the same for every tool."""

@@ -1,4 +1,4 @@
-"""What ``dependsOn`` means for the order of a run."""
+"""Orders stacks by ``dependsOn``."""
 
 from collections.abc import Sequence
 from graphlib import TopologicalSorter

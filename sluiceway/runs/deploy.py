@@ -1,4 +1,4 @@
-"""Deploys: a fresh preview, and only if it is what was approved, its plan put out."""
+"""Deploys stacks: previews each afresh, and applies its saved plan only if it hashes to what was approved."""
 
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack
@@ -15,7 +15,7 @@ from sluiceway.model.sealing import UNSEALED
 from sluiceway.model.stacks import Stack
 from sluiceway.runs.dependencies import dependencies, in_order
 from sluiceway.runs.job import Job
-from sluiceway.runs.preview import Progress, Seen, Unwatched, failed_row, preview_stack, see
+from sluiceway.runs.preview import UNOBSERVED, Observer, Previewed, failed_row, preview_row, preview_stack
 
 INTERRUPTED = "Nothing was deployed: the run was interrupted before this stack's deploy began."
 UNSEEN = "Nothing was deployed: what would change could not be told."
@@ -48,7 +48,7 @@ Decision = Approved | Declined
 
 
 @dataclass(frozen=True, slots=True)
-class Terms:
+class DeployOptions:
     """How a deploy is done, the same for all stacks of one run.
 
     ``approve`` is asked about each fresh row that a deploy would do something for. ``minutes`` limits each stack's
@@ -75,56 +75,53 @@ def deploy_stack(
     for what an adapter does.
     """
     started = job.clock()
-    terms = Terms(approve, repair_drift, minutes)
+    options = DeployOptions(approve, repair_drift, minutes)
     try:
-        row = _deployed(job, stack, terms, started)
+        row = _preview_and_deploy(job, stack, options, started)
     except Exception as error:  # noqa: BLE001 - a bug in one adapter is that stack's failure
-        row = _broken(job, stack, error, UNKNOWN_END, drift=repair_drift)
+        row = _failed(job, stack, error, UNKNOWN_END, drift=repair_drift)
     return replace(without_secrets(row, job.holds_secret), seconds=job.clock() - started)
 
 
 def deploy_stacks(
-    job: Job, stacks: Sequence[Stack], terms: Terms, *, progress: Progress | None = None
+    job: Job, stacks: Sequence[Stack], options: DeployOptions, *, progress: Observer = UNOBSERVED
 ) -> Iterator[Row]:
     """Deploy ``stacks`` one after the other in the order of ``dependsOn``, and yield the row of each as it ends.
 
     A stack that was not deployed holds back those behind it: they are previewed, not deployed, and end as
     ``refused`` with a note that names it.
     """
-    watched = progress or Unwatched()
     ordered = in_order(stacks, job.stacks)
-    job.readiness.ensure(job, ordered)
+    job.make_ready(ordered)
     stuck: dict[str, Row] = {}
     any_deployed = False
     for stack in ordered:
-        watched.begin(stack)
-        row = _in_turn(job, stack, terms, stuck)
+        progress.begin(stack)
+        row = _in_turn(job, stack, options, stuck)
         if row.outcome == "moved" and any_deployed:
             row = replace(row, notes=(*row.notes, SHARED_HINT))
         if row.outcome not in ("deployed", "in-sync"):
             stuck[stack.id] = row
         any_deployed = any_deployed or row.outcome == "deployed"
-        watched.end(stack, row)
+        progress.end(stack, row)
         yield row
 
 
-def _in_turn(job: Job, stack: Stack, terms: Terms, stuck: dict[str, Row]) -> Row:
+def _in_turn(job: Job, stack: Stack, options: DeployOptions, stuck: dict[str, Row]) -> Row:
     before = dependencies(stack, job.stacks)
     blocker = next((row for name, row in stuck.items() if name in before), None)
     if blocker is None:
-        return deploy_stack(job, stack, approve=terms.approve, repair_drift=terms.repair_drift, minutes=terms.minutes)
-    return _refused(preview_stack(job, stack, drift=terms.repair_drift), held_back(blocker))
+        return deploy_stack(
+            job, stack, approve=options.approve, repair_drift=options.repair_drift, minutes=options.minutes
+        )
+    ended = blocker.outcome if blocker.outcome in ("moved", "failed") else "was not deployed"
+    row = preview_stack(job, stack, drift=options.repair_drift)
+    return _refused(row, f"Held back: it depends on {blocker.stack}, which {ended}.")
 
 
-def held_back(blocker: Row) -> str:
-    """Return the note of a stack that was not deployed because of ``blocker``, which it depends on."""
-    ended = {"moved": "moved", "failed": "failed"}.get(blocker.outcome or "", "was not deployed")
-    return f"Held back: it depends on {blocker.stack}, which {ended}."
-
-
-def moved(seen: Seen, approved: str, *, repair_drift: bool) -> str:
+def _moved_note(previewed: Previewed, approved: str, *, repair_drift: bool) -> str:
     """Return the note of a stack that no longer is what was approved, with what may be behind it."""
-    row, seals = seen.row, seen.preview.seals if seen.preview else None
+    row, seals = previewed.row, previewed.preview.seals if previewed.preview else None
     note = f"{_NOT_AS_APPROVED.format(approved)}, and the stack now gives {row.hash}."
     if seals is not None and is_from_before_values(row, approved):
         return f"{note} {VALUES_COUNT_NOW}"
@@ -140,7 +137,7 @@ def is_from_before_values(row: Row, approved: str | None) -> bool:
 
 
 def tells_of_move(note: str, approved: str) -> bool:
-    """Tell whether a note of a row is the one that :func:`moved` returned."""
+    """Tell whether a note of a row is the one that says that the stack has moved."""
     return note.startswith(_NOT_AS_APPROVED.format(approved))
 
 
@@ -148,73 +145,72 @@ def _hash(row: Row, *, seal: str) -> str:
     return diff_hash(Diff(row.stack, row.changes, row.drift or (), seal))
 
 
-def _broken(job: Job, stack: Stack, error: Exception, note: str, *, drift: bool) -> Row:
-    row = failed_row(stack, job.broken(stack, error), drift=drift)
+def _failed(job: Job, stack: Stack, error: Exception, note: str, *, drift: bool) -> Row:
+    row = failed_row(stack, job.failure_of(stack, error), drift=drift)
     return replace(row, outcome="failed", notes=(*row.notes, note))
 
 
-def _deployed(job: Job, stack: Stack, terms: Terms, started: float) -> Row:
+def _preview_and_deploy(job: Job, stack: Stack, options: DeployOptions, started: float) -> Row:
     with ExitStack() as held:
         try:
             private = held.enter_context(job.open_private())
-            seen = see(job, stack, private, keep=True, drift=terms.repair_drift)
+            previewed = preview_row(job, stack, private, keep=True, drift=options.repair_drift)
         except Exception as error:  # noqa: BLE001 - as above; and nothing was deployed yet, which the row must say
-            return _broken(job, stack, error, UNSEEN, drift=terms.repair_drift)
-        seen = replace(seen, row=replace(seen.row, seconds=job.clock() - started))
-        if seen.preview is not None and seen.preview.plan is not None:
-            held.enter_context(seen.preview.plan)
-        if seen.row.reason is not None or seen.row.drift_reason is not None:
+            return _failed(job, stack, error, UNSEEN, drift=options.repair_drift)
+        previewed = replace(previewed, row=replace(previewed.row, seconds=job.clock() - started))
+        if previewed.preview is not None and previewed.preview.plan is not None:
+            held.enter_context(previewed.preview.plan)
+        if previewed.row.reason is not None or previewed.row.drift_reason is not None:
             if job.interrupted():
-                return _refused(seen.row, INTERRUPTED)
-            note = IN_VAIN if seen.row.reason and seen.preview else UNSEEN
-            return replace(seen.row, outcome="failed", notes=(*seen.row.notes, note))
-        if seen.row.state == "in-sync" and not seen.row.upkeep:
-            return replace(seen.row, outcome="in-sync")
-        return _decided(job, stack, private, seen, terms)
+                return _refused(previewed.row, INTERRUPTED)
+            note = IN_VAIN if previewed.row.reason and previewed.preview else UNSEEN
+            return replace(previewed.row, outcome="failed", notes=(*previewed.row.notes, note))
+        if previewed.row.state == "in-sync" and not previewed.row.upkeep:
+            return replace(previewed.row, outcome="in-sync")
+        return _approve_and_apply(job, stack, private, previewed, options)
 
 
-def _decided(job: Job, stack: Stack, private: Path, seen: Seen, terms: Terms) -> Row:
-    decision = terms.approve(seen.row) if seen.row.hash else Declined(IN_VAIN)
+def _approve_and_apply(job: Job, stack: Stack, private: Path, previewed: Previewed, options: DeployOptions) -> Row:
+    decision = options.approve(previewed.row) if previewed.row.hash else Declined(IN_VAIN)
     if isinstance(decision, Declined):
-        return _refused(seen.row, decision.why)
-    if decision.hash != seen.row.hash and not _approved_without_values(seen, decision):
-        note = moved(seen, decision.hash, repair_drift=terms.repair_drift)
-        reason = _chance(job, stack, private, seen)
-        return replace(seen.row, outcome="moved", notes=(*seen.row.notes, note), reason=reason)
+        return _refused(previewed.row, decision.why)
+    if decision.hash != previewed.row.hash and not _approved_without_values(previewed, decision):
+        note = _moved_note(previewed, decision.hash, repair_drift=options.repair_drift)
+        reason = _random_render(job, stack, private, previewed)
+        return replace(previewed.row, outcome="moved", notes=(*previewed.row.notes, note), reason=reason)
     if job.interrupted():
-        return _refused(seen.row, INTERRUPTED)
-    return _put_out(job, stack, private, seen, terms)
+        return _refused(previewed.row, INTERRUPTED)
+    return _apply(job, stack, private, previewed, options)
 
 
-def _approved_without_values(seen: Seen, approved: Approved) -> bool:
+def _approved_without_values(previewed: Previewed, approved: Approved) -> bool:
     """Tell whether this row was approved when there was no key for its values yet.
 
     A stack that was deployed since may have brought it, as one that makes the namespace does.
     """
-    sealed = seen.preview is not None and seen.preview.seals is not None
-    return sealed and approved.hash == _hash(seen.row, seal=UNSEALED)
+    sealed = previewed.preview is not None and previewed.preview.seals is not None
+    return sealed and approved.hash == _hash(previewed.row, seal=UNSEALED)
 
 
-def _chance(job: Job, stack: Stack, private: Path, seen: Seen) -> Reason | None:
-    """Ask whether the stack's code states something else each time, so that no approval of it can ever hold."""
+def _random_render(job: Job, stack: Stack, private: Path, previewed: Previewed) -> Reason | None:
+    """Return why no approval of the stack can ever hold, if its code renders something else each time."""
     adapter = job.adapter(stack)
     if not isinstance(adapter, LooksAgain):
         return None
-    with job.open_runner(stack, stack.preview_timeout, private) as runner:
-        failure = adapter.chance(job.place(stack, runner, private), _plan(seen))
+    with job.workplace(stack, stack.preview_timeout, private) as place:
+        failure = adapter.chance(place, _plan(previewed))
     return failure.reason if failure else None
 
 
-def _put_out(job: Job, stack: Stack, private: Path, seen: Seen, terms: Terms) -> Row:
-    row = seen.row
-    minutes = stack.deploy_timeout if terms.minutes is None else terms.minutes
+def _apply(job: Job, stack: Stack, private: Path, previewed: Previewed, options: DeployOptions) -> Row:
+    row = previewed.row
+    minutes = stack.deploy_timeout if options.minutes is None else options.minutes
     try:
-        with job.open_runner(stack, minutes, private) as runner:
-            place = job.place(stack, runner, private)
+        with job.workplace(stack, minutes, private) as place:
             # Only drift that this row shows is repaired: the fresh check found it, and the approved hash covers it.
-            result = job.adapter(stack).deploy(place, _plan(seen), repair_drift=bool(row.drift))
+            result = job.adapter(stack).deploy(place, _plan(previewed), repair_drift=bool(row.drift))
     except Exception as error:  # noqa: BLE001 - the row that was approved is shown, whatever broke
-        result = Failure(job.broken(stack, error).reason, notes=(UNKNOWN_END,))
+        result = Failure(job.failure_of(stack, error).reason, notes=(UNKNOWN_END,))
     notes = tuple(dict.fromkeys((*row.notes, *result.notes)))
     if isinstance(result, Deployed):
         return replace(row, outcome="deployed", done=result.done, notes=notes)
@@ -222,10 +218,10 @@ def _put_out(job: Job, stack: Stack, private: Path, seen: Seen, terms: Terms) ->
     return replace(row, outcome=outcome, done=result.done, notes=notes, reason=result.reason)
 
 
-def _plan(seen: Seen) -> Plan:
-    if seen.preview is None or seen.preview.plan is None:
+def _plan(previewed: Previewed) -> Plan:
+    if previewed.preview is None or previewed.preview.plan is None:
         raise TypeError("the adapter kept no plan")
-    return seen.preview.plan
+    return previewed.preview.plan
 
 
 def _refused(row: Row, why: str) -> Row:

@@ -1,64 +1,39 @@
-"""Previews: one stack's row, and the rows of many, side by side."""
+"""Previews stacks, one or many side by side, with or without a drift check, and shows a tool's own diff."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import nullcontext
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import Protocol
 
 from sluiceway.adapters.base import Preview
 from sluiceway.model.changes import Change, Diff, repeated_address, sort_changes
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.order import by_code_unit
-from sluiceway.model.reasons import Reason, unreadable
+from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import CannotCheck, DriftFound, Failure, ToolDiff
-from sluiceway.model.rows import Row, State, without_secrets
+from sluiceway.model.rows import Row, without_secrets
 from sluiceway.model.sealing import NOT_COVERED
 from sluiceway.model.stacks import Stack
 from sluiceway.runs.job import Job
 
-
-def diff_stack(job: Job, stack: Stack) -> ToolDiff | Failure:
-    """Let the adapter of ``stack`` show its tool's diff, within ``previewTimeout``; the runner passes it on, live.
-
-    Never raises for what an adapter does: an exception becomes a failure.
-    """
-    failure = job.readiness.failure(job, stack)
-    if job.interrupted():
-        return Failure(interrupted())
-    if failure is not None:
-        return failure
-    try:
-        with job.open_private() as private, job.open_runner(stack, stack.preview_timeout, private) as runner:
-            return job.adapter(stack).tool_diff(job.place(stack, runner, private))
-    except Exception as error:  # noqa: BLE001 - a bug in an adapter is this stack's failure
-        return job.broken(stack, error)
+_MAY_COME_FIRST = ("namespace-missing", "kind-unknown", "needs-earlier-object")
 
 
-class Progress(Protocol):
-    """Told when work on a stack starts and ends, from several threads."""
+class Observer:
+    """Told when work on a stack starts and ends, from several threads. This one does nothing about it."""
 
     def begin(self, stack: Stack) -> None:
         """Work on ``stack`` starts now."""
-        ...
 
     def end(self, stack: Stack, row: Row) -> None:
         """Work on ``stack`` ended with ``row``."""
-        ...
 
 
-class Unwatched:
-    """Progress that nobody watches."""
-
-    def begin(self, stack: Stack) -> None:
-        """Say nothing."""
-
-    def end(self, stack: Stack, row: Row) -> None:
-        """Say nothing."""
+UNOBSERVED = Observer()
 
 
 @dataclass(frozen=True, slots=True)
-class Seen:
+class Previewed:
     """A fresh row, and the preview it is drawn from: None where that failed."""
 
     row: Row
@@ -73,14 +48,14 @@ def preview_stack(job: Job, stack: Stack, *, drift: bool = False) -> Row:
     started = job.clock()
     try:
         with job.open_private() as private:
-            row = see(job, stack, private, drift=drift).row
+            row = preview_row(job, stack, private, drift=drift).row
     except Exception as error:  # noqa: BLE001 - one stack's bug is one failed row, whatever it is
-        row = failed_row(stack, job.broken(stack, error), drift=drift)
+        row = failed_row(stack, job.failure_of(stack, error), drift=drift)
     return replace(row, seconds=job.clock() - started)
 
 
 def preview_stacks(
-    job: Job, stacks: Sequence[Stack], *, drift: bool = False, progress: Progress | None = None
+    job: Job, stacks: Sequence[Stack], *, drift: bool = False, progress: Observer = UNOBSERVED
 ) -> Iterator[Row]:
     """Yield the row of each of ``stacks`` in id order, at most ``job.concurrency`` at a time, started in id order.
 
@@ -88,15 +63,14 @@ def preview_stacks(
     run.
     """
     ordered = by_code_unit({stack.id: stack for stack in stacks}.values(), key=lambda stack: stack.id)
-    watched = progress or Unwatched()
 
     def row(stack: Stack) -> Row:
-        watched.begin(stack)
+        progress.begin(stack)
         result = preview_stack(job, stack, drift=drift)
-        watched.end(stack, result)
+        progress.end(stack, result)
         return result
 
-    job.readiness.ensure(job, ordered)
+    job.make_ready(ordered)
     workers = min(job.concurrency, len(ordered))
     if workers <= 1:
         yield from map(row, ordered)
@@ -112,23 +86,20 @@ def preview_stacks(
         pool.shutdown(wait=True, cancel_futures=True)
 
 
-def see(job: Job, stack: Stack, private: Path, *, keep: bool = False, drift: bool = False) -> Seen:
+def preview_row(job: Job, stack: Stack, private: Path, *, keep: bool = False, drift: bool = False) -> Previewed:
     """Preview ``stack`` and return its row; with ``keep`` the preview holds its plan, which the caller leaves.
 
     All commands of the preview share ``previewTimeout``; the drift check has its own, as long.
     """
-    failure = job.readiness.failure(job, stack)
-    if job.interrupted():
-        return Seen(failed_row(stack, Failure(interrupted()), drift=drift))
-    if failure is not None:
-        return Seen(failed_row(stack, failure, drift=drift))
-    with job.open_runner(stack, stack.preview_timeout, private) as runner:
-        preview = job.adapter(stack).preview(job.place(stack, runner, private), keep=keep)
+    if (failure := job.obstacle(stack)) is not None:
+        return Previewed(failed_row(stack, failure, drift=drift))
+    with job.workplace(stack, stack.preview_timeout, private) as place:
+        preview = job.adapter(stack).preview(place, keep=keep)
     if isinstance(preview, Preview):
         preview = _checked(preview)
     job.observe(stack, preview)
     if isinstance(preview, Failure):
-        return Seen(failed_row(stack, _with_dependencies(stack, preview), drift=drift))
+        return Previewed(failed_row(stack, _with_dependencies(stack, preview), drift=drift))
     row = _fresh_row(stack, preview)
     if drift:
         found = _drift(job, stack, preview)
@@ -137,8 +108,21 @@ def see(job: Job, stack: Stack, private: Path, *, keep: bool = False, drift: boo
         row = _with_drift(row, stack, preview, found)
     elif preview.hindrance is not None:
         row = replace(row, hash=None, reason=preview.hindrance)
-    row = without_secrets(row, job.holds_secret)
-    return Seen(_with_note_on_values(row, preview), preview)
+    return Previewed(_with_note_on_values(without_secrets(row, job.holds_secret), preview), preview)
+
+
+def diff_stack(job: Job, stack: Stack) -> ToolDiff | Failure:
+    """Let the adapter of ``stack`` show its tool's diff, within ``previewTimeout``; the runner passes it on, live.
+
+    Never raises for what an adapter does: an exception becomes a failure.
+    """
+    if (failure := job.obstacle(stack)) is not None:
+        return failure
+    try:
+        with job.open_private() as private, job.workplace(stack, stack.preview_timeout, private) as place:
+            return job.adapter(stack).tool_diff(place)
+    except Exception as error:  # noqa: BLE001 - a bug in an adapter is this stack's failure
+        return job.failure_of(stack, error)
 
 
 def failed_row(stack: Stack, failure: Failure, *, drift: bool = False) -> Row:
@@ -154,18 +138,9 @@ def failed_row(stack: Stack, failure: Failure, *, drift: bool = False) -> Row:
     )
 
 
-def interrupted() -> Reason:
-    """Someone ended the run before this stack's turn came."""
-    return Reason("preparation-failed", "The run was interrupted before this stack was looked at", "Run it again.")
-
-
 def _with_dependencies(stack: Stack, failure: Failure) -> Failure:
     """Point to the stacks that go first, where the cluster lacks something that they may bring."""
-    if not stack.depends_on or failure.reason.detail not in (
-        "namespace-missing",
-        "kind-unknown",
-        "needs-earlier-object",
-    ):
+    if not stack.depends_on or failure.reason.detail not in _MAY_COME_FIRST:
         return failure
     first = f"Deploy {', '.join(stack.depends_on)} first (dependsOn). If that does not bring it:"
     return replace(failure, reason=replace(failure.reason, next_step=f"{first} {failure.reason.next_step}"))
@@ -216,7 +191,7 @@ def _with_drift(row: Row, stack: Stack, preview: Preview, found: DriftFound | Ca
     drift, changes = sort_changes(found.drift), sort_changes((*row.changes, *found.changes))
     return replace(
         row,
-        state=_state(row.changes, drift),
+        state="pending" if row.changes else "drift" if drift else "in-sync",
         hash=_hash(stack, preview, changes, drift) if found.repairable else None,
         changes=changes,
         drift=drift,
@@ -228,19 +203,13 @@ def _with_drift(row: Row, stack: Stack, preview: Preview, found: DriftFound | Ca
 def _drift(job: Job, stack: Stack, preview: Preview) -> DriftFound | CannotCheck | Failure:
     # A directory of its own: the plan that the preview keeps must stay as it is.
     try:
-        with job.open_private() as private, job.open_runner(stack, stack.preview_timeout, private) as runner:
-            found = job.adapter(stack).drift(job.place(stack, runner, private), preview)
+        with job.open_private() as private, job.workplace(stack, stack.preview_timeout, private) as place:
+            found = job.adapter(stack).drift(place, preview)
     except Exception as error:  # noqa: BLE001 - the preview is whole, so its row is shown
-        return job.broken(stack, error)
+        return job.failure_of(stack, error)
     if isinstance(found, DriftFound) and (address := repeated_address(found.drift)) is not None:
         return Failure(unreadable(address, "one drifted object at each address"))
     return found
-
-
-def _state(changes: tuple[Change, ...], drift: tuple[Change, ...]) -> State:
-    if changes:
-        return "pending"
-    return "drift" if drift else "in-sync"
 
 
 def _joined(row: Row, notes: tuple[str, ...]) -> tuple[str, ...]:

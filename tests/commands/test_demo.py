@@ -4,7 +4,7 @@ from pathlib import Path
 import pytest
 
 from sluiceway.commands import demo
-from sluiceway.commands.arguments import Act, Arguments, Exit
+from sluiceway.commands.arguments import Arguments, DemoCommand, Exit
 from sluiceway.commands.demo import Stop
 from sluiceway.commands.errors import exit_code_of
 from sluiceway.model.changes import Diff
@@ -16,10 +16,10 @@ from tests.fakes import CONFLICT, DRIFT, UPDATE
 
 HASH = diff_hash(Diff("web", (UPDATE,)))
 STOPS = (
-    Stop(Act.PREVIEW, "one", "first", "A preview.", "web"),
-    Stop(Act.DEPLOY, "one", "first", "A deploy.", "web"),
-    Stop(Act.DRIFT, "one", "first", "A drift check.", "web"),
-    Stop(Act.DIFF, "one", "shown", "A diff.", "web"),
+    Stop(DemoCommand.PREVIEW, "one", "first", "A preview.", "web"),
+    Stop(DemoCommand.DEPLOY, "one", "first", "A deploy.", "web"),
+    Stop(DemoCommand.DRIFT, "one", "first", "A drift check.", "web"),
+    Stop(DemoCommand.DIFF, "one", "shown", "A diff.", "web"),
 )
 Tour = Callable[..., Ended]
 
@@ -34,7 +34,7 @@ def tour(program: Program, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> T
     monkeypatch.setattr(demo, "TOUR", STOPS)
     args = Arguments(quiet=True)
 
-    def shown(act: Act | None = None, recordings: Path = tmp_path / "recordings") -> Ended:
+    def shown(act: DemoCommand | None = None, recordings: Path = tmp_path / "recordings") -> Ended:
         program.capsys.readouterr()
         code = exit_code_of(args, lambda output: demo.run(args, output, act, recordings))
         captured = program.capsys.readouterr()
@@ -63,8 +63,8 @@ def test_each_stop_shows_the_command_and_what_it_gives(tour: Tour) -> None:
     assert "No tool ran, and nothing changed." in typed[-2]
 
 
-@pytest.mark.parametrize("act", list(Act))
-def test_one_command_of_it(tour: Tour, act: Act) -> None:
+@pytest.mark.parametrize("act", list(DemoCommand))
+def test_one_command_of_it(tour: Tour, act: DemoCommand) -> None:
     ended = tour(act)
     assert ended.code == 0
     first, *_ = (stop for stop in STOPS if stop.act is act)
@@ -74,7 +74,7 @@ def test_one_command_of_it(tour: Tour, act: Act) -> None:
 
 def test_it_shows_times_where_a_recording_holds_stand_ins(capsys: pytest.CaptureFixture[str]) -> None:
     args = Arguments(quiet=True)
-    assert exit_code_of(args, lambda output: demo.run(args, output, Act.DRIFT)) == 0
+    assert exit_code_of(args, lambda output: demo.run(args, output, DemoCommand.DRIFT)) == 0
     shown = capsys.readouterr().out
     assert "by kubectl-patch (Update, 2026-11-30T12:30:04Z)" in shown
     assert "<time-step" not in shown
@@ -82,7 +82,7 @@ def test_it_shows_times_where_a_recording_holds_stand_ins(capsys: pytest.Capture
 
 def test_it_shows_a_new_image_and_the_name_of_a_variable(capsys: pytest.CaptureFixture[str]) -> None:
     args = Arguments(quiet=True)
-    assert exit_code_of(args, lambda output: demo.run(args, output, Act.PREVIEW)) == 0
+    assert exit_code_of(args, lambda output: demo.run(args, output, DemoCommand.PREVIEW)) == 0
     shown = capsys.readouterr().out
     assert "~ containers[web].image: nginx:1.29 → 1.30\n" in shown
     assert "+ containers[web].env[LOG_LEVEL]\n" in shown
@@ -91,11 +91,11 @@ def test_it_shows_a_new_image_and_the_name_of_a_variable(capsys: pytest.CaptureF
 def test_a_stop_that_does_not_end_as_it_should_fails_the_tour(program: Program, tour: Tour) -> None:
     program.adapter.drifts = {"web": CONFLICT}
     assert tour().code == 1
-    assert tour(Act.PREVIEW).code == 0
+    assert tour(DemoCommand.PREVIEW).code == 0
 
 
 def test_a_stop_may_show_a_failure(program: Program, tour: Tour, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(demo, "TOUR", (Stop(Act.PREVIEW, "one", "first", "It fails.", "web", Exit.FAILED),))
+    monkeypatch.setattr(demo, "TOUR", (Stop(DemoCommand.PREVIEW, "one", "first", "It fails.", "web", Exit.FAILED),))
     program.adapter.previews = {"web": CONFLICT}
     assert tour().code == 0
 
@@ -111,4 +111,4 @@ def test_the_tour_takes_the_newest_version_that_is_recorded(tmp_path: Path, monk
     for version, name in (("v4.3.0", "drift"), ("v4.10.0", "drift"), ("v4.11.0", "other")):
         (tmp_path / "helm" / version).mkdir(parents=True)
         (tmp_path / "helm" / version / f"{name}.yaml").touch()
-    assert demo._newest(Stop(Act.DRIFT, "drift", "drift", "", tool="helm")).name == "v4.10.0"
+    assert demo._newest(Stop(DemoCommand.DRIFT, "drift", "drift", "", tool="helm")).name == "v4.10.0"

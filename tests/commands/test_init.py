@@ -316,7 +316,7 @@ def test_the_repo_is_named_after_its_origin(tmp_path: Path, url: str, name: str)
     write(tmp_path, "k8s/all.yaml")
     said = io.StringIO()
     run(Arguments(root=tmp_path), Output(said), force=False, action=None)
-    assert open_project(Arguments(root=tmp_path, environ={})).place.repository == name
+    assert open_project(Arguments(root=tmp_path, environ={})).repository == name
     assert ("`repository: OWNER/NAME`" in said.getvalue()) == (not name)
     assert "CANARY" not in said.getvalue() + (tmp_path / "sluiceway.yaml").read_text("utf-8")
 
@@ -325,4 +325,4 @@ def test_the_repo_is_named_after_its_origin(tmp_path: Path, url: str, name: str)
 def test_the_name_in_the_file_counts_last(tmp_path: Path, flag: str | None, variable: str, name: str) -> None:
     write(tmp_path, "sluiceway.yaml", "repository: e/f\n")
     settings = Arguments(root=tmp_path, repository=flag, environ={"GITHUB_REPOSITORY": variable})
-    assert open_project(settings).place.repository == name
+    assert open_project(settings).repository == name

@@ -4,7 +4,7 @@ import time
 
 import pytest
 
-from sluiceway.commands.progress import Live, Plain, Quiet
+from sluiceway.commands.progress import LogProgress, Progress, TerminalProgress
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.rows import Row
 from tests.fakes import stack
@@ -38,17 +38,17 @@ def plain_text(screen: Screen) -> str:
 
 def test_plain_lines() -> None:
     log = io.StringIO()
-    plain = Plain(JobLog(log, github=False))
+    plain = LogProgress(JobLog(log, github=False))
     plain.begin(DB)
     plain.end(WEB, ROW)
-    with plain.aside():
+    with plain.paused():
         assert log.getvalue() == "db\\x1b[2J: started\nweb: in sync after 1 min 1 s\n"
 
 
 def test_long_work_gives_signs_of_life_but_not_into_a_question_or_after_its_end() -> None:
     log = io.StringIO()
-    plain = Plain(JobLog(log, github=False), every=0.005)
-    with plain.aside():
+    plain = LogProgress(JobLog(log, github=False), every=0.005)
+    with plain.paused():
         plain.begin(WEB)
         time.sleep(0.03)
         assert log.getvalue() == "web: started\n"
@@ -64,7 +64,7 @@ def test_long_work_gives_signs_of_life_but_not_into_a_question_or_after_its_end(
 
 def test_plain_lines_count_several_stacks() -> None:
     log = io.StringIO()
-    plain = Plain(JobLog(log, github=False))
+    plain = LogProgress(JobLog(log, github=False))
     plain.expect(2)
     plain.end(WEB, ROW)
     plain.end(DB, ROW)
@@ -72,14 +72,14 @@ def test_plain_lines_count_several_stacks() -> None:
 
 
 def test_live_says_how_many_of_several_are_done(screen: Screen) -> None:
-    live = Live(screen)
+    live = TerminalProgress(screen)
     live.expect(2)
     live.begin(WEB)
     live.begin(DB)
-    with live.aside():
+    with live.paused():
         pass
     live.end(WEB, ROW)
-    with live.aside():
+    with live.paused():
         pass
     live.close()
     assert "0:00:00 0 of 2 done" in plain_text(screen)
@@ -87,10 +87,10 @@ def test_live_says_how_many_of_several_are_done(screen: Screen) -> None:
 
 
 def test_a_row_is_not_wiped_away_by_what_is_drawn_below_it(screen: Screen) -> None:
-    live = Live(screen)
+    live = TerminalProgress(screen)
     for one in (WEB, DB):
         live.begin(one)
-    with live.aside():
+    with live.paused():
         screen.write("first line\nsecond line\n")
     live.close()
     after = screen.getvalue().partition("second line\n")[2]
@@ -101,7 +101,7 @@ def test_a_row_is_not_wiped_away_by_what_is_drawn_below_it(screen: Screen) -> No
 
 def test_a_name_that_is_too_long_keeps_its_end(screen: Screen, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("COLUMNS", "40")
-    live = Live(screen)
+    live = TerminalProgress(screen)
     live.begin(stack("apps/a-team-with-a-long-name/web-shop-7"))
     live.close()
     shown = next(text for text in plain_text(screen).splitlines() if "0:00:00" in text)
@@ -110,18 +110,18 @@ def test_a_name_that_is_too_long_keeps_its_end(screen: Screen, monkeypatch: pyte
 
 
 def test_quiet() -> None:
-    quiet = Quiet()
+    quiet = Progress()
     quiet.begin(WEB)
     quiet.end(WEB, ROW)
-    with quiet.aside():
+    with quiet.paused():
         pass
 
 
 def test_live_shows_each_stack_at_work_with_a_clock(screen: Screen) -> None:
-    live = Live(screen)
+    live = TerminalProgress(screen)
     live.begin(WEB)
     live.begin(DB)
-    with live.aside():
+    with live.paused():
         shown = screen.getvalue()
     live.close()
     plain = ESCAPE.sub("", shown)
@@ -131,9 +131,9 @@ def test_live_shows_each_stack_at_work_with_a_clock(screen: Screen) -> None:
 
 
 def test_nothing_is_drawn_while_the_terminal_is_someone_elses(screen: Screen) -> None:
-    live = Live(screen)
+    live = TerminalProgress(screen)
     live.begin(WEB)
-    with live.aside():
+    with live.paused():
         before = screen.getvalue()
         screen.write("a row\n")
         assert screen.getvalue() == f"{before}a row\n"
@@ -142,7 +142,7 @@ def test_nothing_is_drawn_while_the_terminal_is_someone_elses(screen: Screen) ->
 
 
 def test_a_log_line_goes_above_and_is_whole(screen: Screen) -> None:
-    live = Live(screen)
+    live = TerminalProgress(screen)
     log = JobLog(live, github=False)  # type: ignore[arg-type]  # a text stream in all that a log needs
     log.say("before")
     live.begin(WEB)
@@ -158,7 +158,7 @@ def test_a_log_line_goes_above_and_is_whole(screen: Screen) -> None:
 
 
 def test_when_the_last_stack_ends_nothing_is_left_at_the_foot(screen: Screen) -> None:
-    live = Live(screen, no_color=True)
+    live = TerminalProgress(screen)
     live.begin(WEB)
     live.end(WEB, ROW)
     assert "web" not in screen.getvalue().rpartition("\x1b[2K")[2]
@@ -169,7 +169,7 @@ def test_when_the_last_stack_ends_nothing_is_left_at_the_foot(screen: Screen) ->
 
 
 def test_no_colours(screen: Screen) -> None:
-    live = Live(screen, no_color=True)
+    live = TerminalProgress(screen)
     live.begin(WEB)
     live.close()
     assert "\x1b[3" not in screen.getvalue()

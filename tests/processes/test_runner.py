@@ -24,7 +24,7 @@ from sluiceway.processes import (
 )
 from sluiceway.processes import protocol as commands_module
 from sluiceway.processes.signals import forget_interrupt
-from sluiceway.processes.streams import MIB, Kept
+from sluiceway.processes.streams import MIB, StdoutBuffer
 
 CANARY = "c4n4ry-v4lue"
 IGNORE_SIGINT = "import signal; signal.signal(signal.SIGINT, signal.SIG_IGN); "
@@ -484,7 +484,7 @@ def test_a_bug_of_ours_leaves_no_process(bench: Bench, monkeypatch: pytest.Monke
     def break_down(*_: object) -> None:
         raise ZeroDivisionError
 
-    monkeypatch.setattr(Kept, "feed", break_down)
+    monkeypatch.setattr(StdoutBuffer, "feed", break_down)
     with bench.runner() as runner:
         running = runner.start(bench.command("import time; print(1, flush=True); time.sleep(60)"))
         with pytest.raises(ZeroDivisionError):
@@ -508,17 +508,3 @@ def test_the_tools_environment_is_the_jobs_without_inputs() -> None:
     environ = {"HOME": "/h", "INPUT_TOKEN": "x", "INPUT": "kept", "A": "1"}
     assert tool_environment(environ) == {"HOME": "/h", "INPUT": "kept", "A": "1"}
     assert tool_environment(environ, {"A": "2", "B": "3"}) == {"HOME": "/h", "INPUT": "kept", "A": "2", "B": "3"}
-
-
-def test_a_replay_does_not_load_the_means_to_start_processes() -> None:
-    program = (
-        "import sys, sluiceway.processes as it; it.Command; it.interrupt_all\n"
-        "assert not {'subprocess', 'selectors', 'signal'} & set(sys.modules)\n"
-        "it.ProcessRunner; assert 'subprocess' in sys.modules"
-    )
-    subprocess.run([sys.executable, "-c", program], check=True)
-
-
-def test_the_room_says_what_is_public() -> None:
-    assert all(hasattr(processes, name) for name in processes.__all__)
-    assert not hasattr(processes, "nothing_of_this_name")

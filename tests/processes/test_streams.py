@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from sluiceway.processes import Command
-from sluiceway.processes.streams import MIB, Ends, Held, Lines, Relayable
+from sluiceway.processes.streams import MIB, DeferredRelay, LineSplitter, StderrBuffer, StderrFilter
 
 COMMAND = Command(("tool",), Path("/"))
 
@@ -16,7 +16,7 @@ COMMAND = Command(("tool",), Path("/"))
 class TestLines:
     def split(self, *chunks: bytes, bound: int = 100) -> list[str]:
         found: list[str] = []
-        lines = Lines(found.append, bound=bound)
+        lines = LineSplitter(found.append, bound=bound)
         for chunk in chunks:
             lines.feed(chunk)
         lines.close()
@@ -38,7 +38,7 @@ class TestLines:
         assert self.split(b"x" * 60, b"x" * 60, b"x\nnext\n", bound=100) == ["(a line of 121 bytes left out)", "next"]
 
     def test_without_an_end_take_bounded_memory(self) -> None:
-        lines = Lines(print, bound=MIB)
+        lines = LineSplitter(print, bound=MIB)
         for _ in range(8):
             lines.feed(bytes(MIB))
         assert len(lines._rest) <= MIB
@@ -46,7 +46,7 @@ class TestLines:
 
 @given(st.lists(st.binary(max_size=8)), st.integers(1, 6))
 def test_ends_are_the_first_and_the_last_bytes(chunks: list[bytes], bound: int) -> None:
-    ends = Ends(bound)
+    ends = StderrBuffer(bound)
     for chunk in chunks:
         ends.feed(chunk)
     whole = b"".join(chunks)
@@ -61,7 +61,7 @@ def test_ends_are_the_first_and_the_last_bytes(chunks: list[bytes], bound: int) 
 class TestHeld:
     def test_keeps_lines_back_until_they_are_released_and_passes_on_what_comes_then(self) -> None:
         found: list[str] = []
-        held = Held(found.append, COMMAND)
+        held = DeferredRelay(found.append, COMMAND)
         held.take("before")
         assert found == []
         held.release()
@@ -71,7 +71,7 @@ class TestHeld:
 
     def test_drops_every_line_of_a_command_that_is_only_tried(self) -> None:
         found: list[str] = []
-        held = Held(found.append, replace(COMMAND, tried=True))
+        held = DeferredRelay(found.append, replace(COMMAND, tried=True))
         held.take("Error from server (Forbidden)")
         held.release()
         held.take("and more")
@@ -79,7 +79,7 @@ class TestHeld:
 
     def test_drops_lines_that_are_answers(self) -> None:
         found: list[str] = []
-        held = Held(found.append, replace(COMMAND, answers=frozenset({"not found"})))
+        held = DeferredRelay(found.append, replace(COMMAND, answers=frozenset({"not found"})))
         held.take("not found")
         held.release()
         held.take("not found")
@@ -87,8 +87,8 @@ class TestHeld:
         assert found == ["not found: really"]
 
     def test_drops_lines_that_begin_as_an_answer_does(self) -> None:
-        relayable = Relayable(replace(COMMAND, answers=frozenset({"wants: *", "*not*"})))
-        assert [relayable(line) for line in ("wants: 1.34", "who wants: 1.34", "not")] == [
+        stderr_filter = StderrFilter(replace(COMMAND, answers=frozenset({"wants: *", "*not*"})))
+        assert [stderr_filter(line) for line in ("wants: 1.34", "who wants: 1.34", "not")] == [
             None,
             "who wants: 1.34",
             "not",
@@ -103,12 +103,12 @@ class TestHeld:
         ],
     )
     def test_cuts_a_line_where_a_value_may_follow(self, line: str, relayed: str) -> None:
-        assert Relayable(replace(COMMAND, cut=("value: {", "bad")))(line) == relayed
+        assert StderrFilter(replace(COMMAND, cut=("value: {", "bad")))(line) == relayed
 
     def test_has_nothing_behind_a_line_that_a_whole_text_of_values_may_follow(self) -> None:
-        relayable = Relayable(replace(COMMAND, cut_all=("Can't read ",)))
+        stderr_filter = StderrFilter(replace(COMMAND, cut_all=("Can't read ",)))
         lines = ["before", "Can't read a: secret", "b: secret", "Error"]
-        assert [relayable(line) for line in lines] == [
+        assert [stderr_filter(line) for line in lines] == [
             "before",
             "Can't read  (all that follows is left out)",
             None,
@@ -117,7 +117,7 @@ class TestHeld:
 
     def test_takes_bounded_memory_and_counts_what_it_left_out(self) -> None:
         found: list[str] = []
-        held = Held(found.append, COMMAND, bound=10)
+        held = DeferredRelay(found.append, COMMAND, bound=10)
         for line in ("12345", "too long", "6", "more"):
             held.take(line)
         held.release()

@@ -20,7 +20,7 @@ from sluiceway.runs.deploy import (
     Approved,
     Decision,
     Declined,
-    Terms,
+    DeployOptions,
     deploy_stack,
     deploy_stacks,
 )
@@ -228,7 +228,7 @@ def test_an_interrupt_before_the_deploy_begins_refuses_it(world: World) -> None:
 def outcomes(
     world: World, adapter: FakeAdapter, *given: Any, approve: Callable[[Row], Decision] = as_shown
 ) -> list[str]:
-    rows = list(deploy_stacks(world.job(adapter, given), given, Terms(approve)))
+    rows = list(deploy_stacks(world.job(adapter, given), given, DeployOptions(approve)))
     assert all(plan.left for plan in adapter.plans)
     return [f"{row.stack} {row.outcome}" for row in rows]
 
@@ -251,8 +251,8 @@ def test_one_that_moved_behind_another_says_that_a_shared_object_would_explain_i
     adapter, given = FakeAdapter(previews={"a": (UPDATE,), "b": (UPDATE,)}), stacks("a", "b")
 
     def said(*right: str) -> list[bool]:
-        terms = Terms(lambda row: as_shown(row) if row.stack in right else Approved("0" * 16))
-        return [SHARED_HINT in row.notes for row in deploy_stacks(world.job(adapter, given), given, terms)]
+        options = DeployOptions(lambda row: as_shown(row) if row.stack in right else Approved("0" * 16))
+        return [SHARED_HINT in row.notes for row in deploy_stacks(world.job(adapter, given), given, options)]
 
     assert said("a") == [False, True]
     assert said() == [False, False]
@@ -276,7 +276,7 @@ def test_one_that_was_not_deployed_holds_back_those_behind_it(
     names = ("app", "api", "db", "other")
     adapter = FakeAdapter(previews=dict.fromkeys(names, (UPDATE,)), deploys={"db": result})
     given = (stack("app", "api"), stack("api", "db"), stack("db"), stack("other"))
-    rows = list(deploy_stacks(world.job(adapter, given), given, Terms(approve)))
+    rows = list(deploy_stacks(world.job(adapter, given), given, DeployOptions(approve)))
     assert [(row.stack, row.outcome) for row in rows] == [
         ("db", ended),
         ("other", "deployed"),

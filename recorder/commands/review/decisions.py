@@ -8,7 +8,7 @@ from recorder.commands.review import pairs
 from recorder.commands.review.changes import Change, grouped
 from recorder.commands.review.git import Index, ReviewError
 from recorder.commands.review.pairs import Pair
-from sluiceway.processes.signals import ending_on_signals
+from sluiceway.processes.signals import handling_signals
 
 
 class Review:
@@ -44,7 +44,7 @@ class Review:
         self._accepted |= {_note(pair, each) for each in changes if each.is_acceptable for pair in each.places}
         ready = self._ready()
         self._refuse_moved(ready)
-        with ending_on_signals() as ending, ending.finishing():
+        with handling_signals() as signals, signals.deferred():
             for pair in ready:
                 snapshot = self.index.home / pair.name.snapshot
                 if pair.new:
@@ -59,7 +59,7 @@ class Review:
         """Put the recordings ``held`` back as the index has them, and keep a copy of what is given up."""
         self._refuse_moved(held)
         paths = {path for pair in held for path in pair.paths}
-        with ending_on_signals() as ending, ending.finishing():
+        with handling_signals() as signals, signals.deferred():
             for path in paths:
                 if (self.index.home / path).is_file():
                     (self.rejected_copies / path).parent.mkdir(parents=True, exist_ok=True)

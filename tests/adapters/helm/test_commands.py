@@ -5,7 +5,7 @@ import pytest
 from sluiceway.adapters.helm.commands import Commands
 from sluiceway.adapters.helm.target import Target
 from sluiceway.model.stacks import Stack
-from sluiceway.processes.streams import Relayable
+from sluiceway.processes.streams import StderrFilter
 
 OPTIONS = {"release": "web", "namespace": "shop", "chart": "./"}
 
@@ -22,7 +22,7 @@ def test_what_yaml_quotes_of_a_render_that_it_can_not_read_is_left_out_of_the_lo
     commands = Commands(Target.of(Stack("web", "web", "helm", OPTIONS)), Path("/repo/web"), Path("/private"))
     said = f"Error: YAML parse error on c/templates/a.yaml: error converting YAML to JSON: yaml: {quoted}"
     for command in (commands.diff(), commands.render(), commands.upgrade()):
-        relayed = Relayable(command)(said)
+        relayed = StderrFilter(command)(said)
         assert relayed is not None
         assert "c/templates/a.yaml" in relayed
         assert "CANARY" not in relayed
@@ -32,4 +32,4 @@ def test_a_refused_value_is_left_out_of_the_log() -> None:
     commands = Commands(Target.of(Stack("web", "web", "helm", OPTIONS)), Path("/repo/web"), Path("/private"))
     upgrade = commands.upgrade()
     for command in (commands.three_way(), commands.diff_for_a_person(), commands.render(), upgrade):
-        assert Relayable(command)('spec: Invalid value: {"a":"CANARY"}: why') == "spec: Invalid value: ***: why"
+        assert StderrFilter(command)('spec: Invalid value: {"a":"CANARY"}: why') == "spec: Invalid value: ***: why"

@@ -9,7 +9,7 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome, Running
-from sluiceway.processes.streams import Relayable
+from sluiceway.processes.streams import StderrFilter
 from sluiceway.recordings import Asked, Places
 from sluiceway.recordings.reading import files_in
 from tests.adapters.helm.answering import world
@@ -240,5 +240,5 @@ def test_neither_log_nor_recording_names_the_copy(tmp_path: Path) -> None:
     render = HelmClient.at(place).commands.render()
     assert render.argv[3] == "/private/chart-1"
     assert Asked.of(render, Places(tmp_path, place.private, {}, render.originals)).argv[3] == "./web"
-    assert Relayable(render)("Error: open /private/chart-1/values.yaml") == "Error: open ./web/values.yaml"
-    assert Relayable(render)("walk.go:75: found symbolic link in path: /private/chart-1/templates") is None
+    assert StderrFilter(render)("Error: open /private/chart-1/values.yaml") == "Error: open ./web/values.yaml"
+    assert StderrFilter(render)("walk.go:75: found symbolic link in path: /private/chart-1/templates") is None

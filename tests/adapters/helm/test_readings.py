@@ -10,7 +10,7 @@ from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.model.reasons import Kind
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome
-from sluiceway.processes.streams import Relayable
+from sluiceway.processes.streams import StderrFilter
 from tests.adapters.helm.answering import exited, printed
 from tests.adapters.helm.made import MISSING, Tree, config, hook, made, manifest, said, stored, structured
 from tests.adapters.helm.scenes import AGAIN, CANARY, CHART, DIFF, NEW, OLD, PLAIN, RELEASE, RENDER, WHICH, PreviewScene
@@ -290,7 +290,7 @@ def test_helm_3_holds_a_charts_kube_version_against_its_own_and_is_told_the_clus
 
 
 def not_in_the_log(command: Command, stderr: str) -> bool:
-    return [Relayable(command)(line) for line in stderr.splitlines()] == [None, None, None]
+    return [StderrFilter(command)(line) for line in stderr.splitlines()] == [None, None, None]
 
 
 @pytest.mark.parametrize("version", ["v4.3.0", "v3.18.0"])

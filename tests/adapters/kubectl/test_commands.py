@@ -6,7 +6,7 @@ from sluiceway.adapters.kubectl import commands
 from sluiceway.adapters.kubectl.commands import Commands
 from sluiceway.adapters.kubectl.target import Target
 from sluiceway.processes import Command
-from sluiceway.processes.streams import Relayable
+from sluiceway.processes.streams import StderrFilter
 
 ROOT = Path("/repo")
 SET, PRUNE, PROBE = "/private/manifests.yaml", "/private/prune.yaml", "/private/probe.yaml"
@@ -209,7 +209,7 @@ CONFIG = "error: trouble configuring builtin PatchTransformer with config: `\n"
     ],
 )
 def test_what_kustomize_quotes_of_a_set_that_it_could_not_render_is_left_out_of_the_log(said: str) -> None:
-    relayed = [line for line in map(Relayable(made().kustomize()), said.split("\n")) if line is not None]
+    relayed = [line for line in map(StderrFilter(made().kustomize()), said.split("\n")) if line is not None]
     assert relayed[0].startswith(said[:20])
     assert relayed[-1].endswith("(all that follows is left out)")
     assert "CANARY" not in "\n".join(relayed)
@@ -227,11 +227,11 @@ def test_what_kustomize_quotes_of_a_set_that_it_could_not_render_is_left_out_of_
 )
 def test_what_an_error_quotes_as_unreadable_is_left_out_of_the_log(said: str) -> None:
     for command in (*EVERY, made().diff_for_a_person()):
-        relayed = Relayable(command)(said)
+        relayed = StderrFilter(command)(said)
         assert relayed is not None or command.tried
         assert "CANARY" not in (relayed or "")
 
 
 def test_the_file_that_a_kustomization_lacks_is_named_in_the_log() -> None:
     said = f"{CONFIG}path: no.yaml\n`: failed to get the patch file from path(no.yaml)"
-    assert list(map(Relayable(made().kustomize()), said.split("\n"))) == said.split("\n")
+    assert list(map(StderrFilter(made().kustomize()), said.split("\n"))) == said.split("\n")

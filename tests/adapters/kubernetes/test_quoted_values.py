@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 from sluiceway.adapters.kubernetes.errors.quoted_values import Quoted
 from sluiceway.job_log.masking import ALL, REST, Concealed
 from sluiceway.processes import Command
-from sluiceway.processes.streams import Relayable
+from sluiceway.processes.streams import StderrFilter
 
 TEXTS = {path.stem: path.read_text(encoding="utf-8") for path in sorted((Path(__file__).parent / "quoted").iterdir())}
 
@@ -23,7 +23,7 @@ TEXTS = {path.stem: path.read_text(encoding="utf-8") for path in sorted((Path(__
 def logged(stderr: str, *known: str) -> str:
     concealed = Concealed()
     concealed.add(known)
-    lines = map(Relayable(Command(("tool",), Path(), sieve=Quoted)), stderr.split("\n"))
+    lines = map(StderrFilter(Command(("tool",), Path(), sieve=Quoted)), stderr.split("\n"))
     return "\n".join(concealed.clean(line) for line in lines if line is not None)
 
 

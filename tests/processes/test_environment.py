@@ -4,7 +4,7 @@ from pathlib import Path
 import pytest
 
 from sluiceway.processes import tool_environment
-from sluiceway.processes.environment import placed
+from sluiceway.processes.environment import with_absolute_paths
 
 
 @pytest.fixture(autouse=True)
@@ -46,12 +46,12 @@ def test_an_env_file_counts_from_the_root_of_the_repo(here: Path) -> None:
 
 
 def test_what_is_only_in_the_directory_of_the_tool_stays_as_it_is(here: Path) -> None:
-    runs = here / "shop" / "app"
-    (runs / "kube.yaml").touch()
+    tool_directory = here / "shop" / "app"
+    (tool_directory / "kube.yaml").touch()
     variables = {"KUBECONFIG": "kube.yaml:other.yaml"}
-    assert placed(variables, here, runs) == {"KUBECONFIG": f"kube.yaml:{here}/other.yaml"}
+    assert with_absolute_paths(variables, here, tool_directory) == {"KUBECONFIG": f"kube.yaml:{here}/other.yaml"}
     (here / "kube.yaml").touch()
-    assert placed(variables, here, runs) == {"KUBECONFIG": f"{here}/kube.yaml:{here}/other.yaml"}
+    assert with_absolute_paths(variables, here, tool_directory) == {"KUBECONFIG": f"{here}/kube.yaml:{here}/other.yaml"}
 
 
 def test_a_directory_that_may_not_be_read_is_no_failure(here: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -59,4 +59,4 @@ def test_a_directory_that_may_not_be_read_is_no_failure(here: Path, monkeypatch:
         raise PermissionError
 
     monkeypatch.setattr(os, "stat", denied)
-    assert placed({"HOME": "x"}, here, here) == {"HOME": f"{here}/x"}
+    assert with_absolute_paths({"HOME": "x"}, here, here) == {"HOME": f"{here}/x"}

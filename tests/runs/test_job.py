@@ -66,7 +66,7 @@ def test_a_tool_without_an_adapter_is_missing(world: World) -> None:
 def test_a_hindered_stack_never_reaches_its_tool(world: World) -> None:
     hindrance = Failure(Reason("preparation-failed", "envFile can't be read"))
     adapter = FakeAdapter()
-    job = world.job(adapter, stacks("a", "b"), hindrance=lambda stack: hindrance if stack.id == "a" else None)
+    job = world.job(adapter, stacks("a", "b"), set_up=lambda stack: hindrance if stack.id == "a" else None)
     assert [row.reason for row in preview_stacks(job, job.stacks)] == [hindrance.reason, None]
     assert adapter.asked == ["version fake", "prepare b", "preview b"]
 
