@@ -29,8 +29,8 @@ from sluiceway.adapters.kubectl.manifests import rendering
 from sluiceway.adapters.kubectl.manifests.documents import RefusedManifest
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from sluiceway.model.trees import Float, same
-from tests.adapters.kubectl import yaml_table as table
 from tests.adapters.kubectl.strategies import HOSTILE_TEXTS
+from tests.adapters.kubernetes import yaml_cases as table
 
 SHOWN = 20
 FIRST = "apiVersion: example.com/v1\nkind: Asked\nmetadata: {name: first}\n"

@@ -18,8 +18,8 @@ from sluiceway.adapters.kubectl.manifests.documents import RefusedManifest
 from sluiceway.adapters.kubernetes import gojson, goyaml
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from tests.adapters.kubectl import saved
-from tests.adapters.kubectl import yaml_table as table
 from tests.adapters.kubectl.strategies import HOSTILE_TEXTS
+from tests.adapters.kubernetes import yaml_cases as table
 
 pytestmark = pytest.mark.live
 

@@ -14,7 +14,7 @@ from sluiceway.model.changes import Change
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.processes import End, Outcome
 from tests.adapters.helm.answering import LOOKUP, World, exited, printed, world
-from tests.adapters.helm.test_failures import TEXTS
+from tests.adapters.helm.test_errors import TEXTS
 
 HERE = Path(__file__).parent
 CANARY = "c4n4ry-v4lue"

@@ -6,7 +6,7 @@ from sluiceway.adapters.helm.tool_diff import tool_diff
 from sluiceway.model.results import Failure, ToolDiff
 from sluiceway.processes import Outcome
 from tests.adapters.helm.answering import World, exited, printed, world
-from tests.adapters.helm.test_failures import TEXTS
+from tests.adapters.helm.test_errors import TEXTS
 
 MANIFEST = "apiVersion: v1\nkind: Secret\nmetadata: {{name: token}}\nstringData: {{password: {}}}\n"
 NEW, OLD = "new-v4lue", "old-v4lue"

@@ -6,7 +6,7 @@ from sluiceway.adapters.helm import versions
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
 from tests.adapters.helm.answering import Answering, exited, printed
-from tests.adapters.helm.test_failures import TEXTS
+from tests.adapters.helm.test_errors import TEXTS
 
 CANARY = "c4n4ry-v4lue"
 

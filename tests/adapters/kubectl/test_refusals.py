@@ -12,7 +12,7 @@ from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome
 from tests.adapters.kubectl.made import Answered, applied, entry, held_by, live, manifest
-from tests.adapters.kubectl.test_failures import TEXTS, reason_of
+from tests.adapters.kubectl.test_errors import TEXTS, reason_of
 
 SET = (manifest(name="a"), replace(manifest(name="copy"), line=7))
 DENIED = TEXTS["webhook-sentence.diff"]

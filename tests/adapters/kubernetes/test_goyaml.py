@@ -8,8 +8,8 @@ from hypothesis import strategies as st
 
 from sluiceway.adapters.kubernetes.goyaml import DEPTH_LIMIT, RepeatedKey, UnreadableYAML, load
 from sluiceway.model.trees import Float, same
-from tests.adapters.kubectl import yaml_table as table
 from tests.adapters.kubectl.strategies import dump, trees
+from tests.adapters.kubernetes import yaml_cases as table
 
 CANARY = "c4n4ry-v4lue"
 SECONDS = 3
