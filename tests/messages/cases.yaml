@@ -432,10 +432,6 @@ reasons:
   tool-error:
     - "the release web is pending-upgrade since revision 2: a deploy is at work on it, or could not record its end, and helm refuses the next one. If nothing is at work on it: `helm rollback web 1 --namespace=shop` puts out revision 1 again, and deletes nothing. Then preview again, also if that ends with an error."
     - "helm can't read revision 2 of the release web, or another deploy has just begun it. If `helm history web --namespace=shop` lists it, preview again. If not, `kubectl delete secret sh.helm.release.v1.web.v2 --namespace=shop` makes helm forget revision 2, and leaves every object as it is. Then `sluiceway drift` shows what is to do."
-    - "helm diff upgrade exited with code 1: there is no registry.example.com/web with that digest. Check options.chart."
-    - "helm diff upgrade exited with code 1: the version has another digest in the registry than options.chart names. Check options.chart and options.version: one of them is older, or the version was published anew."
-    - "helm diff upgrade exited with code 1: the chart repository answers 404 for the chart. Check options.chart and options.version. Why stands in the job log."
-    - "helm diff upgrade exited with code 1: the chart's repository or registry can't be reached. Check options.chart and the network of the job."
     - "kubectl delete exited with code 0, and the cluster still holds ConfigMap/shop/old. They stay listed; the next deploy tries again."
     - "The cluster refuses to take out what the manifests no longer state of Job.batch report, applied client-side before. Why stands in the job log. Preview again: it says what can't be changed."
     - "The inventory ConfigMap/shop/sluiceway-0123456789abcdef is not the one that was just applied: another deploy of the stack ran. Preview again; what should go is still listed."
