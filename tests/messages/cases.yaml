@@ -425,8 +425,6 @@ reasons:
     - "the chart in charts/web lists redis without a repository, and its charts directory holds none of the listed version. Put it there, correct the version, or name its repository."
     - "the chart in charts/web has a lock file that does not hold redis as it is listed now. Run `helm dependency update` in it, and commit the lock file. That deletes the packages in its charts directory that are not listed: save those first."
     - "the chart in charts/web can't be copied (Permission denied). See who may read it, and that TMPDIR has room."
-    - "helm dependency build in charts/web exited with code 1: there is no redis of the version that is listed, or locked. Correct the version in the chart's list of dependencies, or in its lock file."
-    - "helm dependency build in charts/web exited with code 1: helm does not know the repository of a dependency. Let the job add it with `helm repo add` first."
   timed-out:
     - "kubectl diff took longer than 10 minutes and was ended. Raise previewTimeout or deployTimeout, or find out what it waits for."
   tool-error:

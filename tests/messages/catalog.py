@@ -19,20 +19,16 @@ from unittest.mock import patch
 
 import yaml
 
-from sluiceway.adapters.helm.errors import ERRORS as HELM_ERRORS
-from sluiceway.adapters.helm.errors import failed as helm_failed
-from sluiceway.adapters.kubectl.errors import ERRORS as KUBECTL_ERRORS
 from sluiceway.adapters.kubectl.errors import failed as kubectl_failed
 from sluiceway.cli import run
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
+from tests.adapters.stderr_examples import HELM, KUBECTL
 
 ROOT = Path(__file__).resolve().parents[2]
 WORKFLOW = ".github/workflows/sluiceway.yml"
 CODE = ROOT / "sluiceway"
 CASES = Path(__file__).with_name("cases.yaml")
-SAID = ROOT / "tests" / "adapters"
-"""What tools wrote on real servers."""
 
 PROBLEMS = (
     "adapters/helm/chart/check.py",
@@ -152,7 +148,7 @@ def reasons() -> list[Message]:
 
 def known_errors() -> list[Message]:
     """Return the entries of the tools' tables of errors."""
-    tables = (table for tool in (KUBECTL_ERRORS, HELM_ERRORS) for table in tool.tables.values())
+    tables = (table for tool in (KUBECTL, HELM) for table in tool.errors.tables.values())
     return [Message(entry.what, entry.id, entry.next) for table in tables for entry in table if entry.what]
 
 
@@ -290,15 +286,11 @@ def _recorded() -> Iterator[dict[str, Any]]:
 def _said_of_tools() -> dict[str, str]:
     """Return what is made of what tools wrote on stderr, with its kind."""
     found: dict[str, Reason] = {}
-    for path in sorted((SAID / "kubectl" / "stderr").iterdir()):
-        doing = "kubectl kustomize" if path.name.startswith("kustomize-") else "kubectl diff"
-        reason = kubectl_failed(Outcome("exited", 1, b"", path.read_text(encoding="utf-8")), doing)
+    for name, text in KUBECTL.texts.items():
+        doing = "kubectl kustomize" if name.startswith("kustomize-") else "kubectl diff"
+        reason = kubectl_failed(Outcome("exited", 1, b"", text), doing)
         found[reason.text] = reason
-    for path in sorted((SAID / "helm" / "stderr").iterdir()):
-        doing = "helm diff upgrade" if re.search("diff|three-way|plugin", path.stem) else "helm upgrade"
-        outcome = Outcome("exited", 1, b"", path.read_text(encoding="utf-8"))
-        reason = helm_failed(outcome, doing, release="web", namespace="shop")
-        found[reason.text] = reason
+    found |= {reason.text: reason for reason in map(HELM.reason_of, HELM.texts)}
     return {text: reason.kind for text, reason in found.items()}
 
 
