@@ -44,26 +44,26 @@ class Stop:
 _PREVIEW, _DRIFT, _DIFF, _DEPLOY = DemoCommand.PREVIEW, DemoCommand.DRIFT, DemoCommand.DIFF, DemoCommand.DEPLOY
 TOUR: Final = (
     Stop(_PREVIEW, "new-stack", "preview", "A first preview: nothing is in the cluster yet."),
-    Stop(_DEPLOY, "deploy", "deploy", "A deploy puts out exactly what was approved: its hash."),
-    Stop(_PREVIEW, "named-lines", "preview", "A line for each change; values only where showValues lists them."),
-    Stop(_PREVIEW, "changed-secret", "preview", "A Secret changed: the row says where, and never what."),
-    Stop(_DIFF, "log-diff-changed-secret", "diff", "The tool's own diff has the values, but for a Secret's."),
-    Stop(_DRIFT, "drift-changed", "drift", "Someone changed the cluster by hand: the row says what, and who."),
-    Stop(_PREVIEW, "prune", "preview", "A manifest was removed: its object goes, and that is said first."),
-    Stop(_PREVIEW, "conflict", "preview", "An autoscaler holds a field: the row says what to do.", code=Exit.FAILED),
+    Stop(_DEPLOY, "deploy", "deploy", "You approve the hash, and exactly that is deployed."),
+    Stop(_PREVIEW, "named-lines", "preview", "One line per change, with the values that showValues lists."),
+    Stop(_PREVIEW, "changed-secret", "preview", "A Secret changed: its values are never shown."),
+    Stop(_DIFF, "demo-diff", "diff", "The tool's own diff shows values, except a Secret's."),
+    Stop(_DRIFT, "drift-changed", "drift", "Someone changed the cluster by hand: this shows what, and who."),
+    Stop(_PREVIEW, "prune", "preview", "A manifest was removed: its object will be deleted."),
+    Stop(_PREVIEW, "conflict", "preview", "An autoscaler owns a field: here is what to do.", code=Exit.FAILED),
     Stop(
-        _PREVIEW, "dependencies-nested", "preview", "A Helm release, made of local charts: they are built first.",
+        _PREVIEW, "dependencies-nested", "preview", "A Helm release from nested local charts.",
         "charts/worker", tool="helm",
     ),
     Stop(
-        _PREVIEW, "lost-empty-map", "preview", "An empty selector lets everyone in; helm's diff plugin is silent.",
+        _PREVIEW, "lost-empty-map", "preview", "An empty selector lets everyone in. helm's diff plugin misses it.",
         "charts/web", tool="helm",
     ),
     Stop(
         _DRIFT, "drift", "drift", "Someone changed objects of a release with kubectl.", "charts/web", tool="helm",
     ),
     Stop(
-        _DEPLOY, "drift-repaired", "deploy", "A deploy that was asked to puts that right.", "charts/web",
+        _DEPLOY, "drift-repaired", "deploy", "A deploy with --repair-drift restores them.", "charts/web",
         tool="helm", repair_drift=True,
     ),
 )  # fmt: skip
@@ -122,9 +122,9 @@ def _opening(stop: Stop, *, first: bool) -> Iterator[Line]:
 
 def _closing() -> Iterator[Line]:
     yield line("")
-    words = "# All of it was answered from recordings of a real cluster, where only the times are made up. "
+    words = "# All this was replayed from recordings of a real cluster; only the times are made up. "
     yield line(f"{words}No tool ran, and nothing changed.", hang=2)
-    yield line("# In a repo of your own: `sluiceway init` writes sluiceway.yaml, then `sluiceway preview`.", hang=2)
+    yield line("# In your own repo, run `sluiceway init` and then `sluiceway preview`.", hang=2)
 
 
 def _typed(command: str) -> Line:

@@ -88,6 +88,14 @@ def test_it_shows_a_new_image_and_the_name_of_a_variable(capsys: pytest.CaptureF
     assert "+ containers[web].env[LOG_LEVEL]\n" in shown
 
 
+def test_it_shows_plain_values_and_no_marker_of_a_test(capsys: pytest.CaptureFixture[str]) -> None:
+    args = Arguments(quiet=True)
+    assert exit_code_of(args, lambda output: demo.run(args, output, None)) == 0
+    shown = "".join(capsys.readouterr())
+    assert "-  log-level: info\n+  log-level: debug\n" in shown
+    assert "canary" not in shown.lower()
+
+
 def test_a_stop_that_does_not_end_as_it_should_fails_the_tour(program: Program, tour: Tour) -> None:
     program.adapter.drifts = {"web": CONFLICT}
     assert tour().code == 1

@@ -1,0 +1,571 @@
+format: 2
+scenario: demo-diff
+description: kubectl's own diff of a ConfigMap and a Secret, with plain values. The demo shows it.
+repository: octo-org/shop
+cluster: local
+versions: {kubectl: v1.37.1, server: v1.37.2}
+digest: sha256:37a2869d7f680bc3b5ce3aa400e219463b7a44079e54974435a0d8da8e2558af
+steps:
+- diff: diff
+  files:
+    app/credentials.yaml: |
+      apiVersion: v1
+      kind: Secret
+      metadata:
+        name: credentials
+      type: Opaque
+      data:
+        # CANARY-credentials-password and CANARY-credentials-token
+        password: Q0FOQVJZLWNyZWRlbnRpYWxzLXBhc3N3b3Jk
+        token: Q0FOQVJZLWNyZWRlbnRpYWxzLXJvdGF0ZWQ=
+    app/service.json: |
+      {
+        "apiVersion": "v1",
+        "kind": "Service",
+        "metadata": {
+          "name": "web",
+          "labels": {"app.kubernetes.io/name": "web"},
+          "annotations": {"example.com/note": "CANARY-service-note"}
+        },
+        "spec": {
+          "selector": {"app.kubernetes.io/name": "web"},
+          "ports": [{"name": "http", "port": 80, "targetPort": "http"}]
+        }
+      }
+    app/settings.yaml: |
+      apiVersion: v1
+      kind: ConfigMap
+      metadata:
+        name: settings
+      data:
+        currency: EUR
+        log-level: debug
+        page-size: "20"
+    app/web.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: web
+        labels:
+          app.kubernetes.io/name: web
+      spec:
+        replicas: 2
+        selector:
+          matchLabels:
+            app.kubernetes.io/name: web
+        template:
+          metadata:
+            labels:
+              app.kubernetes.io/name: web
+          spec:
+            containers:
+              - name: web
+                image: docker.io/library/nginx:1.29.1
+                ports:
+                  - name: http
+                    containerPort: 80
+                env:
+                  - name: GREETING
+                    valueFrom:
+                      configMapKeyRef:
+                        name: settings
+                        key: greeting
+                  - name: BANNER
+                    value: CANARY-web-banner
+                  - name: PASSWORD
+                    valueFrom:
+                      secretKeyRef:
+                        name: credentials
+                        key: password
+                resources:
+                  requests:
+                    cpu: 50m
+                    memory: 64Mi
+    sluiceway.yaml: |
+      stacks:
+      - path: app
+        tool: kubectl
+        options:
+          namespace: shop
+    tools/deployment.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: clock
+      spec:
+        replicas: 1
+        selector:
+          matchLabels:
+            app: clock
+        template:
+          metadata:
+            labels:
+              app: clock
+          spec:
+            containers:
+              - name: clock
+                image: docker.io/library/busybox
+                command: ["sh", "-c", "while true; do date; sleep 60; done"]
+                env:
+                  - name: BANNER
+                    value: CANARY-clock-banner
+                ports:
+                  - name: http
+                    containerPort: 8080
+    tools/kustomization.yaml: |
+      apiVersion: kustomize.config.k8s.io/v1beta1
+      kind: Kustomization
+      namePrefix: shop-
+      labels:
+        - pairs:
+            app.kubernetes.io/part-of: shop
+      images:
+        - name: docker.io/library/busybox
+          newTag: 1.37.0
+      resources:
+        - deployment.yaml
+        - service.yaml
+    tools/service.yaml: |
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: clock
+      spec:
+        selector:
+          app: clock
+        ports:
+          - name: http
+            port: 80
+            targetPort: http
+  commands:
+  - run: kubectl version --client --output=json
+    env: {KUBERC: 'off'}
+    stdout: |
+      {
+        "clientVersion": {
+          "major": "1",
+          "minor": "37",
+          "gitVersion": "v1.37.1",
+          "gitCommit": "f78e722310e50bcaca9276be22276d9e91d91308",
+          "gitTreeState": "clean",
+          "buildDate": "2026-09-23T17:10:04Z",
+          "goVersion": "go1.26.8",
+          "compiler": "gc",
+          "platform": "linux/amd64"
+        },
+        "kustomizeVersion": "v5.8.1"
+      }
+  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <set>
+    in: <root>/app
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: |
+      {
+          "apiVersion": "v1",
+          "items": [
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "password": "Q0FOQVJZLWNyZWRlbnRpYWxzLXBhc3N3b3Jk",
+                      "token": "Q0FOQVJZLWNyZWRlbnRpYWxzLXRva2Vu"
+                  },
+                  "kind": "Secret",
+                  "metadata": {
+                      "creationTimestamp": "<time-step-2>",
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:data": {
+                                      "f:password": {},
+                                      "f:token": {}
+                                  },
+                                  "f:type": {}
+                              },
+                              "manager": "kubectl",
+                              "operation": "Apply",
+                              "time": "<time-step-2>"
+                          }
+                      ],
+                      "name": "credentials",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-1>",
+                      "uid": "<uid-1>"
+                  },
+                  "type": "Opaque"
+              },
+              {
+                  "apiVersion": "v1",
+                  "kind": "Service",
+                  "metadata": {
+                      "annotations": {
+                          "example.com/note": "CANARY-service-note"
+                      },
+                      "creationTimestamp": "<time-step-2>",
+                      "labels": {
+                          "app.kubernetes.io/name": "web"
+                      },
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          "f:example.com/note": {}
+                                      },
+                                      "f:labels": {
+                                          "f:app.kubernetes.io/name": {}
+                                      }
+                                  },
+                                  "f:spec": {
+                                      "f:ports": {
+                                          "k:{\"port\":80,\"protocol\":\"TCP\"}": {
+                                              ".": {},
+                                              "f:name": {},
+                                              "f:port": {},
+                                              "f:targetPort": {}
+                                          }
+                                      },
+                                      "f:selector": {}
+                                  }
+                              },
+                              "manager": "kubectl",
+                              "operation": "Apply",
+                              "time": "<time-step-2>"
+                          }
+                      ],
+                      "name": "web",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-2>",
+                      "uid": "<uid-2>"
+                  },
+                  "spec": {
+                      "clusterIP": "<cluster-ip-1>",
+                      "clusterIPs": [
+                          "<cluster-ip-1>"
+                      ],
+                      "internalTrafficPolicy": "Cluster",
+                      "ipFamilies": [
+                          "IPv4"
+                      ],
+                      "ipFamilyPolicy": "SingleStack",
+                      "ports": [
+                          {
+                              "name": "http",
+                              "port": 80,
+                              "protocol": "TCP",
+                              "targetPort": "http"
+                          }
+                      ],
+                      "selector": {
+                          "app.kubernetes.io/name": "web"
+                      },
+                      "sessionAffinity": "None",
+                      "type": "ClusterIP"
+                  },
+                  "status": {
+                      "loadBalancer": {}
+                  }
+              },
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "currency": "EUR",
+                      "log-level": "info",
+                      "page-size": "20"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "creationTimestamp": "<time-step-2>",
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:data": {
+                                      "f:currency": {},
+                                      "f:log-level": {},
+                                      "f:page-size": {}
+                                  }
+                              },
+                              "manager": "kubectl",
+                              "operation": "Apply",
+                              "time": "<time-step-2>"
+                          }
+                      ],
+                      "name": "settings",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-3>",
+                      "uid": "<uid-3>"
+                  }
+              },
+              {
+                  "apiVersion": "apps/v1",
+                  "kind": "Deployment",
+                  "metadata": {
+                      "annotations": {
+                          "deployment.kubernetes.io/revision": "1"
+                      },
+                      "creationTimestamp": "<time-step-2>",
+                      "generation": 1,
+                      "labels": {
+                          "app.kubernetes.io/name": "web"
+                      },
+                      "managedFields": [
+                          {
+                              "apiVersion": "apps/v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:metadata": {
+                                      "f:labels": {
+                                          "f:app.kubernetes.io/name": {}
+                                      }
+                                  },
+                                  "f:spec": {
+                                      "f:replicas": {},
+                                      "f:selector": {},
+                                      "f:template": {
+                                          "f:metadata": {
+                                              "f:labels": {
+                                                  "f:app.kubernetes.io/name": {}
+                                              }
+                                          },
+                                          "f:spec": {
+                                              "f:containers": {
+                                                  "k:{\"name\":\"web\"}": {
+                                                      ".": {},
+                                                      "f:env": {
+                                                          "k:{\"name\":\"BANNER\"}": {
+                                                              ".": {},
+                                                              "f:name": {},
+                                                              "f:value": {}
+                                                          },
+                                                          "k:{\"name\":\"GREETING\"}": {
+                                                              ".": {},
+                                                              "f:name": {},
+                                                              "f:valueFrom": {
+                                                                  "f:configMapKeyRef": {}
+                                                              }
+                                                          },
+                                                          "k:{\"name\":\"PASSWORD\"}": {
+                                                              ".": {},
+                                                              "f:name": {},
+                                                              "f:valueFrom": {
+                                                                  "f:secretKeyRef": {}
+                                                              }
+                                                          }
+                                                      },
+                                                      "f:image": {},
+                                                      "f:name": {},
+                                                      "f:ports": {
+                                                          "k:{\"containerPort\":80,\"protocol\":\"TCP\"}": {
+                                                              ".": {},
+                                                              "f:containerPort": {},
+                                                              "f:name": {}
+                                                          }
+                                                      },
+                                                      "f:resources": {
+                                                          "f:requests": {
+                                                              "f:cpu": {},
+                                                              "f:memory": {}
+                                                          }
+                                                      }
+                                                  }
+                                              }
+                                          }
+                                      }
+                                  }
+                              },
+                              "manager": "kubectl",
+                              "operation": "Apply",
+                              "time": "<time-step-2>"
+                          },
+                          {
+                              "apiVersion": "apps/v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          ".": {},
+                                          "f:deployment.kubernetes.io/revision": {}
+                                      }
+                                  },
+                                  "f:status": {
+                                      "f:conditions": {
+                                          ".": {},
+                                          "k:{\"type\":\"Available\"}": {
+                                              ".": {},
+                                              "f:lastTransitionTime": {},
+                                              "f:lastUpdateTime": {},
+                                              "f:message": {},
+                                              "f:reason": {},
+                                              "f:status": {},
+                                              "f:type": {}
+                                          },
+                                          "k:{\"type\":\"Progressing\"}": {
+                                              ".": {},
+                                              "f:lastTransitionTime": {},
+                                              "f:lastUpdateTime": {},
+                                              "f:message": {},
+                                              "f:reason": {},
+                                              "f:status": {},
+                                              "f:type": {}
+                                          }
+                                      },
+                                      "f:observedGeneration": {},
+                                      "f:replicas": {},
+                                      "f:terminatingReplicas": {},
+                                      "f:unavailableReplicas": {},
+                                      "f:updatedReplicas": {}
+                                  }
+                              },
+                              "manager": "kube-controller-manager",
+                              "operation": "Update",
+                              "subresource": "status",
+                              "time": "<time-step-2>"
+                          }
+                      ],
+                      "name": "web",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-4>",
+                      "uid": "<uid-4>"
+                  },
+                  "spec": {
+                      "progressDeadlineSeconds": 600,
+                      "replicas": 2,
+                      "revisionHistoryLimit": 10,
+                      "selector": {
+                          "matchLabels": {
+                              "app.kubernetes.io/name": "web"
+                          }
+                      },
+                      "strategy": {
+                          "rollingUpdate": {
+                              "maxSurge": "25%",
+                              "maxUnavailable": "25%"
+                          },
+                          "type": "RollingUpdate"
+                      },
+                      "template": {
+                          "metadata": {
+                              "labels": {
+                                  "app.kubernetes.io/name": "web"
+                              }
+                          },
+                          "spec": {
+                              "containers": [
+                                  {
+                                      "env": [
+                                          {
+                                              "name": "GREETING",
+                                              "valueFrom": {
+                                                  "configMapKeyRef": {
+                                                      "key": "greeting",
+                                                      "name": "settings"
+                                                  }
+                                              }
+                                          },
+                                          {
+                                              "name": "BANNER",
+                                              "value": "CANARY-web-banner"
+                                          },
+                                          {
+                                              "name": "PASSWORD",
+                                              "valueFrom": {
+                                                  "secretKeyRef": {
+                                                      "key": "password",
+                                                      "name": "credentials"
+                                                  }
+                                              }
+                                          }
+                                      ],
+                                      "image": "docker.io/library/nginx:1.29.1",
+                                      "imagePullPolicy": "IfNotPresent",
+                                      "name": "web",
+                                      "ports": [
+                                          {
+                                              "containerPort": 80,
+                                              "name": "http",
+                                              "protocol": "TCP"
+                                          }
+                                      ],
+                                      "resources": {
+                                          "requests": {
+                                              "cpu": "50m",
+                                              "memory": "64Mi"
+                                          }
+                                      },
+                                      "terminationMessagePath": "/dev/termination-log",
+                                      "terminationMessagePolicy": "File"
+                                  }
+                              ],
+                              "dnsPolicy": "ClusterFirst",
+                              "restartPolicy": "Always",
+                              "schedulerName": "default-scheduler",
+                              "securityContext": {},
+                              "terminationGracePeriodSeconds": 30
+                          }
+                      }
+                  },
+                  "status": {
+                      "conditions": [
+                          {
+                              "lastTransitionTime": "<time-step-2>",
+                              "lastUpdateTime": "<time-step-2>",
+                              "message": "Deployment does not have minimum availability.",
+                              "reason": "MinimumReplicasUnavailable",
+                              "status": "False",
+                              "type": "Available"
+                          },
+                          {
+                              "lastTransitionTime": "<time-step-2>",
+                              "lastUpdateTime": "<time-step-2>",
+                              "message": "ReplicaSet \"web-78bf8967bf\" is progressing.",
+                              "reason": "ReplicaSetUpdated",
+                              "status": "True",
+                              "type": "Progressing"
+                          }
+                      ],
+                      "observedGeneration": 1,
+                      "replicas": 2,
+                      "terminatingReplicas": 0,
+                      "unavailableReplicas": 2,
+                      "updatedReplicas": 2
+                  }
+              }
+          ],
+          "kind": "List",
+          "metadata": {
+              "resourceVersion": ""
+          }
+      }
+  - run: kubectl diff --server-side --namespace=shop -f <set>
+    in: <root>/app
+    env: {TMPDIR: <tmp>}
+    exit: 1
+    stdout: |
+      diff -u -N <tmp>/LIVE-1/v1.ConfigMap.shop.settings <tmp>/MERGED-2/v1.ConfigMap.shop.settings
+      --- <tmp>/LIVE-1/v1.ConfigMap.shop.settings
+      +++ <tmp>/MERGED-2/v1.ConfigMap.shop.settings
+      @@ -1,7 +1,7 @@
+       apiVersion: v1
+       data:
+         currency: EUR
+      -  log-level: info
+      +  log-level: debug
+         page-size: "20"
+       kind: ConfigMap
+       metadata:
+      diff -u -N <tmp>/LIVE-1/v1.Secret.shop.credentials <tmp>/MERGED-2/v1.Secret.shop.credentials
+      --- <tmp>/LIVE-1/v1.Secret.shop.credentials
+      +++ <tmp>/MERGED-2/v1.Secret.shop.credentials
+      @@ -1,7 +1,7 @@
+       apiVersion: v1
+       data:
+         password: '***'
+      -  token: '*** (before)'
+      +  token: '*** (after)'
+       kind: Secret
+       metadata:
+         creationTimestamp: "<time-step-2>"
