@@ -1,6 +1,6 @@
-# The site that is made of docs/. `mkdocs build --strict` needs no network, and neither does a browser that reads it.
+# The documentation site. `mkdocs build --strict` needs no network, and neither does a browser that reads it.
 site_name: Sluiceway
-site_description: See what a deploy would change, what drifted and who did it; approve exactly that; deploy exactly that.
+site_description: Preview kubectl and Helm stacks, find drift, and deploy exactly what was approved.
 docs_dir: docs
 site_dir: site
 use_directory_urls: false # a page is a file: the site can be read from a disk
@@ -59,42 +59,31 @@ validation:
   nav: {omitted_files: warn, not_found: warn, absolute_links: warn}
 
 nav:
-  - Home: index.md
-  - Tutorial: tutorial.md
-  - How-to guides: how-to/
+  - Home: ../README.md
+  - Guides:
+      - tutorial.md
+      - how-to/stacks.md
+      - how-to/takeover.md
+      - how-to/pipelines.md
+      - dashboard.md
+      - troubleshooting.md
   - Reference:
       - configuration.md
       - command-line.md
-      - init.md
-      - terminal.md
-      - json.md
-      - reports.md
       - kubectl.md
       - helm.md
-      - helm-live.md
-      - helm-crds.md
-      - helm-hooks.md
-      - helm-drawn.md
-      - helm-failures.md
-      - ignore-differences.md
-      - dashboard.md
-      - troubleshooting.md
-      - api.md
-  - Explanation:
-      - explanation/promises.md
-      - explanation/previews.md
-      - explanation/pruning.md
-      - rows.md
-      - what-is-shown.md
+      - reports.md
+      - json.md
+  - Background:
+      - guarantees.md
+      - secrets.md
       - comparison.md
-      - performance.md
       - figures.md
-  - Work on it:
-      - recording.md
-      - recording-services.md
-      - recording-clusters.md
-      - adapters.md
-      - recording-rules.md
-      - ../CONTRIBUTING.md
       - ../CHANGELOG.md
+  - Development:
+      - ../CONTRIBUTING.md
+      - recording.md
+      - adapters.md
+      - how-to/record-any-tool.md
+      - api.md
   - Decisions: decisions/

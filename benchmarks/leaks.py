@@ -5,7 +5,7 @@
 It makes its own cluster. ``--all`` takes every format with each of ``--verbose``, ``--quiet`` and neither, in a GitHub
 job and out of one; without it each format is taken in both, the other flag in turn. It prints a table: of how many
 canaries how many were found on a surface, in how many texts of it. Some surfaces hold values by design
-(docs/what-is-shown.md): those are counted apart. The rows of Helm are left out where its diff plugin
+(docs/secrets.md): those are counted apart. The rows of Helm are left out where its diff plugin
 is not found. The exit code is 1 when something was found; what, and where, goes to stderr.
 """
 

@@ -1,19 +1,26 @@
-"""Fills in what these docs take from the program itself: tables of keys and options, help, and screens.
+"""Writes what the docs take from the program: tables, screens, pictures, and the schemas in ``schema/``.
 
     python docs/generate.py
 
-Between ``<!-- generated: WHAT ... -->`` and ``<!-- /generated -->`` stands what the words say: ``keys StackKeys`` (a
-table of ``sluiceway.yaml``), ``shared`` and ``command preview`` (from the command line), ``screen RECORDING WORD...``
-(what a command prints on a recording), ``problems`` (what ``check`` says of ``problems.yaml``), ``fields Row``
-(a table of one object of the JSON on stdout), ``picture NAME FOLDER``
-(a picture of a terminal or of the dashboard, which is drawn into ``docs/screens/``), ``api MODULE`` (what it makes
-public), ``file PATH`` (a file of the repo), ``messages reasons`` (all that can be said, with examples),
-``versions`` (those of ``scenarios/versions.yaml``). ``tests/test_docs.py`` holds the docs to it.
+It fills the space between ``<!-- generated: WHAT -->`` and ``<!-- /generated -->``, where WHAT is one of:
+
+- ``keys MODEL [PREFIX]``: the keys of one mapping of ``sluiceway.yaml``
+- ``shared``, ``command NAME``: options and help from the command line
+- ``fields OBJECT``: one object of the JSON output
+- ``api MODULE``: a module's public names
+- ``screen RECORDING COMMAND STACK``: what the command prints on that recording
+- ``picture NAME FOLDER``: a link to a picture, which is drawn into ``docs/screens/``
+- ``problems``: what ``check`` says of ``problems.yaml``
+- ``file PATH``, ``versions``: a file of the repo, and the versions in ``scenarios/versions.yaml``
+- ``messages KIND``: a section of ``tests/messages/catalog.md``
+
+``pytest -m slow`` fails if any of it is out of date.
 """
 
 import ast
 import inspect
 import io
+import json
 import re
 import sys
 from collections import Counter
@@ -31,21 +38,19 @@ from typing import Any, Literal, get_args, get_origin
 from typer.models import ArgumentInfo
 
 from sluiceway.cli import app
-from sluiceway.commands import check, deploy, diff, preview
-from sluiceway.commands.arguments import Arguments, Format
-from sluiceway.commands.context import open_context, unanswered
-from sluiceway.commands.deploy import Approval
+from sluiceway.commands import check, preview
+from sluiceway.commands.arguments import Arguments
+from sluiceway.commands.context import unanswered
 from sluiceway.commands.output import Output
 from sluiceway.config.schema import json_schema
-from sluiceway.model.rows import Row
+from sluiceway.dashboard.result import result_schema
 from sluiceway.reports.lines import Line
 from sluiceway.reports.schema import output_schema
-from sluiceway.runs.deploy import Approved, Decision
 
 ROOT = Path(__file__).resolve().parents[1]
 sys.path[:0] = [str(ROOT / "docs"), str(ROOT)]  # the modules beside this one, and the tests'
 from issues import ISSUES, pictured  # noqa: E402 - a module beside this one, whoever runs it
-from pictures import PICTURES, Lines, Picture, drawn  # noqa: E402 - a module beside this one, whoever runs it
+from pictures import PICTURES, Lines, drawn  # noqa: E402 - a module beside this one, whoever runs it
 
 from tests.messages.catalog import problems_told, reasons_told, refusals_told  # noqa: E402 - the same
 from tests.recorded import VERSIONS, minor_of, recorded  # noqa: E402 - the same
@@ -54,11 +59,7 @@ SHARED_BY = 6
 """An option that so many commands have is described once."""
 
 _PART = re.compile(r"(<!-- generated: ([^>]+?) -->\n).*?(<!-- /generated -->)", re.DOTALL)
-_SECONDS = re.compile(r'(?<=\()\d+\.\d(?= s\))|(?<="seconds": )\d+\.\d+')
-_PRIVATE = re.compile(r"/[^\s]*/sluiceway-\d+/[0-9a-f]{16}")
-PRIVATE = "/tmp/sluiceway-1000/0f1e2d3c4b5a6978"  # noqa: S108 - a name in a text, nothing is written there
-MARK = "CAN" + "ARY-"
-"""What marks the values of the examples, in two pieces: the word itself stands in no file that people read."""
+_SECONDS = re.compile(r"(?<=\()\d+\.\d(?= s\))")
 
 
 def files() -> list[Path]:
@@ -110,8 +111,8 @@ def _type(key: dict[str, Any]) -> str:
     if "minimum" in key:
         return f"{key['minimum']} to {key['maximum']}"
     if key.get("type") == "array":
-        return "list" if "$ref" in key["items"] else f"list of {_type(key['items'])}s".replace("mappings", "mapping")
-    return {"string": "text", "boolean": "boolean"}.get(key.get("type", ""), "mapping")
+        return "list" if {"$ref", "oneOf"} & key["items"].keys() else f"list of {_type(key['items'])}s"
+    return {"string": "string", "boolean": "boolean"}.get(key.get("type", ""), "mapping")
 
 
 def _default(key: dict[str, Any]) -> str:
@@ -131,10 +132,10 @@ def fields(name: str) -> str:
     """Return a table of the fields of one object that ``--format json`` prints."""
     schema = output_schema()["$defs"][name]
     rows = [
-        (f"`{key}`", _form(field), "always" if key in schema["required"] else "", field["description"])
+        (f"`{key}`" + ("" if key in schema["required"] else "?"), _form(field), field["description"])
         for key, field in schema["properties"].items()
     ]
-    return f"{schema['description']}\n\n{_table(('field', 'type', 'there', 'meaning'), rows)}"
+    return f"{schema['description']}\n\n{_table(('field', 'type', 'meaning'), rows)}"
 
 
 def _form(field: dict[str, Any]) -> str:
@@ -148,7 +149,7 @@ def _form(field: dict[str, Any]) -> str:
     if field["type"] == "array":
         form = _form(field["items"])
         return f"list of {form}" if form.startswith("[") else f"list of {form}s"
-    return {"string": "text", "object": "mapping", "integer": "number"}.get(field["type"], field["type"])
+    return {"integer": "number"}.get(field["type"], field["type"])
 
 
 def shared() -> str:
@@ -157,8 +158,8 @@ def shared() -> str:
 
 
 def command(name: str) -> str:
-    """Return what the command line says of one command: usage, own options, examples."""
-    text, _, examples = (_commands()[name].help or "").partition("\b\nExamples:\n")
+    """Return what the command line says of one command: usage, description and options."""
+    text = (_commands()[name].help or "").partition("\b\nExamples:\n")[0]
     arguments = "".join(f" {parameter.shown}" for parameter in _parameters(name) if not parameter.flags)
     own = [option for option in _parameters(name) if option.flags and option not in _shared()]
     parts = [
@@ -166,49 +167,22 @@ def command(name: str) -> str:
         " ".join(text.split()),
         _table(("option", "meaning"), [(option.shown, option.help) for option in own]).strip() if own else "",
         _sharing(name),
-        "```console\n" + "".join(f"$ {line.strip()}\n" for line in examples.strip().splitlines()) + "```",
     ]
     return "\n\n".join(part for part in parts if part) + "\n"
 
 
 def _sharing(name: str) -> str:
-    taken = _taken(name)
-    missing = [option.shown for option in _shared() if option not in taken]
-    if not taken:
-        return "It takes none of the shared options."
+    taken = [f"`{option.flags[0]}`" for option in _taken(name)]
+    missing = [f"`{option.flags[0]}`" for option in _shared() if option not in _taken(name)]
+    if len(taken) <= len(missing):
+        return f"Shared options: {', '.join(taken)}." if taken else ""
     return f"Shared options: all but {', '.join(missing)}." if missing else "Shared options: all."
 
 
-def screen(recording: str, act: str, stack: str, *options: str) -> str:
-    """Return what ``sluiceway ACT STACK`` prints on a recording, as a person would see it in a repo of their own.
-
-    A deploy approves whatever its fresh preview shows; the hash stands in the command that is shown.
-    """
-    form = Format(options[options.index("--format") + 1]) if "--format" in options else Format.TEXT
-    settings = Arguments(replay=recorded(recording), quiet=True, in_demo=True, format=form)
-    stdout = io.StringIO()
-    with redirect_stderr(io.StringIO()):
-        approved = _act(act, stack, settings, Output(stdout))
-    typed = " ".join(["sluiceway", act, stack, *approved, *options])
-    shown = _SECONDS.sub("0.4", stdout.getvalue())
-    if not shown or unanswered().what in shown or "Sluiceway itself failed" in shown:
-        raise LookupError(f"{recording} does not answer {typed}: mend it, or record it anew")
-    # A diff names files in a private directory, and values of the examples.
-    shown = _PRIVATE.sub(PRIVATE, shown).replace(MARK, "")
-    return f"```console\n$ {typed}\n{shown}```\n"
-
-
-def _act(act: str, stack: str, settings: Arguments, output: Output) -> list[str]:
-    if act == "diff":
-        diff.run(settings, output, stack)
-    elif act == "deploy":
-        with open_context(settings, output, act) as opened:
-            approval = Agreeing(opened, {})
-            deploy.deploy_approved(opened, deploy.Request((stack,)), approval)
-            return ["--hash", approval.approved]
-    else:
-        preview.run(settings, output, [stack], drift=act == "drift", exit_code=False)
-    return []
+def screen(recording: str, act: str, stack: str) -> str:
+    """Return what ``sluiceway preview STACK`` or ``sluiceway drift STACK`` prints on a recording."""
+    shown = "".join(f"{line.text}\n" for line in _printed(recording, act, stack))
+    return f"```console\n$ sluiceway {act} {stack}\n{shown}```\n"
 
 
 def versions() -> str:
@@ -259,31 +233,20 @@ def picture(name: str, folder: str) -> str:
 
 def pictures() -> dict[Path, str]:
     """Return the pictures of terminals and of the dashboard, by file."""
-    made = {name: drawn(name, _printed(PICTURES[name])) for name in PICTURES}
+    made = {name: drawn(name, _printed(it.recording, it.act, it.stack)) for name, it in PICTURES.items()}
     made |= {name: pictured(name) for name in ISSUES}
     return {ROOT / "docs" / "screens" / f"{name}.svg": svg for name, svg in made.items()}
 
 
-def _printed(shown: Picture) -> list[Line]:
-    settings = Arguments(replay=recorded(shown.recording), quiet=True, in_demo=True)
+def _printed(recording: str, act: str, stack: str) -> list[Line]:
+    arguments = Arguments(replay=recorded(recording), quiet=True, in_demo=True)
     lines = Lines(lambda text: _SECONDS.sub("0.4", text))
     with redirect_stderr(io.StringIO()):
-        names = [shown.stack] if shown.stack else []
-        preview.run(settings, lines, names, drift=shown.act == "drift", exit_code=False)
-    if any(unanswered().what in one.text for one in lines.kept):
-        raise LookupError(f"{shown.recording} does not answer {shown.typed}: mend it, or record it anew")
+        preview.run(arguments, lines, [stack] if stack else [], drift=act == "drift", exit_code=False)
+    text = "".join(line.text for line in lines.kept)
+    if not text or unanswered().what in text or "Sluiceway itself failed" in text:
+        raise LookupError(f"{recording} does not answer sluiceway {act} {stack}: record it again")
     return lines.kept
-
-
-class Agreeing(Approval):
-    """Approves every row, and remembers by which hash."""
-
-    approved = ""
-
-    def __call__(self, row: Row) -> Decision:
-        """Approve ``row``."""
-        self.approved = row.hash or ""
-        return Approved(self.approved)
 
 
 def problems() -> str:
@@ -344,10 +307,19 @@ def _taken(name: str) -> list[Parameter]:
     return [option for option in _parameters(name) if option in _shared()]
 
 
+def schemas() -> dict[Path, str]:
+    """Return the files of ``schema/``, as ``sluiceway schema`` prints them."""
+    made = {"sluiceway": json_schema(), "output": output_schema(), "result": result_schema()}
+    return {
+        ROOT / "schema" / f"{name}.schema.json": json.dumps(schema, indent=2, ensure_ascii=False) + "\n"
+        for name, schema in made.items()
+    }
+
+
 def main() -> None:
-    """Write every file anew that is not as it would be made now."""
-    texts = {path: path.read_text(encoding="utf-8") for path in files()}
-    for path, new in [*((path, generated(text)) for path, text in texts.items()), *pictures().items()]:
+    """Rewrite the files that are out of date, and print their names."""
+    texts = {path: generated(path.read_text(encoding="utf-8")) for path in files()}
+    for path, new in (schemas() | texts | pictures()).items():
         if not path.exists() or path.read_text(encoding="utf-8") != new:
             path.parent.mkdir(exist_ok=True)
             path.write_text(new, encoding="utf-8")

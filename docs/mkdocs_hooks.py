@@ -1,7 +1,6 @@
-"""What MkDocs needs to know of this repo: pages that lie outside of ``docs/``, and folders in the navigation.
+"""MkDocs hooks that add files from outside ``docs/`` to the site, and expand folders in the navigation.
 
-A page may link to any file of the repo, as it may on GitHub. What lies outside of ``docs/`` comes to the site with it:
-a Markdown file as a page, any other file as it is.
+A page may link to any file of the repo, as on GitHub. A linked Markdown file becomes a page; any other is copied.
 """
 
 import os
@@ -16,7 +15,7 @@ from mkdocs.structure.pages import Page
 ROOT = Path(__file__).resolve().parents[1]
 DOCS = ROOT / "docs"
 HOME = {"README.md": "index.md"}
-"""What the repo shows first is not what the site shows first."""
+"""The README is the home page of the site."""
 
 _LINK = re.compile(r"(?<=\]\()(?!https://|#)([^)\s#]+)")
 _FENCED = re.compile(r"^ *```.*?^ *```$", re.MULTILINE | re.DOTALL)
@@ -41,15 +40,15 @@ def _listed(entry: Any) -> Any:
 
 
 def _place(path: Path) -> str:
-    """Return where a file of the repo lies in the site."""
+    """Return a file's path in the site."""
     name = path.relative_to(DOCS if path.is_relative_to(DOCS) else ROOT).as_posix()
     return HOME.get(name, name)
 
 
 def on_files(files: Files, *, config: MkDocsConfig) -> Files:
-    """Add what pages link to, and what the navigation names, outside of ``docs/``."""
+    """Add the README, and the files outside ``docs/`` that pages link to."""
     waiting = [Path(file.abs_src_path) for file in files.documentation_pages() if file.abs_src_path]
-    waiting += [ROOT / entry for entry in _names(config.nav) if not (DOCS / entry).exists()]
+    waiting.append(ROOT / "README.md")  # it links to every other page outside docs/
     while waiting:
         path = waiting.pop()
         if path.is_file() and _place(path) not in files.src_uris:
@@ -60,18 +59,12 @@ def on_files(files: Files, *, config: MkDocsConfig) -> Files:
     return files
 
 
-def _names(nav: Any) -> list[str]:
-    if isinstance(nav, str):
-        return [nav]
-    return [name for entry in (nav.values() if isinstance(nav, dict) else nav) for name in _names(entry)]
-
-
 def _prose(path: Path) -> str:
     return _FENCED.sub("", path.read_text(encoding="utf-8"))
 
 
 def on_page_markdown(markdown: str, *, page: Page, config: MkDocsConfig, files: Files) -> str:
-    """Let each link lead to where its file lies in the site."""
+    """Point each link at its file's place in the site."""
     del config, files
     here, place = Path(page.file.abs_src_path or "").parent, Path(page.file.src_uri).parent
 

@@ -1,5 +1,5 @@
 # Every scenario is recorded with each version of its tool.
-# To add or replace one: change one line here, then run `sluiceway-recorder sync` (docs/how-to/tool-versions.md).
+# To add or replace one: change one line here, then run `sluiceway-recorder sync` (docs/recording.md).
 kubectl: [v1.34.0, v1.37.1]
 helm: [v3.18.0, v4.3.0]
 

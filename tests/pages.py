@@ -1,10 +1,10 @@
-"""The Markdown that people follow: which files a page has them write, and what it has them type.
+"""Parses the tutorial and the guides: the files that a reader writes, and the commands that they type.
 
     python -m tests.pages
 
-lists every console block of the pages, and who runs it. A page says so itself, in the line before a block:
+lists every console block of the pages, and who runs it. The line before a block says so:
 
-- nothing: ``tests/live/test_pages.py`` types it, in a repo of its own, and what it prints stands below it,
+- nothing: ``tests/live/test_pages.py`` types it and compares the output,
 - ``<!-- not run: REASON -->``: nobody does, for that reason,
 - ``<!-- run by .ci/run -->``: it is a step of that script,
 - ``<!-- run by tests/test_adapter_example.py -->``: that test types it, without a cluster; ``…`` is any text,
@@ -19,8 +19,8 @@ from dataclasses import dataclass
 from pathlib import Path
 
 ROOT = Path(__file__).parents[1]
-PAGES = [ROOT / "README.md", *(ROOT / "docs" / name for name in ("index.md", "tutorial.md"))]
-PAGES += sorted((ROOT / "docs" / "how-to").glob("*.md"))
+HOW_TO = ROOT / "docs" / "how-to"
+PAGES = [ROOT / "README.md", ROOT / "docs" / "tutorial.md", *sorted(HOW_TO.glob("*.md"))]
 
 _BLOCK = re.compile(
     r"(?:^<!-- (?P<marker>[^\n]*) -->\n\n?|^`(?P<title>[^`\n]+)`:\n\n)?^```(?P<language>\w*)\n(?P<text>.*?)^```$",
@@ -75,6 +75,16 @@ def blocks(text: str) -> list[Block]:
         Block(found.start("text"), found["language"], found["title"] or "", found["text"], found["marker"] or "")
         for found in _BLOCK.finditer(text)
     ]
+
+
+def guides(path: Path) -> dict[str, str]:
+    """Return the parts of a page that start from an empty directory and cluster, by heading.
+
+    In a how-to page that is each ``##`` section, and elsewhere the whole page. Parts with nothing to type are left out.
+    """
+    text = path.read_text(encoding="utf-8")
+    parts = re.split(r"^(?=## )", text, flags=re.MULTILINE) if path.parent == HOW_TO else [text]
+    return {part.partition("\n")[0].lstrip("# "): part for part in parts if any(it.is_typed for it in blocks(part))}
 
 
 def is_known(block: Block) -> bool:

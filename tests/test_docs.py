@@ -5,6 +5,7 @@ import runpy
 import shlex
 import xml.etree.ElementTree as ET
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 from typing import Any, get_args
 
@@ -40,6 +41,7 @@ def named(path: Path) -> str:
     return path.relative_to(ROOT).as_posix()
 
 
+@cache
 def prose(path: Path) -> str:
     return _FENCED.sub("", path.read_text(encoding="utf-8"))
 
@@ -49,6 +51,12 @@ def generate() -> dict[str, Any]:
     return runpy.run_path(str(DOCS / "generate.py"))
 
 
+@pytest.fixture(scope="module")
+def pictures(generate: dict[str, Any]) -> dict[Path, str]:
+    return generate["pictures"]()
+
+
+@pytest.mark.slow
 def test_every_generated_part_is_as_it_would_be_made_now(generate: dict[str, Any]) -> None:
     files: list[Path] = generate["files"]()
     texts = {named(path): path.read_text(encoding="utf-8") for path in files}
@@ -59,9 +67,8 @@ def test_every_generated_part_is_as_it_would_be_made_now(generate: dict[str, Any
     assert stale == [], "run python docs/generate.py"
 
 
-def test_every_picture_is_as_it_would_be_made_now_and_shown_somewhere(generate: dict[str, Any]) -> None:
-    pictures: dict[Path, str] = generate["pictures"]()
-
+@pytest.mark.slow
+def test_every_picture_is_as_it_would_be_made_now_and_shown_somewhere(pictures: dict[Path, str]) -> None:
     assert set(pictures) == set((DOCS / "screens").iterdir())
     stale = [named(path) for path, svg in pictures.items() if path.read_text(encoding="utf-8") != svg]
     assert stale == [], "run python docs/generate.py"
@@ -76,8 +83,9 @@ def description(svg: str) -> list[str]:
     return (found or "").splitlines()
 
 
-def test_a_picture_holds_its_text_and_fetches_nothing(generate: dict[str, Any]) -> None:
-    for path, svg in generate["pictures"]().items():
+@pytest.mark.slow
+def test_a_picture_holds_its_text_and_fetches_nothing(generate: dict[str, Any], pictures: dict[Path, str]) -> None:
+    for path, svg in pictures.items():
         if path.stem in generate["PICTURES"]:
             assert description(svg)[0].startswith("$ sluiceway")
         assert set(re.findall(r"https?://[^\"]+", svg)) <= {
@@ -88,8 +96,10 @@ def test_a_picture_holds_its_text_and_fetches_nothing(generate: dict[str, Any]) 
         assert "prefers-color-scheme: dark" in svg
 
 
-def test_the_words_beside_a_picture_of_a_row_say_what_the_row_says(generate: dict[str, Any]) -> None:
-    pictures: dict[Path, str] = generate["pictures"]()
+@pytest.mark.slow
+def test_the_words_beside_a_picture_of_a_row_say_what_the_row_says(
+    generate: dict[str, Any], pictures: dict[Path, str]
+) -> None:
     said = {path.stem: description(svg) for path, svg in pictures.items() if path.stem in generate["ISSUES"]}
     whole = said.pop("issue-whole")
     for name, lines in said.items():
@@ -104,15 +114,10 @@ def test_the_words_beside_a_picture_of_a_row_say_what_the_row_says(generate: dic
 
 def test_every_row_of_the_dashboard_has_its_picture() -> None:
     text = (DOCS / "dashboard.md").read_text(encoding="utf-8").partition("## What a row says")[2].partition("\n## ")[0]
-    whole, *parts = text.split("\n### ")
+    shown = [re.findall(r"\]\(screens/(issue-[\w-]+)\.svg\)", part) for part in text.split("\n### ")[1:]]
+    drawn = {path.stem for path in (DOCS / "screens").glob("issue-*.svg")} - {"issue-whole"}
 
-    assert "](screens/issue-whole.svg)" in whole
-    linked = re.findall(r"^\| \[[^\]]+\]\(#([\w-]+)\)", whole, re.MULTILINE)
-    assert len(linked) == whole.count("\n| ") - 2
-    headings = [part.partition("\n")[0] for part in parts]
-    assert [re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings] == linked
-    shown = [re.findall(r"\]\(screens/(issue-[\w-]+)\.svg\)", part) for part in parts]
-    assert [len(names) for names in shown] == [1] * len(linked)
+    assert sorted(shown) == [[name] for name in sorted(drawn)]
 
 
 def test_every_command_has_its_part() -> None:
@@ -141,7 +146,10 @@ def test_every_kind_and_detail_of_a_reason_is_told() -> None:
 
 
 def typed_commands() -> Iterator[tuple[str, str]]:
-    """Give each command that a console block shows someone typing, with the file it stands in."""
+    """Give each command in a console block or in the examples of ``--help``, with its place."""
+    for info in app.registered_commands:
+        examples = (info.help or "").partition("Examples:\n")[2].strip().splitlines()
+        yield from (("--help", part) for line in examples for part in parts(line))
     for path in FILES:
         for language, block in _FENCED.findall(path.read_text(encoding="utf-8")):
             lines = block.replace("\\\n", "").splitlines() if language == "console" else ()
@@ -186,8 +194,15 @@ def _flags(callback: Any) -> Iterator[tuple[str, bool]]:
         yield from ((flag, kind is not bool) for flag in written or [f"--{name.replace('_', '-')}"])
 
 
-@pytest.mark.parametrize(("file", "command"), sorted(set(typed_commands())))
-def test_every_command_that_is_shown_exists(file: str, command: str) -> None:
+def test_every_command_that_is_shown_exists() -> None:
+    shown = set(typed_commands())
+
+    assert len([command for _file, command in shown if command.startswith("sluiceway ")]) > 10
+    for file, command in sorted(shown):
+        assert_exists(file, command)
+
+
+def assert_exists(file: str, command: str) -> None:
     words = [word for word in shlex.split(command) if not re.fullmatch(r"[A-Z_]+=.*", word)]
     starts = {("sluiceway",): app, ("sluiceway-recorder",): recorder_app}
     start = next((start for start in starts if tuple(words[: len(start)]) == start), None)
@@ -195,8 +210,6 @@ def test_every_command_that_is_shown_exists(file: str, command: str) -> None:
         assert words[0] in PROGRAMS, file
         return
     rest = words[len(start) :]
-    if rest in (["--install-completion"], ["--show-completion"]):  # typer's own
-        return
     found = options_of(starts[start], rest)
     assert found, f"{file}: {command}"
     flags, length = found
@@ -204,8 +217,7 @@ def test_every_command_that_is_shown_exists(file: str, command: str) -> None:
     assert set(given) <= {*flags, "--help"}, f"{file}: {command}"
 
 
-def test_commands_are_found_at_all() -> None:
-    assert len([command for _file, command in typed_commands() if command.startswith("sluiceway ")]) > 10
+def test_an_unknown_command_or_flag_is_not_found() -> None:
     assert options_of(app, ["nonsense"]) is None
     assert "--nonsense" not in (options_of(app, ["preview"]) or ({}, 0))[0]
 
@@ -232,23 +244,30 @@ def test_every_configuration_that_is_shown_is_a_right_one() -> None:
     assert [(file, error.message) for file, error in wrong if list(error.absolute_path)[-1:] != ["tool"]] == []
 
 
+@cache
 def anchors(path: Path) -> set[str]:
     """Return the anchors that GitHub gives the headings of a file."""
     plain = (re.sub(r"[`*]", "", heading).lower() for heading in _HEADING.findall(prose(path)))
     return {re.sub(r"[^\w\- ]", "", heading).replace(" ", "-") for heading in plain}
 
 
-@pytest.mark.parametrize("path", FILES, ids=named)
-def test_every_link_inside_leads_somewhere(path: Path) -> None:
-    for link in _LINK.findall(prose(path)):
-        if link.startswith("https://"):
-            continue
-        file, _, anchor = link.partition("#")
-        target = (path.parent / file).resolve() if file else path
-        assert target.exists(), link
-        assert target.is_relative_to(ROOT), link
-        if anchor:
-            assert anchor in anchors(target), link
+def leads_somewhere(path: Path, link: str) -> bool:
+    file, _, anchor = link.partition("#")
+    target = (path.parent / file).resolve() if file else path
+    return target.exists() and target.is_relative_to(ROOT) and (not anchor or anchor in anchors(target))
+
+
+def test_every_link_inside_leads_somewhere() -> None:
+    links = [(path, link) for path in FILES for link in _LINK.findall(prose(path)) if not link.startswith("https://")]
+
+    assert len(links) > 100
+    assert [(named(path), link) for path, link in links if not leads_somewhere(path, link)] == []
+
+
+def test_the_readme_links_to_every_page() -> None:
+    pages = {named(path) for path in DOCS.rglob("*.md")} - {named(path) for path in RECORDS}
+
+    assert pages - set(_LINK.findall(prose(ROOT / "README.md"))) == set()
 
 
 def test_the_records_are_numbered_on_and_listed() -> None:
@@ -258,18 +277,22 @@ def test_the_records_are_numbered_on_and_listed() -> None:
     assert [int(path.name[:4]) for path in RECORDS] == list(range(FIRST_RECORD, FIRST_RECORD + len(RECORDS)))
 
 
-@pytest.mark.parametrize("path", RECORDS, ids=lambda path: path.stem)
-def test_a_record_says_why_what_and_what_follows(path: Path) -> None:
-    text = path.read_text(encoding="utf-8")
+def test_a_record_says_why_what_and_what_follows() -> None:
+    for path in RECORDS:
+        text = path.read_text(encoding="utf-8")
+        parts = re.findall(r"^## (.+)$", text, re.MULTILINE)
 
-    assert text.startswith(f"# {path.name[:4]} · ")
-    parts = re.findall(r"^## (.+)$", text, re.MULTILINE)
-    assert [part for part in parts if part != "What was tried"] == ["Context", "Decision", "Consequences"]
+        assert text.startswith(f"# {path.name[:4]} · ")
+        assert [part for part in parts if part != "What was tried"] == ["Context", "Decision", "Consequences"], path
 
 
-def test_every_record_that_the_code_names_is_there() -> None:
-    code = [*(ROOT / "sluiceway").rglob("*.py"), *(ROOT / "recorder").rglob("*.py"), *(ROOT / "tests").rglob("*.py")]
-    cited = {number for path in code for number in re.findall(r"decision (00\d\d)", path.read_text(encoding="utf-8"))}
+def test_every_record_and_page_that_the_code_names_is_there() -> None:
+    paths = [path for folder in ("sluiceway", "recorder", "benchmarks") for path in (ROOT / folder).rglob("*.py")]
+    code = "\n".join(path.read_text(encoding="utf-8") for path in paths)
+    records = set(re.findall(r"(?:decision|record) (0\d{3})", code))
+    pages = set(re.findall(r"docs/[\w/-]+\.md", code))
 
-    assert cited
-    assert cited <= {path.name[:4] for path in RECORDS}
+    assert records
+    assert records <= {path.name[:4] for path in RECORDS}
+    assert pages
+    assert pages <= {named(path) for path in FILES}

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from tests.live.reader import DifferentError, Reader, steady
-from tests.pages import BY_ADAPTER_TEST, BY_CI, PAGES, ROOT, Block, blocks, is_known
+from tests.pages import BY_ADAPTER_TEST, BY_CI, PAGES, ROOT, Block, blocks, guides, is_known
 
 
 def console_blocks() -> list[tuple[str, Block]]:
@@ -24,21 +24,19 @@ def test_every_console_block_says_who_runs_it() -> None:
     assert [(page, block.marker) for page, block in found if not is_known(block)] == []
     assert {block.runs.partition(":")[0] for _page, block in found} == {
         "tests/live",
-        "docs/generate.py",
         "nobody",
         BY_CI,
         BY_ADAPTER_TEST,
     }
 
 
-def test_what_is_typed_is_most_of_it() -> None:
-    typed = {page for page, block in console_blocks() if block.is_typed}
+def test_every_typed_block_is_in_one_guide_that_declares_its_own_stacks() -> None:
+    found = [guide for path in PAGES for guide in guides(path).values()]
+    typed = [block.text for guide in found for block in blocks(guide) if block.is_typed]
 
-    assert "docs/tutorial.md" in typed
-    assert {page for page in typed if page.startswith("docs/how-to/")} >= {
-        "docs/how-to/prune.md",
-        "docs/how-to/helm.md",
-    }
+    assert len(found) > 10
+    assert typed == [block.text for _page, block in console_blocks() if block.is_typed]
+    assert all("sluiceway.yaml" in {block.title for block in blocks(guide)} for guide in found)
 
 
 def test_what_ci_is_said_to_run_is_a_step_there() -> None:

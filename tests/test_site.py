@@ -8,6 +8,8 @@ import pytest
 
 from tests.site import ROOT, build
 
+pytestmark = pytest.mark.slow
+
 DOCS = ROOT / "docs"
 
 _FROM_ELSEWHERE = re.compile(r'<(?:script|link|img|iframe|source)\b[^>]*\b(?:src|href)="?(?:https?:)?//')
@@ -32,7 +34,7 @@ def test_every_page_of_the_docs_is_there_and_nothing_else_of_it(site: Path) -> N
     names = {path.with_name(made.get(path.name, path.name)).as_posix() + ".html" for path in wanted}
 
     assert names <= set(pages(site))
-    assert {"CHANGELOG.html", "CONTRIBUTING.html"} <= set(pages(site))
+    assert {"index.html", "CHANGELOG.html", "CONTRIBUTING.html"} <= set(pages(site))
     assert not list(site.rglob("*.py"))
     assert not list(site.glob("*.yaml"))
 

@@ -24,7 +24,7 @@ PAGES = (
     "kubectl.html",
     "dashboard.html",
     "json.html",
-    "how-to/index.html",
+    "how-to/stacks.html",
 )
 OVERFLOW = "return document.documentElement.scrollWidth - document.documentElement.clientWidth"
 

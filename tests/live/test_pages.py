@@ -1,6 +1,6 @@
-"""The README, the tutorial and the how-to guides are followed, word for word, on a cluster of their own.
+"""The tutorial and each how-to guide are followed word for word on a real cluster.
 
-REWRITE_PAGES=1 writes into the pages what their commands print now; look at what git says of that.
+REWRITE_PAGES=1 writes the current output into the pages; review the diff.
 """
 
 import json
@@ -17,7 +17,7 @@ from recorder.tools import MissingToolError
 from tests.live import helm_repo
 from tests.live.reader import Reader, wants_rewriting
 from tests.live.server import Server
-from tests.pages import PAGES, ROOT, blocks
+from tests.pages import PAGES, guides
 from tests.recorded import CLIENTS, HELMS, VERSIONS, minor_of
 
 pytestmark = pytest.mark.live
@@ -61,7 +61,7 @@ def _empty(server: Server, keeping: set[str]) -> None:
 
 
 @pytest.fixture
-def reader(empty: list[LocalCluster], tmp_path: Path, request: pytest.FixtureRequest) -> Reader:
+def reader(empty: list[LocalCluster], tmp_path: Path, guide: str) -> Reader:
     file = tmp_path / "kubeconfig"
     file.write_text(json.dumps(_kubeconfig(empty)), encoding="utf-8")
     programs = {"kubectl": tools.need("kubectl", CLIENTS[MINOR]).path}
@@ -71,7 +71,7 @@ def reader(empty: list[LocalCluster], tmp_path: Path, request: pytest.FixtureReq
         "KUBECONFIG": str(file),
         "GITHUB_REPOSITORY": "octo-org/shop",
     }
-    if "tool: helm" in request.node.callspec.params["path"].read_text(encoding="utf-8"):
+    if "tool: helm" in guide:
         if missing := helm_repo.missing():
             pytest.skip(missing)
         programs["helm"] = tools.need("helm", HELMS[MINOR]).path
@@ -94,16 +94,18 @@ def _kubeconfig(clusters: list[LocalCluster]) -> object:
     }
 
 
-TYPED = [path for path in PAGES if any(block.is_typed for block in blocks(path.read_text(encoding="utf-8")))]
+@pytest.fixture
+def guide(path: Path, heading: str) -> str:
+    return guides(path)[heading]
 
 
-@pytest.mark.parametrize("path", TYPED, ids=lambda path: path.relative_to(ROOT).as_posix())
-def test_a_page_is_followed_and_shows_what_is_printed(path: Path, reader: Reader) -> None:
-    text = path.read_text(encoding="utf-8")
-
-    followed = reader.follow(text)
+@pytest.mark.parametrize(
+    ("path", "heading"), [pytest.param(path, heading, id=heading) for path in PAGES for heading in guides(path)]
+)
+def test_a_guide_is_followed_and_shows_what_is_printed(path: Path, guide: str, reader: Reader) -> None:
+    followed = reader.follow(guide)
 
     if reader.rewrites:
-        path.write_text(followed, encoding="utf-8")
+        path.write_text(path.read_text(encoding="utf-8").replace(guide, followed), encoding="utf-8")
     else:
-        assert followed == text
+        assert followed == guide
