@@ -30,7 +30,7 @@ from sluiceway.adapters.kubectl.manifests.documents import RefusedManifest
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from sluiceway.model.trees import Float, same
 from tests.adapters.kubectl.strategies import HOSTILE_TEXTS
-from tests.adapters.kubernetes import yaml_cases as table
+from tests.adapters.kubernetes.yaml_cases import CASES
 
 SHOWN = 20
 FIRST = "apiVersion: example.com/v1\nkind: Asked\nmetadata: {name: first}\n"
@@ -39,10 +39,10 @@ LIMIT = 600
 
 Tree = dict[str, Any]
 
-_VALUES: list[str] = [text for text in (*table.VALUES, *table.PAST_INT64) if "\n" not in text]
-_BLOCKS: list[str] = [text for text in table.VALUES if "\n" in text and text[0] in "|>"]
-_ODD: tuple[str, ...] = (*table.REFUSED, *table.REFUSED_BY_KUBECTL)
-_KEYS: list[str] = [*table.KEYS, *"abcdefgh", "name", "image", "a.b/c", '"a b"', "'it''s'"]
+_VALUES: list[str] = [text for text in (*CASES["values"], *CASES["past_int64"]) if "\n" not in text]
+_BLOCKS: list[str] = [text for text in CASES["values"] if "\n" in text and text[0] in "|>"]
+_ODD: tuple[str, ...] = (*CASES["refused"], *CASES["refused_by_kubectl"])
+_KEYS: list[str] = [*CASES["keys"], *"abcdefgh", "name", "image", "a.b/c", '"a b"', "'it''s'"]
 _BREAKS = (
     "---",
     "---",

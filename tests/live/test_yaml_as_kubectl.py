@@ -1,4 +1,4 @@
-"""Asks the real kubectl of both versions about ``yaml_table.py`` and ``saved.py`` of ``tests/adapters/kubectl``."""
+"""Asks the real kubectl of both versions about the cases of ``yaml_cases.yaml`` and ``saved.py``."""
 
 import json
 import os
@@ -19,7 +19,7 @@ from sluiceway.adapters.kubernetes import gojson, goyaml
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from tests.adapters.kubectl import saved
 from tests.adapters.kubectl.strategies import HOSTILE_TEXTS
-from tests.adapters.kubernetes import yaml_cases as table
+from tests.adapters.kubernetes.yaml_cases import CASES
 
 pytestmark = pytest.mark.live
 
@@ -91,40 +91,40 @@ def written(tree: Any) -> str:
 
 
 def test_kubectl_reads_every_value_of_the_table_as_it_is_pinned(kubectl: Kubectl) -> None:
-    answers = kubectl.ask(f"value: {text}" for text in table.VALUES)
+    answers = kubectl.ask(f"value: {text}" for text in CASES["values"])
     assert answers is not None
-    assert {text: (type(a["value"]), written(a["value"])) for text, a in zip(table.VALUES, answers, strict=True)} == {
-        text: (type(value), written(value)) for text, value in table.VALUES.items()
-    }
+    assert {
+        text: (type(a["value"]), written(a["value"])) for text, a in zip(CASES["values"], answers, strict=True)
+    } == {text: (type(value), written(value)) for text, value in CASES["values"].items()}
 
 
 def test_kubectl_reads_every_key_of_the_table_as_it_is_pinned(kubectl: Kubectl) -> None:
-    answers = kubectl.ask(f"{text} : x" for text in table.KEYS)
+    answers = kubectl.ask(f"{text} : x" for text in CASES["keys"])
     assert answers is not None
-    assert {text: list(answer) for text, answer in zip(table.KEYS, answers, strict=True)} == {
-        text: [key] for text, key in table.KEYS.items()
+    assert {text: list(answer) for text, answer in zip(CASES["keys"], answers, strict=True)} == {
+        text: [key] for text, key in CASES["keys"].items()
     }
 
 
 def test_kubectl_refuses_what_is_pinned_as_refused(kubectl: Kubectl) -> None:
-    refused = [*table.REFUSED, *table.REFUSED_BY_KUBECTL]
+    refused = [*CASES["refused"], *CASES["refused_by_kubectl"]]
     assert [text for text in refused if kubectl.ask([f"value: {text}"]) is not None] == []
 
 
 def test_kubectl_takes_a_comma_right_behind_a_tag_into_the_tag(kubectl: Kubectl) -> None:
-    answers = kubectl.ask(f"value: {text}" for text in table.REFUSED_HERE)
+    answers = kubectl.ask(f"value: {text}" for text in CASES["refused_here"])
     assert answers is not None
     assert all(len(answer["value"]) == 1 for answer in answers)
 
 
 def test_kubectl_rounds_what_is_past_64_bits(kubectl: Kubectl) -> None:
-    answers = kubectl.ask(f"value: {text}" for text in table.PAST_INT64)
+    answers = kubectl.ask(f"value: {text}" for text in CASES["past_int64"])
     assert answers is not None
-    assert [float(answer["value"]) for answer in answers] == [float(value) for value in table.PAST_INT64.values()]
+    assert [float(answer["value"]) for answer in answers] == [float(value) for value in CASES["past_int64"].values()]
 
 
 def test_kubectl_keeps_one_of_two_keys_that_are_one_text(kubectl: Kubectl) -> None:
-    answers = kubectl.ask(f"value: {text}" for text in table.BY_CHANCE)
+    answers = kubectl.ask(f"value: {text}" for text in CASES["by_chance"])
     assert answers is not None
     assert all(len(answer["value"]) == 1 for answer in answers)
 

@@ -3,24 +3,20 @@
 from typing import Any
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
 
 from sluiceway.adapters.kubernetes.crd import differences, likely_names, misfits
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from tests.adapters.helm.kinds import custom, definition
+from tests.adapters.kubernetes.random_trees import dice_of, seeds, tree
 
 OBJECT, ANY = {"type": "object"}, {"x-kubernetes-preserve-unknown-fields": True}
-KEYS = st.sampled_from(["properties", "items", "additionalProperties", "enum", "a"])
-TREES = st.recursive(
-    st.none() | st.booleans() | KEYS, lambda it: st.lists(it) | st.dictionaries(KEYS, it), max_leaves=8
-)
+KEYS = ["properties", "items", "additionalProperties", "enum", "a"]
 
 
 def with_spec(schema: Any) -> LiveObject:
-    tree = definition()
-    tree["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"] = schema
-    return LiveObject(tree)
+    crd = definition()
+    crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"] = schema
+    return LiveObject(crd)
 
 
 @pytest.mark.parametrize(
@@ -53,11 +49,13 @@ def test_where_two_definitions_differ(more: Any, found: list[str]) -> None:
     assert differences(with_spec({**OBJECT, **more}), with_spec(OBJECT)) == found
 
 
-@settings(derandomize=True, max_examples=60, deadline=None)
-@given(TREES, TREES)
-def test_any_schema_is_read(one: Any, other: Any) -> None:
-    assert differences(with_spec(one), with_spec(other)) == differences(with_spec(other), with_spec(one))
-    assert all(path[0] == "spec" for path in misfits(LiveObject({**custom(), "spec": other}), with_spec(one)))
+@seeds
+def test_any_schema_is_read(seed: int) -> None:
+    dice = dice_of(seed)
+    for _ in range(100):
+        one, other = (tree(dice, lambda: dice.choice([None, True, False, *KEYS]), KEYS) for _ in "ab")
+        assert differences(with_spec(one), with_spec(other)) == differences(with_spec(other), with_spec(one))
+        assert all(path[0] == "spec" for path in misfits(LiveObject({**custom(), "spec": other}), with_spec(one)))
 
 
 @pytest.mark.parametrize("pair", ["Policy policies", "Gateway gateways", "Prometheus prometheuses", "Pod pods"])

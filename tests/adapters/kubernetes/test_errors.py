@@ -14,6 +14,7 @@ from sluiceway.adapters.kubernetes.errors.exits import missing
 from sluiceway.adapters.kubernetes.errors.table import ErrorTables, KnownError, Match
 from sluiceway.model.reasons import Detail
 from sluiceway.processes import End, Outcome
+from tests.adapters.kubernetes.random_trees import dice_of
 from tests.adapters.stderr_examples import CANARY, HELM, KUBECTL, Tool, everything
 
 each_tool = pytest.mark.parametrize("tool", [KUBECTL, HELM], ids=["kubectl", "helm"])
@@ -194,7 +195,7 @@ def quoted(text: str) -> str:
 @each_tool
 @rounds
 def test_no_value_in_an_example_is_in_its_reason(tool: Tool, rounds: int) -> None:
-    dice = Random(1)  # noqa: S311 - no secret
+    dice = dice_of(1)
     for name, text in tool.texts.items():
         if "CANARY" not in text or name.startswith(MARK_IS_A_NAME[tool.name]):
             continue
@@ -209,7 +210,7 @@ def test_no_value_in_an_example_is_in_its_reason(tool: Tool, rounds: int) -> Non
 @each_tool
 @rounds
 def test_nothing_behind_an_error_is_in_its_reason(tool: Tool, rounds: int) -> None:
-    dice = Random(1)  # noqa: S311 - no secret
+    dice = dice_of(1)
     for name, text in tool.texts.items():
         if tool is KUBECTL and "entry" not in tool.expected[name]:
             continue  # some of those hold no error: what follows would be the first
@@ -222,7 +223,7 @@ def test_nothing_behind_an_error_is_in_its_reason(tool: Tool, rounds: int) -> No
 
 @rounds
 def test_a_value_in_the_key_of_a_list_item_is_never_part_of_a_field(rounds: int) -> None:
-    dice = Random(1)  # noqa: S311 - no secret
+    dice = dice_of(1)
     for _ in range(50 * rounds):
         pieces = dice.choices([".a", "[", "]", '"', "\\", CANARY, "=", "x", " ", ": ", ".b"], k=dice.randrange(13))
         key = json.dumps("".join(pieces))
@@ -236,7 +237,7 @@ def test_a_value_in_the_key_of_a_list_item_is_never_part_of_a_field(rounds: int)
 
 @rounds
 def test_of_invalid_fields_neither_a_key_nor_what_a_value_holds_is_named(rounds: int) -> None:
-    dice = Random(1)  # noqa: S311 - no secret
+    dice = dice_of(1)
     for _ in range(50 * rounds):
         value = json.dumps(f"{hostile(KUBECTL, dice)}, {CANARY}: Forbidden")
         causes = f"[data[{CANARY}]: Invalid value: {value}: why, metadata.labels[{CANARY}]: Too long]"

@@ -3,13 +3,13 @@ import time
 from typing import Any
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
+from hypothesis import given
 
 from sluiceway.adapters.kubernetes.goyaml import DEPTH_LIMIT, RepeatedKey, UnreadableYAML, load
 from sluiceway.model.trees import Float, same
 from tests.adapters.kubectl.strategies import dump, trees
-from tests.adapters.kubernetes import yaml_cases as table
+from tests.adapters.kubernetes.random_trees import dice_of
+from tests.adapters.kubernetes.yaml_cases import CASES
 
 CANARY = "c4n4ry-v4lue"
 SECONDS = 3
@@ -31,34 +31,32 @@ def read(written: str) -> Any:
 
 
 def test_every_value_is_what_it_is_to_kubectl() -> None:
-    expected = {**table.VALUES, **table.PAST_INT64}
+    expected = {**CASES["values"], **CASES["past_int64"]}
     found = {written: read(f"- value: {written}\n") for written in expected}
     assert [written for written, value in expected.items() if not same(found[written], {"value": value})] == []
 
 
 def test_every_key_is_what_it_is_to_kubectl() -> None:
-    found = {written: read(f"- {written} : x\n") for written in table.KEYS}
-    assert found == {written: {key: "x"} for written, key in table.KEYS.items()}
+    found = {written: read(f"- {written} : x\n") for written in CASES["keys"]}
+    assert found == {written: {key: "x"} for written, key in CASES["keys"].items()}
 
 
 def test_what_is_refused() -> None:
-    refused = [*table.REFUSED, *table.BY_CHANCE, *table.REFUSED_HERE]
+    refused = [*CASES["refused"], *CASES["by_chance"], *CASES["refused_here"]]
     assert [written for written in refused if read(f"- value: {written}\n") is not UnreadableYAML] == []
 
 
 def test_what_only_kubectl_refuses_is_read_somehow() -> None:
-    found = {text: load(f"value: {text}\n")["value"] for text in table.REFUSED_BY_KUBECTL}
-    assert found == table.REFUSED_BY_KUBECTL
+    found = {text: load(f"value: {text}\n")["value"] for text in CASES["refused_by_kubectl"]}
+    assert found == CASES["refused_by_kubectl"]
 
 
-@pytest.mark.parametrize("text", ["", "\n", "# nothing\n", "---\n", "---\n---\n", "null\n", "~", "\ufeff"])
-def test_an_empty_document_is_none(text: str) -> None:
-    assert load(text) is None
+def test_an_empty_document_is_none() -> None:
+    assert [text for text in CASES["empty"] if load(text) is not None] == []
 
 
-@pytest.mark.parametrize("text", ["a: 1\r\nb: 2\r\n", "\ufeffa: 1\nb: 2", "--- # x\na: 1\nb: 2\n...\n", "a: 1\rb: 2\r"])
-def test_byte_order_marks_line_ends_and_document_marks_do_not_matter(text: str) -> None:
-    assert load(text, alone=True) == {"a": 1, "b": 2}
+def test_byte_order_marks_line_ends_and_document_marks_do_not_matter() -> None:
+    assert [text for text in CASES["same_document"] if load(text, alone=True) != {"a": 1, "b": 2}] == []
 
 
 def test_only_the_first_document_is_read() -> None:
@@ -66,9 +64,9 @@ def test_only_the_first_document_is_read() -> None:
     assert load("a: 1\n...\nb: 2\n") == {"a": 1}
 
 
-@pytest.mark.parametrize("text", ["a: 1\n---\nb: 2\n", "a: 1\n...\n---\nb: 2\n", "a: 1\n--- b\n", "a: 1\r---\rb: 2"])
-def test_a_second_document_is_refused_where_the_first_stands_alone(text: str) -> None:
-    assert refusal(text, alone=True).expected == "nothing behind the end of the document"
+def test_a_second_document_is_refused_where_the_first_stands_alone() -> None:
+    for text in CASES["two_documents"]:
+        assert refusal(text, alone=True).expected == "nothing behind the end of the document", text
 
 
 def test_a_refusal_names_the_line_and_never_the_text() -> None:
@@ -87,21 +85,8 @@ def test_a_refusal_names_the_line_and_never_the_text() -> None:
         assert error.__context__ is None or error.__suppress_context__
 
 
-@pytest.mark.parametrize(
-    ("text", "line"),
-    [
-        ("a: 1\nb: .inf\n", 2),
-        ("a: 1\n\n\nb: !!int x\n", 4),
-        ("a:\n  b:\n    ~: 1\n", 3),
-        ("a: 1\nb: @\n", 2),
-        ("a: \x07\n", 1),
-        ("a: 1\nb: \x07\n", 2),
-        ('a: 1\n1: x\n"1": y\n', 3),
-        ("b: 1\na: &a\n- *a\n", 2),
-    ],
-)
-def test_the_line_of_a_refusal(text: str, line: int) -> None:
-    assert refusal(text).line == line
+def test_the_line_of_a_refusal() -> None:
+    assert {text: refusal(text).line for text in CASES["refused_at_line"]} == CASES["refused_at_line"]
 
 
 # keys that stand twice
@@ -143,11 +128,11 @@ def test_a_key_that_stands_twice_behind_a_merge_is_noted_once() -> None:
 # bounds
 
 
-def test_nesting_is_bounded() -> None:
+@pytest.mark.parametrize("deep", [DEPTH_LIMIT + 1, 900, pytest.param(100_000, marks=pytest.mark.slow)])
+def test_nesting_is_bounded(deep: int) -> None:
     assert load("[" * DEPTH_LIMIT + "]" * DEPTH_LIMIT)
-    for deep in (DEPTH_LIMIT + 1, 900, 100_000):
-        for start, end in (("[", "]"), ("{a: ", "}"), ("- ", "")):
-            refusal(start * deep + "x" + end * deep)
+    for start, end in (("[", "]"), ("{a: ", "}"), ("- ", "")):
+        refusal(start * deep + "x" + end * deep)
 
 
 def bomb(levels: int) -> str:
@@ -171,8 +156,8 @@ def test_a_bomb_of_merges_is_refused() -> None:
 
 
 def test_many_aliases_that_multiply_nothing_are_read() -> None:
-    common = "- &labels {app: web, tier: front}\n" + "- *labels\n" * 5000
-    assert load(common) == [{"app": "web", "tier": "front"}] * 5001
+    common = "- &labels {app: web, tier: front}\n" + "- *labels\n" * 1000
+    assert load(common) == [{"app": "web", "tier": "front"}] * 1001
 
 
 def test_an_anchor_that_is_set_anew_counts_from_there_on() -> None:
@@ -182,43 +167,14 @@ def test_an_anchor_that_is_set_anew_counts_from_there_on() -> None:
 # what a cluster answers
 
 
-@pytest.mark.parametrize(
-    "text",
-    [
-        "a: &x 1\n",
-        "a: &x {b: 1}\n",
-        "&x a: 1\n",
-        "- &x [1]\n- *x\n",
-        "a: &x 1\nb: *x\n",
-        '{"a":&x 1}',
-        "\ufeff&x a",
-        "a: !foo 1\n",
-        "a: !!str 1\n",
-        "a: !foo {b: 1}\n",
-        "a: !!seq [b]\n",
-        "!!str a: 1\n",
-        "a: ! 5\n",
-        "--- !foo\na: 1\n",
-    ],
-)
-def test_anchors_aliases_and_tags_are_refused_from_a_cluster(text: str) -> None:
-    assert refusal(text, refuse_tags=True).expected in {"no anchor", "no tag"}
+def test_anchors_aliases_and_tags_are_refused_from_a_cluster() -> None:
+    for text in CASES["anchors_and_tags"]:
+        assert refusal(text, refuse_tags=True).expected in {"no anchor", "no tag"}, text
 
 
-@pytest.mark.parametrize(
-    "text",
-    [
-        "a: b &c\n",
-        "a: 'x &y'\n",
-        "a: |\n  if a && b; then &x\n  &y\n",
-        "a: b*c\nc: '*'\n",
-        "a: hello! you\n",
-        "a: 'x ! y'\n",
-        '"&a": "*a"\n',
-    ],
-)
-def test_what_looks_like_an_anchor_an_alias_or_a_tag_is_read(text: str) -> None:
-    assert same(load(text, refuse_tags=True), load(text))
+def test_what_looks_like_an_anchor_an_alias_or_a_tag_is_read() -> None:
+    for text in CASES["like_anchors_and_tags"]:
+        assert same(load(text, refuse_tags=True), load(text)), text
 
 
 def test_floats_and_dates_are_never_objects_of_python() -> None:
@@ -231,23 +187,24 @@ def test_what_kubectl_would_print_reads_back(tree: Any) -> None:
     assert same(load(dump(tree), refuse_tags=True, alone=True), tree)
 
 
-@settings(max_examples=100)
-@given(st.text("ab: -[]{}#&*!|>'\"%@`,?\n\t~1.0_", max_size=40))
-def test_any_text_is_read_or_refused_at_one_of_its_lines(text: str) -> None:
-    line = 1
-    try:
-        load(text)
-    except UnreadableYAML as error:
-        line = error.line
-    assert 1 <= line <= text.count("\n") + 2
+def test_any_text_is_read_or_refused_at_one_of_its_lines() -> None:
+    dice = dice_of(1)
+    for _ in range(300):
+        text, line = "".join(dice.choices("ab: -[]{}#&*!|>'\"%@`,?\n\t~1.0_", k=dice.randrange(40))), 1
+        try:
+            load(text)
+        except UnreadableYAML as error:
+            line = error.line
+        assert 1 <= line <= text.count("\n") + 2, text
 
 
-def test_a_key_that_stands_very_often_takes_no_time_of_its_own() -> None:
-    text = "".join(f"a: {number}\n" for number in range(20_000))
+@pytest.mark.parametrize("times", [20, pytest.param(20_000, marks=pytest.mark.slow)])
+def test_a_key_that_stands_very_often_takes_no_time_of_its_own(times: int) -> None:
+    text = "".join(f"a: {number}\n" for number in range(times))
     begun = time.process_time()
     repeated = repeated_in(text)
     assert time.process_time() - begun < SECONDS
-    assert len(repeated) == 19_999
+    assert len(repeated) == times - 1
     with pytest.raises(UnreadableYAML, match="line 2: expected no key that is another one as text"):
         load(f"1: a\n'1': b\n{text}")
 

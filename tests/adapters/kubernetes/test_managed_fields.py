@@ -379,8 +379,8 @@ def test_every_field_that_is_written_is_held(tree: dict[str, int]) -> None:
     assert list(nodes_of(fields, tree)) == [Node((key,), leaf=True, explicit=True) for key in tree]
 
 
-def test_a_long_list_is_matched_in_linear_time() -> None:
-    count = 10_000
+@pytest.mark.parametrize("count", [100, pytest.param(10_000, marks=pytest.mark.slow)])
+def test_a_long_list_is_matched_in_linear_time(count: int) -> None:
     before = [{"name": str(number)} for number in range(count)]
     fields: dict[str, Any] = {f'k:{{"name":"{number}"}}': {} for number in range(count)}
     started = time.process_time()

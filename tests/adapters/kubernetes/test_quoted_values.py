@@ -9,13 +9,12 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
 
 from sluiceway.adapters.kubernetes.errors.quoted_values import Quoted
 from sluiceway.job_log.masking import ALL, REST, Concealed
 from sluiceway.processes import Command
 from sluiceway.processes.streams import StderrFilter
+from tests.adapters.kubernetes.random_trees import dice_of, seeds, tree
 
 TEXTS = {path.stem: path.read_text(encoding="utf-8") for path in sorted((Path(__file__).parent / "quoted").iterdir())}
 
@@ -27,11 +26,11 @@ def logged(stderr: str, *known: str) -> str:
     return "\n".join(concealed.clean(line) for line in lines if line is not None)
 
 
-@pytest.mark.parametrize("name", TEXTS)
-def test_no_value_of_a_real_error_is_logged(name: str) -> None:
-    assert "CANARY" in TEXTS[name]
-    assert "CANARY" not in logged(TEXTS[name])
-    assert logged(TEXTS[name]).startswith(TEXTS[name][:17])
+def test_no_value_of_a_real_error_is_logged() -> None:
+    for name, text in TEXTS.items():
+        assert "CANARY" in text, name
+        assert "CANARY" not in logged(text), name
+        assert logged(text).startswith(text[:17]), name
 
 
 @pytest.mark.parametrize(
@@ -99,24 +98,26 @@ def test_a_gap_and_a_known_value_do_not_hide_each_other(known: str) -> None:
     assert "CANARY" not in logged(f'a: Invalid value: "CANARY": {known}', known)
 
 
-texts = st.lists(st.sampled_from([*"{}[]()\"'\\\n:, ", "CANARY", "\nError: "]), max_size=6).map("".join)
-trees = st.recursive(
-    texts.map("{}CANARY".format) | st.integers() | st.booleans(),
-    lambda below: st.lists(below, max_size=3) | st.dictionaries(texts, below, max_size=3),
-    max_leaves=6,
-)
+@seeds
+def test_whatever_a_refused_value_holds_exactly_that_is_left_out(seed: int) -> None:
+    dice = dice_of(seed)
+
+    def text() -> str:
+        return "".join(dice.choices([*"{}[]()\"'\\\n:, ", "CANARY", "\nError: "], k=dice.randrange(7)))
+
+    def leaf() -> Any:
+        return dice.choice([f"{text()}CANARY", f"{text()}CANARY", dice.randint(-99, 10**9), True, False])
+
+    for _ in range(150):
+        value = tree(dice, leaf, [text(), text(), text()], depth=2)
+        said = f"spec: Invalid value: {json.dumps(value, separators=(',', ':'))}: why"
+        assert logged(said) == "spec: Invalid value: ***: why", said
+        assert "CANARY" not in logged(f'level=WARN msg="failed" error={json.dumps(said)}'), said
+        for indent in (None, 2):
+            assert "CANARY" not in logged(f"denied: {json.dumps([value], indent=indent)}"), said
 
 
-@settings(max_examples=150, derandomize=True)
-@given(trees)
-def test_whatever_a_refused_value_holds_exactly_that_is_left_out(tree: Any) -> None:
-    said = f"spec: Invalid value: {json.dumps(tree, separators=(',', ':'))}: why"
-    assert logged(said) == "spec: Invalid value: ***: why"
-    assert "CANARY" not in logged(f'level=WARN msg="failed" error={json.dumps(said)}')
-    for indent in (None, 2):
-        assert "CANARY" not in logged(f"denied: {json.dumps([tree], indent=indent)}")
-
-
+@pytest.mark.slow
 @pytest.mark.parametrize("piece", ["[", "{", '{"', "[a ", " ", "\\", 'Invalid value: "aaaa"', "aa{1}", '"['])
 def test_a_long_line_takes_linear_time(piece: str) -> None:
     began = time.process_time()

@@ -1,12 +1,11 @@
-import copy
+import json
 import time
+from collections.abc import Iterator
 from dataclasses import replace
 from itertools import pairwise
 from typing import Any
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
 
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.objects import LiveObject
@@ -15,6 +14,7 @@ from sluiceway.model.changes import Change, Holder, ShownValue
 from sluiceway.model.show_values import USUAL, ShowValues
 from sluiceway.model.trees import at_path, same
 from sluiceway.reports.field_lines import FieldLine, as_markdown, change_lines, drift_lines
+from tests.adapters.kubernetes import random_trees
 
 HEAD = {"apiVersion": "v1", "kind": "Thing", "metadata": {"name": "it"}}
 POD = "spec.template.spec"
@@ -200,38 +200,46 @@ def test_a_path_of_the_live_object_gets_its_names() -> None:
 
 
 @pytest.mark.parametrize("item", [rule, lambda at: at % 2, lambda at: {"name": "twin", "value": at}])
-def test_long_lists_take_no_long_time(item: Any) -> None:
-    old, started = [item(at) for at in range(2000)], time.process_time()
+@pytest.mark.parametrize("length", [40, pytest.param(2000, marks=pytest.mark.slow)])
+def test_long_lists_take_no_long_time(item: Any, length: int) -> None:
+    old, started = [item(at) for at in range(length)], time.process_time()
     assert len(lines({"a": old}, {"a": [item(-1), *old]})) == 1
-    assert lines({"a": old}, {"a": [item(-1 - at) for at in range(2000)]})
+    assert lines({"a": old}, {"a": [item(-1 - at) for at in range(length)]})
     assert time.process_time() - started < 10
 
 
-trees = st.recursive(
-    st.sampled_from(["a", "b", 1, True, None]),
-    lambda inner: (
-        st.lists(inner, max_size=4)
-        | st.dictionaries(st.sampled_from(["x", "y.z"]), inner)
-        | st.lists(st.fixed_dictionaries({"name": st.sampled_from("abc"), "x": inner}), max_size=4)
-    ),
-    max_leaves=12,
-)
-sides = st.fixed_dictionaries({"spec": st.lists(trees, max_size=3) | trees})
+def sides(seed: int) -> Iterator[tuple[Any, Any]]:
+    """Yield pairs of small trees, made of so few words that they have much in common."""
+    dice = random_trees.dice_of(seed)
+
+    def node() -> Any:
+        return random_trees.tree(
+            dice, lambda: dice.choice(["a", "b", 1, True, None]), ["x", "y.z"], dice.choice((2, 3))
+        )
+
+    for _ in range(150):
+        yield {"spec": node()}, {"spec": node()}
+        items = [node() for _ in range(3)]
+        yield {"spec": dice.choices(items, k=dice.randrange(4))}, {"spec": dice.choices(items, k=dice.randrange(4))}
 
 
-@settings(derandomize=True, max_examples=300)
-@given(sides, sides)
-def test_each_changed_key_has_a_line(before: Any, after: Any) -> None:
-    found = change(before, after)
-    assert {key for edit in found.edits for key in edit.keys} == set(found.changed_keys)
+@random_trees.seeds
+def test_each_changed_key_has_a_line(seed: int) -> None:
+    for before, after in sides(seed):
+        found = change(before, after)
+        assert {key for edit in found.edits for key in edit.keys} == set(found.changed_keys), (before, after)
 
 
-@settings(derandomize=True, max_examples=300)
-@given(sides, sides)
-def test_the_lines_make_the_new_side_of_the_old_one(before: Any, after: Any) -> None:
+@random_trees.seeds
+def test_the_lines_make_the_new_side_of_the_old_one(seed: int) -> None:
+    for before, after in sides(seed):
+        assert same(_patched(before, after), after), (before, after)
+
+
+def _patched(before: Any, after: Any) -> Any:
     """Deep ones first, so that the old paths hold; a list in another order must have the right items by then."""
     found = list(Walk(LiveObject(HEAD)).differences(Side(before), Side(after)))
-    tree = copy.deepcopy(before)
+    tree = json.loads(json.dumps(before))
 
     def turn(one: Any) -> tuple[int, ...]:
         last = one.either.path[-1] if isinstance(one.either.path[-1], int) else 0
@@ -247,7 +255,7 @@ def test_the_lines_make_the_new_side_of_the_old_one(before: Any, after: Any) -> 
             _remove(tree, one, after)
         else:
             _put(tree, one)
-    assert same(tree, after)
+    return tree
 
 
 def _put(tree: Any, one: Any) -> None:
