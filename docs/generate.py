@@ -29,7 +29,7 @@ from contextlib import redirect_stderr
 from dataclasses import dataclass
 from functools import cache
 from importlib import import_module
-from itertools import pairwise
+from itertools import chain, pairwise
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from types import ModuleType
@@ -64,7 +64,7 @@ _SECONDS = re.compile(r"(?<=\()\d+\.\d(?= s\))")
 
 def files() -> list[Path]:
     """Return the Markdown files that may have generated parts."""
-    return [ROOT / "README.md", ROOT / "tests/messages/catalog.md", *sorted((ROOT / "docs").rglob("*.md"))]
+    return [ROOT / "README.md", *sorted((ROOT / "docs").rglob("*.md")), ROOT / "tests/messages/catalog.md"]
 
 
 def generated(text: str) -> str:
@@ -318,8 +318,8 @@ def schemas() -> dict[Path, str]:
 
 def main() -> None:
     """Rewrite the files that are out of date, and print their names."""
-    texts = {path: generated(path.read_text(encoding="utf-8")) for path in files()}
-    for path, new in (schemas() | texts | pictures()).items():
+    texts = ((path, generated(path.read_text(encoding="utf-8"))) for path in files())
+    for path, new in chain(schemas().items(), pictures().items(), texts):
         if not path.exists() or path.read_text(encoding="utf-8") != new:
             path.parent.mkdir(exist_ok=True)
             path.write_text(new, encoding="utf-8")
