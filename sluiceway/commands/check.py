@@ -15,7 +15,7 @@ from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import number
 from sluiceway.reports.lines import Line, as_text, line
 from sluiceway.reports.text import problem_lines
-from sluiceway.workflows import Checked, check_workflows
+from sluiceway.workflows import WorkflowReport, check_workflows
 
 
 def run(args: Arguments, output: Output) -> int:
@@ -23,7 +23,7 @@ def run(args: Arguments, output: Output) -> int:
     problems, project = _opened(args)
     found = _workflows(args)
     problems += found.problems
-    warnings = (*(project.warnings if project else ()), *found.advice)
+    warnings = (*(project.warnings if project else ()), *found.warnings)
     _report(args, output, problems, warnings, project)
     return Exit.USAGE if problems else Exit.DONE
 
@@ -35,16 +35,16 @@ def _opened(args: Arguments) -> tuple[tuple[Problem, ...], Project | None]:
         return found.problems, None
 
 
-def _workflows(args: Arguments) -> Checked:
+def _workflows(args: Arguments) -> WorkflowReport:
     """Return what is to be said of the workflows of the checkout that the root lies in; a replay has none."""
     root = args.root or Path()
     if args.replay is not None or not root.is_dir():
-        return Checked()
+        return WorkflowReport()
     top = top_of(root) or root
     found = check_workflows(top, lambda: _branch(args, top))
     above = os.path.relpath(os.path.realpath(top), os.path.realpath(root))
     named = (_named(problems, Path(above)) for problems in found)
-    return Checked(*named)
+    return WorkflowReport(*named)
 
 
 def _named(problems: tuple[Problem, ...], above: Path) -> tuple[Problem, ...]:

@@ -1,40 +1,44 @@
-"""The steps of a workflow that run Sluiceway: which command, with which token, on which events."""
+"""Finds the workflow files and the steps that run Sluiceway: which command, with which token, on which events."""
 
+import os
 import re
+import stat
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from pathlib import Path as FilePath
 from typing import Any
 
-from sluiceway.config.document import Node
+from sluiceway.config.file import LARGEST
 from sluiceway.model.paths import Path
 from sluiceway.workflows.conditions import holds
-from sluiceway.workflows.files import is_our_action
 
-STARTS = ("push", "schedule", "workflow_dispatch", "issues")
-"""The events that ask for something that needs a token."""
-COMMANDS = ("auto", "scan", "resolve", "apply", "settle")
+OUR_FILES = (".github/workflows/sluiceway.yml", ".github/workflows/sluiceway.yaml")
+"""What `init` calls the workflow: such a file is checked whatever it holds."""
+
+_COMMANDS = ("auto", "scan", "resolve", "apply", "settle")
 """The commands that talk to GitHub."""
-
+_MENTIONED = re.compile(rf"/sluiceway@|\bsluiceway\s+(?:{'|'.join(_COMMANDS)})\b".encode(), re.IGNORECASE)
+_LOCAL_ACTION = re.compile(rb"""uses["']?\s*:\s*["']?(\./[^\s"'#,}]*)""")
 _ACTION = re.compile(r"(?:[^@\s/]+/)+sluiceway@", re.IGNORECASE)
 _TYPED = re.compile(
     r"(?:^|&&|[;|])[ \t]*(?:\w+=[^\s;&|]+[ \t]+)*(?:(?:exec|uv run|uvx|pipx run|python3?(?: -I)? -m)[ \t]+)*"
-    rf"sluiceway[ \t]+({'|'.join(COMMANDS)})\b([^\n;&|]*)",
+    rf"sluiceway[ \t]+({'|'.join(_COMMANDS)})\b([^\n;&|]*)",
     re.MULTILINE,
 )
-_JOBS_TOKEN = re.compile(r"\s*\$\{\{\s*(?:github\.token|secrets\.GITHUB_TOKEN)\s*\}\}\s*", re.IGNORECASE)
+_JOB_TOKEN = re.compile(r"\s*\$\{\{\s*(?:github\.token|secrets\.GITHUB_TOKEN)\s*\}\}\s*", re.IGNORECASE)
 _TOKENS = ("INPUT_TOKEN", "GITHUB_TOKEN")
-_WHATEVER = re.compile(r"\b(?:always|cancelled|failure)\s*\(", re.IGNORECASE)
-_MOST_BEFORE = 100
-"""Jobs that one may wait for and still be followed; of a longer chain nothing is told."""
+_RUNS_ANYWAY = re.compile(r"\b(?:always|cancelled|failure)\s*\(", re.IGNORECASE)
+_MOST_NEEDS = 100
+"""Of a job that waits for more jobs than this, it is not known when it runs."""
 
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """A step that runs Sluiceway. ``command`` is empty where it can't be told, or talks to no GitHub.
+    """A step that runs one of Sluiceway's commands for GitHub. ``command`` is empty where it is none, or not known.
 
-    ``uses`` is the action, empty for a command line. ``jobs_token`` tells whether the token is surely that of the job.
-    ``conditions`` are those of the step, of its job, and of the jobs before that.
+    ``uses`` is the action, empty for a command line. ``job_token`` tells whether the token is surely that of the job.
+    ``conditions`` are those of the step, of its job, and of the jobs that this needs. ``env`` holds the variables of
+    the step, the job and the workflow, by their place.
     """
 
     job: str
@@ -42,28 +46,14 @@ class Step:
     uses: str
     command: str
     options: str
-    jobs_token: bool
+    job_token: bool
     conditions: tuple[object, ...]
-    environments: tuple[Path, ...]
+    env: Mapping[Path, Mapping[str, Any]]
 
     def runs_on(self, event: str) -> bool | None:
         """Return whether the step runs on ``event``, None where that can't be told."""
-        told = [holds(condition, event) for condition in self.conditions]
-        return False if False in told else None if None in told else True
-
-
-@dataclass(frozen=True, slots=True)
-class Workflow:
-    """A workflow, the events that start it with what is said of each, and the steps that run Sluiceway."""
-
-    root: Node
-    events: Mapping[str, Any]
-    steps: tuple[Step, ...] = field(default=())
-
-    @property
-    def data(self) -> Mapping[str, Any]:
-        """What the file says."""
-        return mapping(self.root.data)
+        truths = [holds(condition, event) for condition in self.conditions]
+        return False if False in truths else None if None in truths else True
 
 
 def mapping(value: object) -> Mapping[str, Any]:
@@ -71,82 +61,91 @@ def mapping(value: object) -> Mapping[str, Any]:
     return value if isinstance(value, dict) else {}
 
 
-def workflow_of(root: Node, top: FilePath) -> Workflow | None:
-    """Return the workflow that a file holds, or None where it holds no mapping. ``top`` is the checkout."""
-    if not isinstance(root.data, dict):
+def texts(value: object) -> list[str]:
+    """Return the texts of what may be written as one text or as a list."""
+    return [item for item in (value if isinstance(value, list) else [value]) if isinstance(item, str)]
+
+
+def workflow_files(top: FilePath) -> Iterator[tuple[str, bytes]]:
+    """Yield the name and content of each workflow of the checkout that seems to run Sluiceway, without parsing any."""
+    try:
+        paths = sorted(path for path in (top / ".github/workflows").iterdir() if path.suffix in (".yml", ".yaml"))
+    except OSError:
+        return
+    for path in paths:
+        name, content = path.relative_to(top).as_posix(), _content(path)
+        if content is None:
+            continue
+        local = (found.decode("utf-8", "replace") for found in set(_LOCAL_ACTION.findall(content)))
+        if name in OUR_FILES or _MENTIONED.search(content) or any(_is_our_action(top, used) for used in local):
+            yield name, content
+
+
+def _is_our_action(top: FilePath, used: str) -> bool:
+    """Tell whether ``used``, an action of the repo itself as ``./PATH``, is a copy of Sluiceway's."""
+    try:
+        place = FilePath(os.path.realpath(top / used))
+    except (OSError, ValueError):
+        return False
+    found = (_content(place / name) or b"" for name in ("action.yml", "action.yaml"))
+    return place.is_relative_to(os.path.realpath(top)) and any(re.search(rb"-m sluiceway(?![\w-])", it) for it in found)
+
+
+def _content(path: FilePath) -> bytes | None:
+    try:
+        if not stat.S_ISREG(path.lstat().st_mode):
+            return None
+        with path.open("rb") as file:
+            return file.read(LARGEST + 1)
+    except (OSError, ValueError):
         return None
-    return Workflow(root, _events(root.data.get("on")), tuple(_steps(root.data, top)))
 
 
-def _events(on: object) -> Mapping[str, Any]:
-    if isinstance(on, str):
-        return {on: None}
-    if isinstance(on, list):
-        return {event: None for event in on if isinstance(event, str)}
-    return mapping(on)
-
-
-def _steps(workflow: Mapping[str, Any], top: FilePath) -> Iterator[Step]:
-    jobs = mapping(workflow.get("jobs"))
-    for name, job in jobs.items():
+def steps_of(workflow: Mapping[str, Any], top: FilePath) -> Iterator[Step]:
+    """Yield the steps of a workflow that run Sluiceway. ``top`` is the checkout."""
+    for name, job in mapping(workflow.get("jobs")).items():
         steps = mapping(job).get("steps")
         for index, step in enumerate(steps if isinstance(steps, list) else ()):
             if isinstance(step, dict):
-                yield from _ours(workflow, name, index, top)
+                yield from _commands_of(workflow, name, index, top)
 
 
-def _ours(workflow: Mapping[str, Any], name: str, index: int, top: FilePath) -> Iterator[Step]:
-    jobs = mapping(workflow.get("jobs"))
-    job = mapping(jobs[name])
+def _commands_of(workflow: Mapping[str, Any], name: str, index: int, top: FilePath) -> Iterator[Step]:
+    job = workflow["jobs"][name]
     step = job["steps"][index]
     at: Path = ("jobs", name, "steps", index)
-    conditions = (*_before(jobs, name), *([step["if"]] if "if" in step else []))
-    environments = [(at, step), (("jobs", name), job), ((), workflow)]
-    variables: dict[str, Any] = {}
-    for _path, holder in environments[::-1]:
-        variables |= mapping(holder.get("env"))
-    places = tuple((*path, "env") for path, holder in environments if mapping(holder.get("env")))
+    conditions = (*_job_conditions(workflow["jobs"], name), step.get("if", True))
+    holders = {at: step, at[:2]: job, (): workflow}
+    env: dict[Path, Mapping[str, Any]] = {(*path, "env"): mapping(it.get("env")) for path, it in holders.items()}
     uses, run = step.get("uses"), step.get("run")
-    if isinstance(uses, str) and (_ACTION.match(uses) or (uses.startswith("./") and is_our_action(top, uses))):
+    if isinstance(uses, str) and (_ACTION.match(uses) or (uses.startswith("./") and _is_our_action(top, uses))):
         inputs = mapping(step.get("with"))
-        command, options = _given(inputs.get("command", "auto"))
-        yield Step(name, at, uses, command, options, _is_jobs(inputs), conditions, places)
+        given = inputs.get("command", "auto")
+        command, _, options = (given if isinstance(given, str) else "").strip().partition(" ")
+        job_token = "token" not in inputs or _is_job_token(inputs["token"])
+        yield Step(name, at, uses, command if command in _COMMANDS else "", options, job_token, conditions, env)
     elif isinstance(run, str):
-        token = next((variables[key] for key in _TOKENS if variables.get(key)), None)
-        if any(f"{key}=" in run for key in _TOKENS):  # whose token that is, the text tells and nobody reads
-            token = None
+        variables = {key: value for level in reversed(env.values()) for key, value in level.items()}
+        token = next(filter(None, map(variables.get, _TOKENS)), None)
+        # A token that the script itself sets may be anybody's.
+        job_token = _is_job_token(token) and not any(f"{key}=" in run for key in _TOKENS)
         for command, options in _TYPED.findall(run):
-            if "--help" in options.split():
-                continue
-            jobs_token = isinstance(token, str) and bool(_JOBS_TOKEN.fullmatch(token))
-            yield Step(name, at, "", command, options, jobs_token, conditions, places)
+            if "--help" not in options.split():
+                yield Step(name, at, "", command, options, job_token, conditions, env)
 
 
-def _given(command: object) -> tuple[str, str]:
-    first, _, rest = command.strip().partition(" ") if isinstance(command, str) else ("", "", "")
-    return (first, rest) if first in COMMANDS else ("", "")
+def _is_job_token(value: object) -> bool:
+    return isinstance(value, str) and bool(_JOB_TOKEN.fullmatch(value))
 
 
-def _is_jobs(inputs: Mapping[str, Any]) -> bool:
-    token = inputs.get("token")
-    return "token" not in inputs or (isinstance(token, str) and bool(_JOBS_TOKEN.fullmatch(token)))
-
-
-def _before(jobs: Mapping[str, Any], name: str) -> list[object]:
-    """Return the conditions of a job and of all that it waits for, directly or not."""
-    seen: dict[str, None] = {name: None}
+def _job_conditions(jobs: Mapping[str, Any], name: str) -> list[object]:
+    """Return the conditions of a job and of all that it needs, directly or not."""
     found: list[object] = []
     for one in (queue := [name]):
-        if len(queue) > _MOST_BEFORE:
-            return [None]
         job = mapping(jobs.get(one))
-        if "if" in job:
-            found.append(job["if"])
-        if _WHATEVER.search(str(job.get("if", ""))):  # it runs though what it waits for was skipped
-            continue
-        needs = job.get("needs")
-        for other in [needs] if isinstance(needs, str) else needs if isinstance(needs, list) else []:
-            if isinstance(other, str) and other not in seen:
-                seen[other] = None
-                queue.append(other)
+        found.append(job.get("if", True))
+        if not _RUNS_ANYWAY.search(str(found[-1])):  # else it runs though what it needs was skipped
+            queue += [other for other in dict.fromkeys(texts(job.get("needs"))) if other not in queue]
+        if len(queue) > _MOST_NEEDS:
+            return [None]
     return found

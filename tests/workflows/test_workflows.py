@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from sluiceway.commands.init.command import ACTION, WORKFLOW, workflow_text
 from sluiceway.workflows import check_workflows
-from sluiceway.workflows.rules import NEEDS
+from sluiceway.workflows.checks import NEEDS
 from tests.workflow import read_workflow
 
 ROOT = Path(__file__).parents[2]
@@ -27,7 +27,7 @@ def told(top: Path, text: str | bytes, name: str = "sluiceway.yml", branch: str 
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_bytes(text.encode() if isinstance(text, str) else text)
     found = check_workflows(top, lambda: branch)
-    levels = {"error": found.problems, "warning": found.advice}
+    levels = {"error": found.problems, "warning": found.warnings}
     assert {one.file for problems in found for one in problems} <= {f".github/workflows/{name}"}
     return [
         f"{one.line}: {level}: {f'{one.key}: ' if one.key else ''}{one.problem}"
@@ -60,7 +60,7 @@ def test_the_placeholder_is_one_problem_that_names_each_line(name: str) -> None:
     found = check_workflows(ROOT / "examples" / name, lambda: "main")
     lines = [number for number, line in enumerate(text.splitlines(), 1) if ACTION in line]
     assert len(lines) > 1
-    assert ([one.line for one in found.problems], found.advice) == (lines[:1], ())
+    assert ([one.line for one in found.problems], found.warnings) == (lines[:1], ())
     also = "".join(f" and in line {line}" for line in lines[1:])
     assert found.problems[0].problem == (
         f"`{ACTION}` stands for the repository that holds Sluiceway's action: write yours "

@@ -1,0 +1,186 @@
+"""The problems and warnings of a workflow that runs Sluiceway.
+
+A problem is only what can't work on GitHub, so that no unusual but valid workflow is refused (decision 0115).
+"""
+
+import re
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass
+from pathlib import Path as FilePath
+from typing import Any, Literal, NamedTuple
+
+from sluiceway.config.document import Finding, Node, parse, position_of, printable, problems_of
+from sluiceway.config.file import decode
+from sluiceway.model.paths import Path
+from sluiceway.model.stacks import Problem
+from sluiceway.workflows.steps import OUR_FILES, Step, mapping, steps_of, texts, workflow_files
+
+_FOR_TICKS = {"contents": "read", "issues": "write", "deployments": "write"}
+_FOR_SCANS = {**_FOR_TICKS, "actions": "read"}
+NEEDS = {"auto": _FOR_SCANS, "scan": _FOR_SCANS, "settle": _FOR_SCANS, "resolve": _FOR_TICKS, "apply": _FOR_TICKS}
+"""The permissions that each command needs."""
+
+_PLACEHOLDER = "your-org/"
+"""The owner of the action in the workflow that `init` writes without ``--action``."""
+_TOKEN_EVENTS = ("push", "schedule", "workflow_dispatch", "issues")
+"""The events on which `auto` does more than `check`."""
+_LEVELS = ("none", "read", "write")
+_SIMPLE_FILTER = re.compile(r"[\w./-]*(?:\*{1,2}[\w./-]+){0,4}\*{0,2}")
+"""The branch filters that are matched here: a few stars, and no other special character."""
+_EMPTY = "is empty: put a workflow there, docs/dashboard.md shows one, or remove the file"
+_OUR_LIMITS = ("is nested more", "holds more than")
+"""The problems of a file that is too large for our parser, and may be valid for GitHub."""
+
+_Level = Literal["error", "warning"]
+_Remark = tuple[_Level, Path, str]
+
+
+class WorkflowReport(NamedTuple):
+    """The problems and warnings of all workflows; files are relative to the checkout."""
+
+    problems: tuple[Problem, ...] = ()
+    warnings: tuple[Problem, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class _Workflow:
+    root: Node
+    events: Mapping[str, Any]
+    steps: tuple[Step, ...]
+
+    def may_run(self, commands: tuple[str, ...], event: str) -> bool:
+        return any(step.command in commands and step.runs_on(event) is not False for step in self.steps)
+
+    def is_at_work(self, step: Step) -> bool:
+        """Tell whether a step surely does more than `check`, which is all that `auto` does on a pull request."""
+        if step.command != "auto":
+            # A workflow that is called runs on the events of its caller.
+            runs_at_all = (event == "workflow_call" or step.runs_on(event) is not False for event in self.events)
+            return bool(step.command) and any(runs_at_all)
+        runs = [step.runs_on(event) for event in _TOKEN_EVENTS if event in self.events]
+        others = {"pull_request", "workflow_call"} & self.events.keys()
+        no_other = not others or (others == {"pull_request"} and step.runs_on("pull_request") is False)
+        return True in runs or (None in runs and no_other)
+
+
+def check_workflows(top: FilePath, branch: Callable[[], str | None]) -> WorkflowReport:
+    """Check each workflow of the checkout at ``top`` that runs Sluiceway. Never raises for what the files hold.
+
+    ``branch`` gives the default branch, None where that can't be told; it is asked only where pushes are filtered.
+    """
+    report: dict[_Level, list[Problem]] = {"error": [], "warning": []}
+    for file, content in workflow_files(top):
+        found = dict.fromkeys(_check_file(file, content, top, branch))
+        for level, problems in report.items():
+            problems.extend(problems_of([finding for its_level, finding in found if its_level == level], file))
+    return WorkflowReport(tuple(report["error"]), tuple(report["warning"]))
+
+
+def _check_file(
+    file: str, content: bytes, top: FilePath, branch: Callable[[], str | None]
+) -> list[tuple[_Level, Finding]]:
+    text = decode(content)
+    if isinstance(text, Finding):
+        return [("warning", text)]
+    root, findings = parse(text, empty=_EMPTY)
+    if root is None:
+        return [("warning" if findings[-1].problem.startswith(_OUR_LIMITS) else "error", findings[-1])]
+    remarks = _remarks(root, top, branch, surely_ours=file in OUR_FILES)
+    return [(level, Finding(position_of(root, path), path, words)) for level, path, words in remarks]
+
+
+def _remarks(root: Node, top: FilePath, branch: Callable[[], str | None], *, surely_ours: bool) -> Iterator[_Remark]:
+    if not isinstance(root.data, dict):
+        yield "error", (), "expected a mapping with `on` and `jobs`: docs/dashboard.md shows a workflow"
+        return
+    on = root.data.get("on")
+    workflow = _Workflow(root, mapping(on) or dict.fromkeys(texts(on)), tuple(steps_of(root.data, top)))
+    if "on" not in root.data and (workflow.steps or surely_ours):
+        yield "error", (), "has no `on`, without which nothing starts it: docs/dashboard.md shows which events it takes"
+    yield from _placeholder(workflow)
+    working: dict[str, list[Step]] = {}
+    for step in filter(workflow.is_at_work, workflow.steps):
+        working.setdefault(step.job, []).append(step)
+        yield from _variables(step)
+    yield from _pull_request_target(workflow)
+    for job, steps in working.items():
+        yield from _permissions(workflow, job, steps)
+    yield from _event_filters(workflow, branch)
+
+
+def _placeholder(workflow: _Workflow) -> Iterator[_Remark]:
+    """Report it once, however many steps have it: it is one thing to fill in."""
+    if steps := [step for step in workflow.steps if step.uses.lower().startswith(_PLACEHOLDER)]:
+        also = "".join(f" and in line {position_of(workflow.root, (*step.path, 'uses')).line}" for step in steps[1:])
+        words = f"`{printable(steps[0].uses)}` stands for the repository that holds Sluiceway's action: write yours"
+        yield "error", (*steps[0].path, "uses"), f"{words} there{also}, as OWNER/NAME@REF"
+
+
+def _pull_request_target(workflow: _Workflow) -> Iterator[_Remark]:
+    event = "pull_request_target"
+    runs = [(step.job, step.runs_on(event)) for step in workflow.steps if step.command and event in workflow.events]
+    words = f"Sluiceway doesn't run on {event}, which gives a stranger's branch the repo's token: use pull_request"
+    if any(surely for _job, surely in runs):
+        yield "error", ("on", event), words
+    elif perhaps := dict.fromkeys(f"`{printable(job)}`" for job, surely in runs if surely is None):
+        yield "warning", ("on", event), f"{words}, if {' or '.join(perhaps)} runs on it"
+
+
+def _variables(step: Step) -> Iterator[_Remark]:
+    starts_tools = step.command in ("auto", "scan", "apply") and "--merge" not in step.options
+    better = "set it only for a step that needs it" if step.uses else "name it INPUT_TOKEN, which no tool gets"
+    for place, variables in step.env.items() if starts_tools else ():
+        for name, value in variables.items():
+            if name == "GITHUB_TOKEN" and value:
+                yield "warning", (*place, name), f"reaches every tool that Sluiceway starts: {better}"
+            elif name.startswith("INPUT_") and (step.uses or name != "INPUT_TOKEN"):
+                yield "warning", (*place, name), "reaches no tool, as it begins with INPUT_: give it another name"
+
+
+def _permissions(workflow: _Workflow, job: str, steps: list[Step]) -> Iterator[_Remark]:
+    with_token = (step for step in steps if step.job_token and "--shard" not in step.options)
+    needed = {name: level for step in with_token for name, level in NEEDS[step.command].items()}
+    if not needed:
+        return
+    name = f"the job `{printable(job)}`"
+    what = " and ".join(f"`sluiceway {command}`" for command in dict.fromkeys(step.command for step in steps))
+    remedy = f"state those for {what}, {_listed(needed)}"
+    own = "permissions" in workflow.root.data["jobs"][job]
+    holder = workflow.root.data["jobs"][job] if own else workflow.root.data
+    at: Path = ("jobs", job, "permissions") if own else ("permissions",)
+    given = dict.fromkeys(needed, "read") if holder.get("permissions") == "read-all" else holder.get("permissions")
+    if "permissions" not in holder and "workflow_call" not in workflow.events:
+        words = f"{name} states no permissions and gets the repo's default, too few or too many: {remedy}"
+        yield "warning", ("jobs", job), words
+    elif given == "write-all":
+        yield "warning", at, f"gives {name} every right there is: {remedy}"
+    elif isinstance(given, dict):
+        missing = {key: it for key, it in needed.items() if given.get(key, "none") in _LEVELS[: _LEVELS.index(it)]}
+        words = f"can't work without {_listed(missing)}: add that"
+        if "write" in missing.values():
+            yield "error", at, f"{name} runs {what}, which {words}"
+        elif missing:
+            yield "warning", at, f"{name} runs {what}, which in a private repo {words}"
+
+
+def _listed(permissions: Mapping[str, str]) -> str:
+    return ", ".join(f"`{name}: {level}`" for name, level in permissions.items())
+
+
+def _event_filters(workflow: _Workflow, branch: Callable[[], str | None]) -> Iterator[_Remark]:
+    types = texts(mapping(workflow.events.get("issues")).get("types"))
+    if types and "edited" not in types and workflow.may_run(("auto", "resolve"), "issues"):
+        yield "warning", ("on", "issues", "types"), "leaves out `edited`, so that no tick starts anything: add it"
+    for key, wanted, remedy in (("branches", True, "name it"), ("branches-ignore", False, "take it out")):
+        patterns = texts(mapping(workflow.events.get("push")).get(key))
+        simple = patterns and all(map(_SIMPLE_FILTER.fullmatch, patterns))
+        name = branch() if simple and workflow.may_run(("auto", "scan"), "push") else None
+        if name and any(_matches(pattern, name) for pattern in patterns) is not wanted:
+            words = f"leaves out `{printable(name)}`, the default branch, which the dashboard shows: {remedy}"
+            yield "warning", ("on", "push", key), words
+
+
+def _matches(pattern: str, branch: str) -> bool:
+    parts = re.split(r"(\*\*|\*)", pattern)
+    glob = "".join({"**": ".*", "*": "[^/]*"}.get(part, re.escape(part)) for part in parts)
+    return re.fullmatch(glob, branch) is not None
