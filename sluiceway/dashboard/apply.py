@@ -18,7 +18,6 @@ from sluiceway.dashboard.body import (
     replaced,
     with_recent,
 )
-from sluiceway.dashboard.body.names import said
 from sluiceway.dashboard.errors import Halt, sure
 from sluiceway.dashboard.github import Problem, State
 from sluiceway.dashboard.issue import find
@@ -28,7 +27,7 @@ from sluiceway.dashboard.step import Desk
 from sluiceway.dashboard.writing import BEFORE_VALUES, post, signed, write
 from sluiceway.model.rows import Outcome, Row
 from sluiceway.model.stacks import Stack
-from sluiceway.model.text import code
+from sluiceway.model.text import code, escaped
 from sluiceway.runs.deploy import NO_KEY_HERE, VALUES_COUNT_NOW, VALUES_HINT, Approved, deploy_stack, tells_of_move
 from sluiceway.runs.preview import preview_stack
 
@@ -183,7 +182,9 @@ def _show(desk: Desk, ended: Ended, at: datetime) -> None:
         stack, words = ended.one.ticket.stack, "was not deployed: what a deploy would do is no longer what was ticked."
         run = f"([run {desk.facts.run}]({desk.facts.run_page}), record {ended.one.id})"
         cause = _cause(desk, ended)
-        text = " ".join(filter(None, (code(stack), words, said(cause), "Its row shows what is known of it now.", run)))
+        text = " ".join(
+            filter(None, (code(stack), words, escaped(cause), "Its row shows what is known of it now.", run))
+        )
         post(desk, issue.number, text, f"{stack} {words}")
 
 

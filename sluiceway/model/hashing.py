@@ -1,11 +1,11 @@
-"""The diff hash: what a person approves."""
+"""The diff hash: what a person approves, and what a deploy must find again before it changes anything."""
 
 import hashlib
 import json
 from typing import Any
 
 from sluiceway.model.changes import Change, Diff
-from sluiceway.model.order import by_code_unit, code_units, sorted_unique
+from sluiceway.model.order import by_code_unit, sorted_unique
 
 
 def diff_hash(diff: Diff) -> str:
@@ -23,7 +23,7 @@ def canonical_json(diff: Diff) -> bytes:
         document["drift"] = _changes(diff.drift)
     if diff.seal and (diff.changes or diff.drift):
         document["seal"] = diff.seal
-    text = json.dumps(_ordered(document), ensure_ascii=False, separators=(",", ":"))
+    text = json.dumps(document, ensure_ascii=False, sort_keys=True, separators=(",", ":"))
     return text.encode("utf-8", "surrogatepass")
 
 
@@ -56,11 +56,3 @@ def _change(change: Change) -> dict[str, Any]:
             for value in by_code_unit(change.values, key=lambda value: value.path)
         ]
     return document
-
-
-def _ordered(node: Any) -> Any:
-    if isinstance(node, dict):
-        return {key: _ordered(node[key]) for key in sorted(node, key=code_units)}
-    if isinstance(node, list):
-        return [_ordered(item) for item in node]
-    return node

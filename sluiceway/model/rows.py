@@ -54,7 +54,7 @@ class Row:
     footprint: Footprint = field(default=Footprint(), repr=False, compare=False)
 
 
-def counts(changes: tuple[Change, ...]) -> dict[str, int]:
+def counts(changes: Iterable[Change]) -> dict[str, int]:
     """Count the changes by op; ``tracking`` counts those that have tracking, whatever their op."""
     result = {"create": 0, "update": 0, "replace": 0, "delete": 0, "tracking": 0}
     for change in changes:

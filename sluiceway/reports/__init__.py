@@ -1,1 +1,5 @@
-"""What a person or a program reads: text, Markdown and JSON from the model. Nothing here reaches the world."""
+"""Reports as text, Markdown, JSON, JUnit XML and HTML.
+
+``view`` decides what is said of a row and in which order; each format only decides how that looks. Nothing here reads
+a file of the user's, a clock or the network.
+"""

@@ -1,4 +1,4 @@
-"""The lines below an object, as every report and the dashboard draw them: its fields, and who holds them."""
+"""The lines below an object in a report: its changed fields, the values that may be shown, and who holds them."""
 
 import re
 from collections import defaultdict
@@ -9,7 +9,7 @@ from itertools import groupby
 from sluiceway.model.changes import Change, Edit, Holder, ShownValue
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import ancestors, write_path
-from sluiceway.model.rows import BRACKET, Row, field_paths, keys_without_edit
+from sluiceway.model.rows import BRACKET, field_paths, keys_without_edit
 from sluiceway.model.show_values import POD_SPEC
 from sluiceway.model.text import visible
 from sluiceway.model.trees import shared_start
@@ -45,18 +45,6 @@ class FieldLine:
     value: str | None = None
     remarks: tuple[Remark, ...] = ()
     below: tuple["FieldLine", ...] = ()
-
-
-def changes_of(row: Row) -> list[Change]:
-    """Return the changes of a row without the holders of whom its drift says the same."""
-    said = {(it.address, held.manager, key) for it in row.drift or () for held in it.holders for key in held.keys}
-
-    def unsaid(change: Change) -> Iterator[Holder]:
-        for held in change.holders:
-            if not held.keys or any((change.address, held.manager, key) not in said for key in held.keys):
-                yield held
-
-    return [replace(it, holders=tuple(unsaid(it))) if said and it.tracking != "import" else it for it in row.changes]
 
 
 def object_remarks(change: Change) -> Iterator[Remark]:
@@ -105,16 +93,16 @@ def _descriptions_in_one(lines: list[FieldLine]) -> list[FieldLine]:
 
 def drift_lines(change: Change) -> list[FieldLine]:
     """Return what was done to the fields of an object outside the code, below each holder what it holds."""
-    lines = [FieldLine(holder(it), word="by", below=tuple(_done(it.edits, it.keys))) for it in change.holders]
+    lines = [FieldLine(_holder(it), word="by", below=tuple(_done(it.edits, it.keys))) for it in change.holders]
     rest = set(change.changed_keys).difference(*(held.keys for held in change.holders))
-    said = {(edit.op, edit.path) for held in change.holders for edit in held.edits}
-    edits = [edit for edit in change.edits if (edit.op, edit.path) not in said]
+    held_edits = {(edit.op, edit.path) for held in change.holders for edit in held.edits}
+    edits = [edit for edit in change.edits if (edit.op, edit.path) not in held_edits]
     return [*lines, *_done(edits, keys_without_edit(rest, change.edits))]
 
 
-def count(lines: Iterable[FieldLine]) -> int:
+def field_count(lines: Iterable[FieldLine]) -> int:
     """Return how many fields ``lines`` name."""
-    return sum(count(line.below) or 1 for line in lines)
+    return sum(field_count(line.below) or 1 for line in lines)
 
 
 def bracketed(remarks: Iterable[Remark], inert: Callable[[str], str]) -> str:
@@ -149,8 +137,8 @@ def _line(edit: Edit) -> FieldLine:
     """Return the line of an edit; of a subtree it names the values that may be shown, and the other parts."""
     shown = {item.path.removeprefix(edit.path).removeprefix("."): value(item) for item in edit.values}
     own = shown.pop("", None)
-    said = {place for path in shown for place in ancestors(path)}
-    parts = [part for part in edit.parts if write_path((part,)) not in said]
+    covered = {place for path in shown for place in ancestors(path)}
+    parts = [part for part in edit.parts if write_path((part,)) not in covered]
     if len(parts) > _MOST_PARTS:
         parts[_MOST_PARTS - 1 :] = [f"and {len(parts) - _MOST_PARTS + 1} more"]
     inside = _inside(shown, parts)
@@ -165,8 +153,8 @@ def _inside(shown: dict[str, str], parts: list[str]) -> str:
         lists[_INDEX.sub("", path)].append(text)
     if lists.get("apiGroups") == ['""']:  # the core group goes without saying
         del lists["apiGroups"]
-    said = [f"{path}: {', '.join(texts)}".removeprefix(": ") for path, texts in lists.items()]
-    return (", " if lists.keys() == shown.keys() else "; ").join([*said, *parts])
+    named = [f"{path}: {', '.join(texts)}".removeprefix(": ") for path, texts in lists.items()]
+    return (", " if lists.keys() == shown.keys() else "; ").join([*named, *parts])
 
 
 def _done(edits: Sequence[Edit], keys: Iterable[str]) -> list[FieldLine]:
@@ -201,7 +189,7 @@ def value(shown: ShownValue) -> str:
     return " → ".join(visible(side) or '""' for side in (old, new) if side is not None)
 
 
-def holder(held: Holder) -> str:
+def _holder(held: Holder) -> str:
     """Return who holds a drifted field: manager, operation, subresource, time."""
     facts = [held.operation, f"subresource {held.subresource}" if held.subresource else "", held.time or ""]
     return visible(f"{held.manager} ({', '.join(fact for fact in facts if fact)})")

@@ -1,55 +1,36 @@
-"""The report as a page: one file for a browser, that holds what the other reports hold, and never a value."""
+"""The HTML report: one file for a browser, with search and folds. It holds what the other reports hold, no more."""
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 from xml.etree.ElementTree import Element
 
-from sluiceway.model.changes import Change
-from sluiceway.model.order import by_code_unit, sorted_unique
-from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import duration, number
-from sluiceway.reports import relabelled
-from sluiceway.reports.field_lines import (
-    FieldLine,
-    Remark,
-    change_lines,
-    changes_of,
-    count,
-    drift_lines,
-    object_remarks,
-)
+from sluiceway.reports.field_lines import FieldLine, Remark, field_count
 from sluiceway.reports.page import element, header, page
 from sluiceway.reports.view import (
-    LOUD,
-    as_read,
+    MOST_IN_A_COMMAND,
+    ObjectView,
+    RowView,
     counted,
     deploy_command,
-    deployable,
-    does,
-    done_as,
-    option_text,
     place,
+    stack_options,
+    state_words,
+    waiting,
 )
 
-_STATES: Final[dict[str, tuple[str, str]]] = {
-    "failed": ("Failed", "bad"),
-    "preview-failed": ("Preview failed", "bad"),
-    "moved": ("Moved", "bad"),
-    "refused": ("Refused", "bad"),
-    "pending": ("Pending", "warm"),
-    "drift": ("Drifted", "warm"),
-    "deployed": ("Deployed", "good"),
-    "in-sync": ("In sync", "good"),
+_LOOKS: Final = {
+    **dict.fromkeys(("failed", "preview-failed", "moved", "refused"), "bad"),
+    **dict.fromkeys(("pending", "drift"), "warm"),
+    **dict.fromkeys(("deployed", "in-sync"), "good"),
 }
-"""Each state and outcome as a person reads it, and how it looks; what needs someone comes first."""
+"""The CSS class of each state and outcome; what needs someone comes first."""
 
 _SIGNS: Final = {"+": "create", "~": "update", "-": "delete"}
 
-MOST_TYPED = 20
-"""Stacks in one command: with more, it is longer than anyone looks through."""
 _MANY = 25
 """A fold of more entries is closed at first, and so is the list of a change with more fields."""
 
@@ -57,19 +38,21 @@ _MANY = 25
 def rows_html(rows: Sequence[Row], options: Sequence[str] | None = (), act: str = "preview") -> str:
     """Return the page of ``rows`` that the command ``act`` gave; ``options`` are those that a deploy has to repeat."""
     title = f"{act.capitalize()} of {number(len(rows), 'stack')}"
-    states = Counter(_state(row) for row in rows)
-    facts = ", ".join(f"{states[state]} {words.lower()}" for state, (words, _) in _STATES.items() if states[state])
-    named = {id(row): f"stack-{index}" for index, row in enumerate(rows, 1)}
+    views = {f"stack-{index}": RowView(row) for index, row in enumerate(rows, 1)}
+    found = Counter(view.state for view in views.values())
+    states = {state: found[state] for state in _LOOKS if found[state]}
+    tally = ", ".join(f"{count} {state_words(state)}" for state, count in states.items())
+    losing = {anchor: view for anchor, view in views.items() if view.destructive}
+    failed = {anchor: view for anchor, view in views.items() if view.reasons}
+    lost = ", ".join(
+        count.words for count in counted([it.change for view in losing.values() for it in view.destructive])
+    )
+    callouts = _callout(lost, losing), _callout(number(len(failed), "failure"), failed)
     return page(
         title,
-        header(
-            title,
-            element("p", f"{facts or 'No stacks'}."),
-            _warning(rows, named),
-            _failures(rows, named),
-        ),
+        header(title, element("p", f"{tally or 'No stacks'}."), *callouts),
         _tools(states) if rows else None,
-        element("main", *(_row(row, named[id(row)], options) for row in rows), id="report"),
+        element("main", *(_row(view, anchor, options) for anchor, view in views.items()), id="report"),
         _together(rows, options),
     )
 
@@ -86,44 +69,30 @@ def check_html(problems: Sequence[Problem], stacks: Sequence[Stack]) -> str:
 def stacks_html(stacks: Sequence[Stack]) -> str:
     """Return the page of the stacks with their tools and options."""
     title = number(len(stacks), "stack") if stacks else "No stacks"
-    ordered = by_code_unit(stacks, key=lambda stack: stack.id)
-    return page(title, header(title), element("main", *map(_stack, ordered), id="report"))
+    articles = []
+    for stack, options in stack_options(stacks):
+        facts = (("tool", stack.tool), ("path", stack.path), *options)
+        items = [element("li", f"{name}: ", element("code", text)) for name, text in facts]
+        articles.append(element("article", element("h2", element("bdi", stack.id)), _list(items)))
+    return page(title, header(title), element("main", *articles, id="report"))
 
 
-def _state(row: Row) -> str:
-    return row.outcome or row.state
+def _callout(words: str, views: Mapping[str, RowView]) -> Element | None:
+    """Return what must be seen before anything else, with a link to each row that it is about."""
+    if not views:
+        return None
+    callout = element("p", element("span", words, class_="loud"), " in ", class_="callout")
+    for anchor, view in views.items():
+        callout.append(element("a", element("bdi", view.row.stack), href=f"#{anchor}"))
+        callout[-1].tail = ", "
+    callout[-1].tail = None
+    return callout
 
 
-def _warning(rows: Sequence[Row], named: dict[int, str]) -> Element | None:
-    """Say what is taken away, before anything else, and where; what is deployed already has been."""
-    losing = [row for row in rows if any(change.op in LOUD for change in row.changes)]
-    changes = tuple(change for row in losing for change in row.changes if change.op in LOUD)
-    words = ", ".join(words for _, words in counted(changes))
-    return _callout(words, losing, named) if losing else None
-
-
-def _failures(rows: Sequence[Row], named: dict[int, str]) -> Element | None:
-    failed = [row for row in rows if row.reason or row.drift_reason]
-    return _callout(number(len(failed), "failure"), failed, named) if failed else None
-
-
-def _callout(words: str, rows: Sequence[Row], named: dict[int, str]) -> Element:
-    said = element("p", element("span", words, class_="loud"), " in ", class_="callout")
-    for index, row in enumerate(rows):
-        link = element("a", element("bdi", row.stack), href=f"#{named[id(row)]}")
-        link.tail = ", " if index + 1 < len(rows) else None
-        said.append(link)
-    return said
-
-
-def _tools(states: Counter[str]) -> Element:
+def _tools(states: Mapping[str, int]) -> Element:
     """Return the search, which the page's script shows: without one it could do nothing."""
-    options = [element("option", f"All ({states.total()})", value="")]
-    options += [
-        element("option", f"{words} ({states[state]})", value=state)
-        for state, (words, _) in _STATES.items()
-        if states[state]
-    ]
+    options = [element("option", f"All ({sum(states.values())})", value="")]
+    options += [element("option", f"{state_words(it).capitalize()} ({n})", value=it) for it, n in states.items()]
     search = "Search stacks, objects and fields"
     return element(
         "div",
@@ -144,69 +113,49 @@ def _tools(states: Counter[str]) -> Element:
     )
 
 
-def _row(row: Row, name: str, options: Sequence[str] | None) -> Element:
-    words, looks = _STATES[_state(row)]
-    title = element(
-        "h2", element("span", words, class_="state"), " ", element("bdi", row.stack), id=name, tabindex="-1"
-    )
+def _row(view: RowView, anchor: str, options: Sequence[str] | None) -> Element:
+    state = element("span", view.state_words.capitalize(), class_="state")
     return element(
         "article",
-        title,
-        _facts(row),
-        *_reason(row.reason, "Why"),
-        *_reason(row.drift_reason, "Drift was not checked"),
-        *_changes(row),
-        *_drifts(row),
-        *_done(row),
-        *(_sentence("Note", note) for note in row.notes),
-        *_command(row, options),
-        class_=looks,
-        data_state=_state(row),
-        aria_labelledby=name,
+        element("h2", state, " ", element("bdi", view.row.stack), id=anchor, tabindex="-1"),
+        _facts(view),
+        *(_sentence(label, reason.text) for label, reason in view.reasons),
+        *_lists(view),
+        *(_sentence("Note", note) for note in view.row.notes),
+        *_command(view, options),
+        class_=_LOOKS[view.state],
+        data_state=view.state,
+        aria_labelledby=anchor,
     )
 
 
-def _facts(row: Row) -> Element:
+def _facts(view: RowView) -> Element:
     facts: list[Element | str] = []
-    for op, words in counted(row.changes):
-        facts += [element("strong", words, class_="loud") if op in LOUD else words, ", "]
-    if row.drift:
-        facts += [f"{number(len(row.drift), 'object')} changed outside the code", ", "]
-    tool = element("span", element("span", row.tool, class_="said"), f", {duration(row.seconds)}", class_="faint")
-    return element("p", *facts, tool)
+    for count in view.counts:
+        facts += [element("strong", count.words, class_="loud") if count.destructive else count.words, ", "]
+    tool = element("span", view.row.tool, class_="said")
+    return element("p", *facts, element("span", tool, f", {duration(view.row.seconds)}", class_="faint"))
 
 
-def _reason(reason: Reason | None, what: str) -> Iterator[Element]:
-    if reason is not None:
-        yield _sentence(what, reason.text)
+def _sentence(label: str, text: str) -> Element:
+    return element("p", element("strong", f"{label}:"), f" {text}", class_="said")
 
 
-def _sentence(what: str, text: str) -> Element:
-    return element("p", element("strong", f"{what}:"), f" {text}", class_="said")
-
-
-def _changes(row: Row) -> Iterator[Element]:
-    """Give what takes something away in the open, the rest in a fold, and mere new labels in a closed one."""
-    ordered, folded = relabelled.apart(as_read(changes_of(row)))
-    if loud := [_change(change) for change in ordered if change.op in LOUD]:
-        yield element("div", _list(loud), class_="list")
-    if others := tuple(change for change in ordered if change.op not in LOUD):
-        yield _fold(", ".join(words for _, words in counted(others)), [_change(change) for change in others])
-    if folded:
-        yield _fold(f"Updates of {relabelled.words(folded)}", [_change(change) for change in folded], closed=True)
-
-
-def _drifts(row: Row) -> Iterator[Element]:
-    if row.drift:
-        title = f"{number(len(row.drift), 'object')} changed outside the code"
-        yield _fold(title, [_drift(change) for change in as_read(row.drift)])
-
-
-def _done(row: Row) -> Iterator[Element]:
-    for verb in ("deleted", "applied"):
-        if done := done_as(row, verb):
-            items = [_item(verb, "delete" if verb == "deleted" else "create", element("code", name)) for name in done]
-            yield _fold(f"{number(len(done), 'object')} {verb}", items)
+def _lists(view: RowView) -> Iterator[Element]:
+    """Yield what takes something away in the open, the rest in folds, and mere new labels in a closed one."""
+    if view.destructive:
+        yield element("div", _list(_objects(view.destructive)), class_="list")
+    if view.others:
+        yield _fold(
+            ", ".join(count.words for count in counted([it.change for it in view.others])), _objects(view.others)
+        )
+    if view.relabelled:
+        yield _fold(f"Updates of {view.relabelled.words}", _objects(view.relabelled.objects), closed=True)
+    if view.drift:
+        yield _fold(view.drift_words, _objects(view.drift))
+    for verb, addresses in view.done.items():
+        if items := [_item(verb, "delete" if verb == "deleted" else "create", address) for address in addresses]:
+            yield _fold(f"{number(len(items), 'object')} {verb}", items)
 
 
 def _fold(title: str, items: Sequence[Element], *, closed: bool = False) -> Element:
@@ -218,13 +167,13 @@ def _list(items: Iterable[Element], looks: str = "items") -> Element:
     return element("ul", *items, class_=looks)
 
 
-def _item(verb: str, looks: str, *content: Element | str | None) -> Element:
-    return element("li", element("span", verb, class_=f"op {looks}"), " ", *content, class_="item")
+def _objects(objects: Iterable[ObjectView]) -> list[Element]:
+    return [_item(it.verb, it.change.op, it.change.address, *_remarks(it.remarks), _paths(it.fields)) for it in objects]
 
 
-def _change(change: Change) -> Element:
-    name = element("code", change.address)
-    return _item(does(change), change.op, name, *_remarks(object_remarks(change)), _paths(change_lines(change)))
+def _item(verb: str, looks: str, address: str, *more: Element | None) -> Element:
+    op = element("span", verb, class_=f"op {looks}")
+    return element("li", op, " ", element("code", address), *more, class_="item")
 
 
 def _remarks(remarks: Iterable[Remark]) -> Iterator[Element]:
@@ -251,41 +200,28 @@ def _paths(lines: Sequence[FieldLine]) -> Element | None:
     listed = _list(map(_path, lines), "paths")
     if len(lines) <= _MANY:
         return listed
-    return element("details", element("summary", number(count(lines), "field")), listed, class_="paths")
+    return element("details", element("summary", number(field_count(lines), "field")), listed, class_="paths")
 
 
-def _drift(change: Change) -> Element:
-    verb = "gone" if change.op == "delete" else "changed"
-    return _item(verb, change.op, element("code", change.address), _paths(drift_lines(change)))
-
-
-def _command(row: Row, options: Sequence[str] | None) -> Iterator[Element]:
-    if deployable(row) and options is not None:
+def _command(view: RowView, options: Sequence[str] | None) -> Iterator[Element]:
+    if command := view.command(options):
         yield element("p", "To deploy exactly this:")
-        yield _copied(
-            deploy_command(row, options=options), element("span", " the deploy of ", element("bdi", row.stack))
-        )
+        yield _with_copy_button(command, " the deploy of ", element("bdi", view.row.stack))
 
 
 def _together(rows: Sequence[Row], options: Sequence[str] | None) -> Element | None:
-    """Give the command that deploys all, at the end: one should have seen it all before."""
-    waiting = [row for row in rows if deployable(row) and row.outcome != "refused"]
-    if options is None or not 1 < len(waiting) <= MOST_TYPED:
+    """Return the command that deploys all. It stands at the end: one should have seen it all before."""
+    ready = waiting(rows)
+    if options is None or not 1 < len(ready) <= MOST_IN_A_COMMAND:
         return None
-    command = _copied(deploy_command(*waiting, options=options), element("span", " the deploy of all"))
+    command = _with_copy_button(deploy_command(*ready, options=options), " the deploy of all")
     return element("footer", element("p", "To deploy exactly all this:"), command)
 
 
-def _copied(command: str, what: Element) -> Element:
-    what.set("class", "unseen")
-    button = element("button", "Copy", what, type="button", class_="copy", hidden="")
-    return element(
-        "div", element("code", command), button, element("span", role="status", class_="faint"), class_="command"
+def _with_copy_button(command: str, *label: str | Element) -> Element:
+    """Return a command and its button. ``label`` tells the buttons apart for a screen reader."""
+    button = element(
+        "button", "Copy", element("span", *label, class_="unseen"), type="button", class_="copy", hidden=""
     )
-
-
-def _stack(stack: Stack) -> Element:
-    facts = [("tool", stack.tool), ("path", stack.path)]
-    facts += [(name, option_text(stack.options[name])) for name in sorted_unique(stack.options)]
-    items = [element("li", f"{name}: ", element("code", text)) for name, text in facts]
-    return element("article", element("h2", element("bdi", stack.id)), _list(items))
+    status = element("span", role="status", class_="faint")
+    return element("div", element("code", command), button, status, class_="command")

@@ -1,4 +1,4 @@
-"""The JSON documents on stdout, version 1.
+"""The JSON report, version 1: the types of its documents, and how rows, problems and stacks become them.
 
 Others build on them: a change here is a change of ``schema/output.schema.json``, which is generated from these types.
 An optional that is absent is left out, never null.
@@ -7,7 +7,7 @@ An optional that is absent is left out, never null.
 import json
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from typing import Annotated, Any, Literal, NotRequired, cast
+from typing import Annotated, Any, Literal, NotRequired
 
 from typing_extensions import TypedDict  # pydantic reads typing's own only from Python 3.12 on
 
@@ -16,7 +16,7 @@ from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import Detail, Kind, Reason
 from sluiceway.model.rows import Outcome, Row, State, counts
 from sluiceway.model.stacks import Problem, Stack
-from sluiceway.reports.view import done_as
+from sluiceway.reports.view import RowView
 
 
 @dataclass(frozen=True, slots=True)
@@ -214,145 +214,92 @@ def rows_document(rows: Iterable[Row]) -> RowsDocument:
 
 def check_document(problems: Iterable[Problem], stacks: Iterable[Stack]) -> CheckDocument:
     """Return what ``check`` prints."""
-    return {
-        "version": 1,
-        "problems": [
-            {"file": problem.file, "line": problem.line, "key": problem.key, "problem": problem.problem}
-            for problem in problems
-        ],
-        "stacks": [stack.id for stack in stacks],
-    }
+    found = [ProblemDocument(file=it.file, line=it.line, key=it.key, problem=it.problem) for it in problems]
+    return {"version": 1, "problems": found, "stacks": [stack.id for stack in stacks]}
 
 
 def stacks_document(stacks: Iterable[Stack]) -> StacksDocument:
     """Return what ``stacks`` prints."""
-    return {
-        "version": 1,
-        "stacks": [
-            {"stack": stack.id, "path": stack.path, "tool": stack.tool, "options": dict(stack.options)}
-            for stack in stacks
-        ],
-    }
+    found = [StackDocument(stack=it.id, path=it.path, tool=it.tool, options=dict(it.options)) for it in stacks]
+    return {"version": 1, "stacks": found}
 
 
 def row_document(row: Row) -> RowDocument:
     """Return one stack's part of :func:`rows_document`."""
-    found = counts(row.changes)
-    document: RowDocument = {
-        "stack": row.stack,
-        "tool": row.tool,
-        "state": row.state,
-        "seconds": round(row.seconds, 3),
-        "counts": {
-            "create": found["create"],
-            "update": found["update"],
-            "replace": found["replace"],
-            "delete": found["delete"],
-            "tracking": found["tracking"],
-        },
-        "changes": [_change(change) for change in row.changes],
-        "notes": list(row.notes),
-    }
-    if row.hash is not None:
-        document["hash"] = row.hash
-    _add_drift(document, row)
-    if row.reason is not None:
-        document["reason"] = _reason(row.reason)
-    if row.outcome is not None:
-        document["outcome"] = row.outcome
-        document["done"] = {"applied": done_as(row, "applied"), "deleted": done_as(row, "deleted")}
-    return _in_order(document)
-
-
-def _in_order(document: RowDocument) -> RowDocument:
-    found: dict[str, Any] = {key: document.get(key) for key in RowDocument.__annotations__ if key in document}
-    return cast("RowDocument", found)
-
-
-def _add_drift(document: RowDocument, row: Row) -> None:
-    if row.drift is not None:
-        document["drift"] = [_drift(change) for change in row.drift]
-    if row.drift_checked is not None:
-        document["driftChecked"] = row.drift_checked
-    if row.drift_reason is not None:
-        document["driftReason"] = _reason(row.drift_reason)
-
-
-def _change(change: Change) -> ChangeDocument:
-    document: ChangeDocument = {
-        "address": change.address,
-        "type": change.type,
-        "name": change.name,
-        "op": change.op,
-        "changedKeys": list(sorted_unique(change.changed_keys)),
-        "replaceKeys": list(sorted_unique(change.replace_keys)),
-    }
-    if change.tracking is not None:
-        document["tracking"] = change.tracking
-    if change.previous_address is not None:
-        document["previousAddress"] = change.previous_address
-    if change.values:
-        document["values"] = [_value(shown) for shown in change.values]
-    if change.edits:
-        document["edits"] = [_edit(edit) for edit in change.edits]
-    if change.holders:
-        document["holders"] = [_holder(holder) for holder in change.holders]
-    if change.unchecked:
-        document["unchecked"] = True
+    done = RowView(row).done if row.outcome else None
+    document: RowDocument = _present(
+        stack=row.stack,
+        tool=row.tool,
+        state=row.state,
+        hash=row.hash,
+        seconds=round(row.seconds, 3),
+        counts=counts(row.changes),
+        changes=[_change(change) for change in row.changes],
+        drift=None if row.drift is None else [_drift(change) for change in row.drift],
+        driftChecked=row.drift_checked,
+        driftReason=_reason(row.drift_reason),
+        notes=list(row.notes),
+        reason=_reason(row.reason),
+        outcome=row.outcome,
+        done=done and {"applied": done["applied"], "deleted": done["deleted"]},
+    )
     return document
 
 
-def _edit(edit: Edit) -> EditDocument:
-    document: EditDocument = {"op": edit.op, "path": edit.path, "keys": list(edit.keys)}
-    if edit.values:
-        document["values"] = [_value(shown) for shown in edit.values]
-    if edit.parts:
-        document["parts"] = list(edit.parts)
-    return document
+def _present(**keys: object) -> Any:
+    """Return the keys that are not None, in their order. The tests hold each document to its strict schema."""
+    return {key: value for key, value in keys.items() if value is not None}
 
 
-def _value(shown: ShownValue) -> ValueDocument:
-    document: ValueDocument = {"path": shown.path}
-    if shown.old is not None:
-        document["old"] = shown.old
-    if shown.new is not None:
-        document["new"] = shown.new
-    return document
+def _change(change: Change) -> Any:
+    return _present(
+        **_object(change, change.op),
+        replaceKeys=list(sorted_unique(change.replace_keys)),
+        tracking=change.tracking,
+        previousAddress=change.previous_address,
+        values=_values(change.values),
+        edits=_edits(change.edits),
+        holders=[_holder(holder) for holder in change.holders] or None,
+        unchecked=change.unchecked or None,
+    )
 
 
-def _drift(change: Change) -> DriftDocument:
-    document: DriftDocument = {
-        "address": change.address,
-        "type": change.type,
-        "name": change.name,
-        "op": "delete" if change.op == "delete" else "update",
-        "changedKeys": list(sorted_unique(change.changed_keys)),
-        "holders": [_holder(holder) for holder in change.holders],
-    }
-    if change.edits:
-        document["edits"] = [_edit(edit) for edit in change.edits]
-    return document
+def _drift(change: Change) -> Any:
+    return _present(
+        **_object(change, "delete" if change.op == "delete" else "update"),
+        holders=[_holder(holder) for holder in change.holders],
+        edits=_edits(change.edits),
+    )
 
 
-def _holder(holder: Holder) -> HolderDocument:
-    document: HolderDocument = {
-        "manager": holder.manager,
-        "operation": holder.operation,
-        "keys": list(sorted_unique(holder.keys)),
-    }
-    if holder.subresource is not None:
-        document["subresource"] = holder.subresource
-    if holder.time is not None:
-        document["time"] = holder.time
-    if holder.edits:
-        document["edits"] = [_edit(edit) for edit in holder.edits]
-    return document
+def _object(change: Change, op: Op) -> dict[str, object]:
+    keys = list(sorted_unique(change.changed_keys))
+    return {"address": change.address, "type": change.type, "name": change.name, "op": op, "changedKeys": keys}
 
 
-def _reason(reason: Reason) -> ReasonDocument:
-    document: ReasonDocument = {"kind": reason.kind, "names": dict(reason.names), "text": reason.text}
-    if reason.exit_code is not None:
-        document["exitCode"] = reason.exit_code
-    if reason.detail is not None:
-        document["detail"] = reason.detail
-    return document
+def _edits(edits: Iterable[Edit]) -> list[EditDocument] | None:
+    return [
+        _present(op=it.op, path=it.path, keys=list(it.keys), values=_values(it.values), parts=list(it.parts) or None)
+        for it in edits
+    ] or None
+
+
+def _values(values: Iterable[ShownValue]) -> list[ValueDocument] | None:
+    return [_present(path=it.path, old=it.old, new=it.new) for it in values] or None
+
+
+def _holder(holder: Holder) -> Any:
+    return _present(
+        manager=holder.manager,
+        operation=holder.operation,
+        keys=list(sorted_unique(holder.keys)),
+        subresource=holder.subresource,
+        time=holder.time,
+        edits=_edits(holder.edits),
+    )
+
+
+def _reason(reason: Reason | None) -> Any:
+    return reason and _present(
+        kind=reason.kind, names=dict(reason.names), text=reason.text, exitCode=reason.exit_code, detail=reason.detail
+    )

@@ -1,39 +1,20 @@
 """The Markdown report, for a job summary or a comment. All text from outside is held in a code span or escaped."""
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from enum import IntEnum
 
-from sluiceway.model.changes import Change
-from sluiceway.model.order import by_code_unit, sorted_unique
-from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import code, escaped, number
-from sluiceway.reports import relabelled
-from sluiceway.reports.field_lines import (
-    as_markdown,
-    bracketed,
-    change_lines,
-    changes_of,
-    drift_lines,
-    object_remarks,
-)
-from sluiceway.reports.view import (
-    LOUD,
-    as_read,
-    counted,
-    deploy_command,
-    deployable,
-    does,
-    done_as,
-    losses,
-    option_text,
-    place,
-)
+from sluiceway.reports.field_lines import as_markdown, bracketed
+from sluiceway.reports.view import Count, ObjectView, Relabelled, RowView, losses, place, stack_options
 
-_NAMED = 20
-_STATES = {"drift": "drifted", "in-sync": "in sync", "preview-failed": "preview failed"}
+_MOST_NAMED = 20
+"""Stacks with deletes that the head of a summary names."""
+
+Span = Callable[[str], str]
+"""Writes a name from outside as a code span."""
 
 
 class Detail(IntEnum):
@@ -47,23 +28,7 @@ class Detail(IntEnum):
 
 def rows_markdown(rows: Sequence[Row], options: Sequence[str] | None = ()) -> str:
     """Return the report of ``rows``; ``options`` are the command-line options that a deploy has to repeat."""
-    return "\n\n".join(row_markdown(row, options) for row in rows) + "\n" if rows else "No stacks.\n"
-
-
-def row_markdown(row: Row, options: Sequence[str] | None = (), detail: Detail = Detail.WHOLE) -> str:
-    """Return the part of one row, without a line end. What is not whole says so."""
-    return "\n".join(_row(row, options, detail))
-
-
-def state_words(row: Row) -> str:
-    """Return the outcome of ``row``, or its state, as a person reads it."""
-    state = row.outcome or row.state
-    return _STATES.get(state, state)
-
-
-def losses_markdown(row: Row) -> str:
-    """Return what a deploy of ``row`` takes away, and of which stack."""
-    return f"**{losses(row)}** in {code(row.stack)}"
+    return "\n\n".join(_row(RowView(row), options) for row in rows) + "\n" if rows else "No stacks.\n"
 
 
 def check_markdown(problems: Sequence[Problem], stacks: Sequence[Stack]) -> str:
@@ -75,81 +40,74 @@ def check_markdown(problems: Sequence[Problem], stacks: Sequence[Stack]) -> str:
 
 def stacks_markdown(stacks: Sequence[Stack]) -> str:
     """Return the stacks with their tools and options."""
-    return "".join(_stack(stack) for stack in by_code_unit(stacks, key=lambda stack: stack.id)) or "No stacks.\n"
+    lines = []
+    for stack, options in stack_options(stacks):
+        more = "".join(f", {code(name)} {code(text)}" for name, text in options)
+        lines.append(f"- {code(stack.id)}: tool {code(stack.tool)}, path {code(stack.path)}{more}\n")
+    return "".join(lines) or "No stacks.\n"
 
 
-def _stack(stack: Stack) -> str:
-    facts = [f"tool {code(stack.tool)}", f"path {code(stack.path)}"]
-    facts += [f"{code(name)} {code(option_text(stack.options[name]))}" for name in sorted_unique(stack.options)]
-    return f"- {code(stack.id)}: {', '.join(facts)}\n"
+def count_words(counts: Iterable[Count]) -> list[str]:
+    """Return the counts, deletes and replaces in bold."""
+    return [f"**{it.words}**" if it.destructive else it.words for it in counts]
 
 
-def _row(row: Row, options: Sequence[str] | None, detail: Detail) -> Iterator[str]:
-    yield f"### {code(row.stack)}: {state_words(row)}"
-    facts = [f"**{words}**" if op in LOUD else words for op, words in counted(row.changes)]
-    if row.drift:
-        facts.append(f"{number(len(row.drift), 'object')} changed outside the code")
-    if facts:
-        yield f"\n{', '.join(facts)}"
-    yield from _listed(_changes(changes_of(row), detail))
-    if drift := _shown(row.drift or (), detail):
-        yield "\nChanged outside the code:"
-        yield from _listed(line for change in drift for line in _drift(change, detail))
-    yield from _reason(row.reason, "Why")
-    yield from _reason(row.drift_reason, "Drift was not checked")
-    yield from _listed(f"- {done}" for done in _done(row, detail))
-    yield from _listed(f"- Note: {escaped(note)}" for note in row.notes)
-    if detail is not Detail.WHOLE:
-        yield "\nThis stack is shortened here: the log has all of it."
-    if deployable(row) and options is not None:
-        yield f"\nTo deploy exactly this: {code(deploy_command(row, options=options))}"
+def verb_words(it: ObjectView) -> str:
+    """Return what happens to an object, in bold where it is taken away."""
+    return f"**{it.verb}**" if it.destructive else it.verb
 
 
-def _shown(changes: Sequence[Change], detail: Detail) -> list[Change]:
-    """Return the changes that are listed, in the order in which they are read."""
-    some = changes if detail < Detail.LOSSES else [change for change in changes if change.op in LOUD]
-    return as_read(some) if detail < Detail.COUNTS else []
+def object_list(
+    objects: Iterable[ObjectView],
+    span: Span,
+    *,
+    fields: bool = True,
+    verb: Callable[[ObjectView], str] = verb_words,
+) -> Iterator[str]:
+    """Yield a list item for each object, and below it its ``fields``."""
+    for it in objects:
+        yield f"- {verb(it)} {span(it.change.address)}{bracketed(it.remarks, span)}"
+        yield from as_markdown(it.fields, span) if fields else ()
 
 
-def _done(row: Row, detail: Detail) -> Iterator[str]:
-    for verb in ("deleted", "applied"):
-        done = done_as(row, verb)
-        if detail < Detail.LOSSES:
-            yield from (f"{verb} {code(address)}" for address in done)
-        elif done:
-            yield f"{verb} {number(len(done), 'object')}"
+def relabelled_list(relabelled: Relabelled | None, span: Span, *, values: bool = True) -> Iterator[str]:
+    """Yield the one list item of objects that only get new labels, and below it their ``values``."""
+    if relabelled:
+        yield f"- update {relabelled.words}"
+        yield from (f"  - {span(shown)}" for shown in relabelled.values if values)
 
 
-def _listed(lines: Iterator[str]) -> Iterator[str]:
-    for index, line in enumerate(lines):
-        yield line if index else f"\n{line}"
+def _row(view: RowView, options: Sequence[str] | None, detail: Detail = Detail.WHOLE) -> str:
+    """Return the part of one row, without a line end. What is not whole says so."""
+    whole, all_objects = detail is Detail.WHOLE, detail < Detail.LOSSES
+
+    def listed(objects: Iterable[ObjectView]) -> list[str]:
+        shown = (it for it in objects if all_objects or (it.destructive and detail is Detail.LOSSES))
+        return list(object_list(shown, code, fields=whole))
+
+    changes = listed((*view.destructive, *view.others))
+    changes += relabelled_list(view.relabelled if all_objects else None, code, values=whole)
+    drift, command = listed(view.drift), view.command(options)
+    paragraphs = [
+        f"### {code(view.row.stack)}: {view.state_words}",
+        ", ".join(count_words(view.counts)),
+        "\n".join(changes),
+        "\n".join(["Changed outside the code:\n", *drift]) if drift else "",
+        *(f"{label}: {escaped(reason.text)}" for label, reason in view.reasons),
+        "\n".join(_done(view, named=all_objects)),
+        "\n".join(f"- Note: {escaped(note)}" for note in view.row.notes),
+        "" if whole else "This stack is shortened here: the log has all of it.",
+        command and f"To deploy exactly this: {code(command)}",
+    ]
+    return "\n\n".join(filter(None, paragraphs))
 
 
-def _changes(changes: Sequence[Change], detail: Detail) -> Iterator[str]:
-    listed, folded = relabelled.apart(_shown(changes, detail))
-    for change in listed:
-        yield from _change(change, detail)
-    if folded:
-        yield f"- update {relabelled.words(folded)}"
-        yield from (f"  - {code(shown)}" for shown in relabelled.values(folded) if detail is Detail.WHOLE)
-
-
-def _change(change: Change, detail: Detail) -> Iterator[str]:
-    verb = f"**{does(change)}**" if change.op in LOUD else does(change)
-    yield f"- {verb} {code(change.address)}{bracketed(object_remarks(change), code)}"
-    if detail is Detail.WHOLE:
-        yield from as_markdown(change_lines(change), code)
-
-
-def _drift(change: Change, detail: Detail) -> Iterator[str]:
-    yield f"- {'**gone**' if change.op == 'delete' else 'changed'} {code(change.address)}"
-    if detail is Detail.WHOLE:
-        yield from as_markdown(drift_lines(change), code)
-
-
-def _reason(reason: Reason | None, what: str) -> Iterator[str]:
-    if reason is not None:
-        yield f"\n{what}: {escaped(reason.text)}"
+def _done(view: RowView, *, named: bool) -> Iterator[str]:
+    for verb, addresses in view.done.items():
+        if named:
+            yield from (f"- {verb} {code(address)}" for address in addresses)
+        elif addresses:
+            yield f"- {verb} {number(len(addresses), 'object')}"
 
 
 def summary_markdown(rows: Sequence[Row], act: str, options: Sequence[str] | None, room: int) -> str:
@@ -159,40 +117,38 @@ def summary_markdown(rows: Sequence[Row], act: str, options: Sequence[str] | Non
     deletes all are shown or none. Each says so. Rows for which there is no room at all are counted at the end; where
     there is none even for that, the report is empty.
     """
-    head = "\n\n".join(_head(rows, act))
+    views = [RowView(row) for row in rows]
+    head = "\n\n".join(_head(views, act))
     details = [Detail.WHOLE for _ in rows]
-    texts = [row_markdown(row, options) for row in rows]
-    left = room - _bytes(head) - sum(map(_taken, texts))
+    texts = [_row(view, options) for view in views]
+    left = room - _size(head, *texts) + len("\n\n")
     while left < 0 and min(details, default=Detail.COUNTS) < Detail.COUNTS:
-        longest = max((_bytes(text), index) for index, text in enumerate(texts) if details[index] < Detail.COUNTS)[1]
-        left += _taken(texts[longest])
+        size, longest = max((_size(text), at) for at, text in enumerate(texts) if details[at] < Detail.COUNTS)
         details[longest] = Detail(details[longest] + 1)
-        texts[longest] = row_markdown(rows[longest], options, details[longest])
-        left -= _taken(texts[longest])
+        texts[longest] = _row(views[longest], options, details[longest])
+        left += size - _size(texts[longest])
     parts = _fitting(head, texts, room)
     return "\n\n".join(parts) + "\n" if parts else ""
 
 
-def _head(rows: Sequence[Row], act: str) -> Iterator[str]:
+def _head(views: Sequence[RowView], act: str) -> Iterator[str]:
     yield f"## sluiceway {act}"
-    states = Counter(map(state_words, rows))
-    if rows:
-        yield f"{number(len(rows), 'stack')}: {', '.join(f'{states[state]} {state}' for state in sorted(states))}"
-    else:
-        yield "No stacks."
-    if losing := [row for row in rows if losses(row)]:
-        more = [number(len(losing) - _NAMED, "more stack")] if len(losing) > _NAMED else []
-        yield "\n".join(f"- {words}" for words in (*map(losses_markdown, losing[:_NAMED]), *more))
+    states = sorted(Counter(view.state_words for view in views).items())
+    tally = ", ".join(f"{count} {state}" for state, count in states)
+    yield f"{number(len(views), 'stack')}: {tally}" if views else "No stacks."
+    if losing := [f"- **{losses(view.row)}** in {code(view.row.stack)}" for view in views if view.destructive]:
+        more = [f"- {number(len(losing) - _MOST_NAMED, 'more stack')}"] if len(losing) > _MOST_NAMED else []
+        yield "\n".join([*losing[:_MOST_NAMED], *more])
 
 
 def _fitting(head: str, texts: Sequence[str], room: int) -> list[str]:
     """Return what there is room for, in its order, with how many stacks there are besides."""
-    if _taken(head) + sum(map(_taken, texts)) <= room:
+    if _size(head, *texts) <= room:
         return [head, *texts]
-    left = room - _taken(head) - _taken(_more(len(texts)))
+    left = room - _size(head, _more(len(texts)))
     kept: list[str] = []
     for text in texts:
-        left -= _taken(text)
+        left -= _size(text)
         if left < 0:
             break
         kept.append(text)
@@ -203,9 +159,6 @@ def _more(count: int) -> str:
     return f"{number(count, 'more stack')} did not fit here: the log has all of them."
 
 
-def _taken(text: str) -> int:
-    return _bytes(text) + len("\n\n")
-
-
-def _bytes(text: str) -> int:
-    return len(text.encode("utf-8", "backslashreplace"))
+def _size(*paragraphs: str) -> int:
+    """Return the bytes that paragraphs take, each with the blank line behind it."""
+    return sum(len(text.encode("utf-8", "backslashreplace")) + len("\n\n") for text in paragraphs)

@@ -20,48 +20,37 @@ _ROW_RULES: list[dict[str, Any]] = [
         "then": {"properties": {"driftChecked": {"const": False}, "hash": False}},
     },
 ]
-_TOGETHER = {"drift": ["driftChecked"], "driftChecked": ["drift"], "driftReason": ["drift"], "outcome": ["done"]}
+_TOGETHER = {
+    "drift": ["driftChecked"],
+    "driftChecked": ["drift"],
+    "driftReason": ["drift"],
+    "outcome": ["done"],
+    "done": ["outcome"],
+}
 
 
 def output_schema() -> dict[str, Any]:
     """Return the schema: draft 2020-12, strict (no key but those it names), one definition a document."""
     from pydantic import TypeAdapter  # noqa: PLC0415 - heavy, and needed only where a schema is made
 
-    schema = TypeAdapter(RowsDocument | CheckDocument | StacksDocument).json_schema()
-    definitions = {name.removesuffix("Document"): _strict(definition) for name, definition in schema["$defs"].items()}
-    definitions["Row"].update(allOf=_ROW_RULES, dependentRequired={**_TOGETHER, "done": ["outcome"]})
-    return {
-        "$schema": "https://json-schema.org/draft/2020-12/schema",
-        "title": _TITLE,
-        "anyOf": [_renamed(part) for part in schema["anyOf"]],
-        "$defs": {name: _renamed(definition) for name, definition in sorted(definitions.items())},
-    }
+    documents = TypeAdapter(RowsDocument | CheckDocument | StacksDocument).json_schema()
+    schema = strict_schema({"title": _TITLE, **documents}, _TITLE)
+    schema["$defs"]["Row"].update(allOf=_ROW_RULES, dependentRequired=_TOGETHER)
+    return schema
 
 
 def strict_schema(schema: dict[str, Any], title: str) -> dict[str, Any]:
-    """Return pydantic's ``schema`` of one document in the house's form: strict, one definition a part."""
-    definitions = schema.pop("$defs", {})
-    return {
-        "$schema": "https://json-schema.org/draft/2020-12/schema",
-        **_renamed(_strict(schema)),
-        "title": title,
-        "$defs": {
-            name.removesuffix("Document"): _renamed(_strict(definition)) for name, definition in definitions.items()
-        },
-    }
+    """Return pydantic's ``schema`` with no key allowed but those it names, and without "Document" in its names."""
+    definitions = {name.removesuffix("Document"): _strict(part) for name, part in schema.pop("$defs", {}).items()}
+    top = _strict(schema) if "properties" in schema else schema
+    draft = "https://json-schema.org/draft/2020-12/schema"
+    return {"$schema": draft, **_renamed(top), "title": title, "$defs": _renamed(definitions)}
 
 
 def _strict(definition: dict[str, Any]) -> dict[str, Any]:
-    named = {
-        key: {part: value for part, value in field.items() if part != "title"}
-        for key, field in definition["properties"].items()
-    }
-    return {
-        **definition,
-        "title": definition["title"].removesuffix("Document"),
-        "properties": named,
-        "additionalProperties": False,
-    }
+    for field in definition["properties"].values():
+        field.pop("title", None)
+    return {**definition, "title": definition["title"].removesuffix("Document"), "additionalProperties": False}
 
 
 def _renamed(node: Any) -> Any:

@@ -5,34 +5,22 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
 from sluiceway.model.changes import Change
-from sluiceway.model.order import by_code_unit, sorted_unique
-from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import duration, number, visible
-from sluiceway.reports import relabelled
-from sluiceway.reports.field_lines import (
-    FORCES,
-    FieldLine,
-    Remark,
-    bracketed,
-    change_lines,
-    changes_of,
-    drift_lines,
-    object_remarks,
-)
+from sluiceway.reports.field_lines import FORCES, FieldLine, Remark, bracketed
 from sluiceway.reports.lines import Line, Span, Style, line
 from sluiceway.reports.view import (
-    LOUD,
-    as_read,
-    counted,
+    MOST_IN_A_COMMAND,
+    ObjectView,
+    RowView,
     deploy_command,
+    deploy_options,
     deployable,
-    does,
-    done_as,
-    object_name,
-    option_text,
-    with_options,
+    losses,
+    stack_options,
+    state_words,
+    waiting,
 )
 
 _HEADS: Final[dict[str, tuple[str, Style]]] = {
@@ -60,8 +48,6 @@ _OBJECTS = 14
 """The column where an object begins; its paths stand below it."""
 _WORDS = 8
 """The column where a sentence begins that has a word before it."""
-_MOST_TYPED = 20
-"""Stacks in one command: with more, it is longer than anyone looks through."""
 
 
 def block_lines(rows: Iterable[tuple[Row, bool]]) -> Iterator[list[Line]]:
@@ -78,13 +64,13 @@ def block_lines(rows: Iterable[tuple[Row, bool]]) -> Iterator[list[Line]]:
 
 def row_lines(row: Row, *, seen: bool = False) -> Iterator[Line]:
     """Yield the block of one stack. ``seen`` leaves out its changes, drift and hash: they were just shown."""
-    yield _head(row)
+    view = RowView(row)
+    yield _head(view)
     if row.outcome != "deployed" and not seen:
-        yield from _changes(changes_of(row))
-        yield from _drift(row)
-    yield from _reason(row.reason)
-    yield from _reason(row.drift_reason, "Drift was not checked: ")
-    yield from _done(row)
+        yield from _changes(view)
+        yield from _drift(view)
+    yield from _reasons(view)
+    yield from _done(view)
     for note in row.notes:
         yield line(Span("Note: ", "head"), visible(note), depth=1, hang=_WORDS)
     if deployable(row) and not seen:
@@ -104,27 +90,24 @@ def closing_lines(rows: Sequence[Row], options: Sequence[str] | None = ()) -> It
 
     ``options`` are the command-line options that a deploy has to repeat; None where no command deploys it.
     """
-    waiting = [row for row in rows if deployable(row) and row.outcome != "refused"]
+    ready = waiting(rows)
     if len(rows) > 1:
+        states = Counter(state_words(row.outcome or row.state).removeprefix("preview ") for row in rows)
         yield line("")
-        yield line(Span(f"{number(len(rows), 'stack')}: ", "head"), ", ".join(_tally(rows)))
-        yield from _goes(waiting)
-    if not waiting or options is None:
+        yield line(Span(f"{number(len(rows), 'stack')}: ", "head"), ", ".join(f"{n} {it}" for it, n in states.items()))
+        # Said again: far above, it may have scrolled out of sight.
+        yield from (
+            line(Span(losses(row), "delete"), f" in {visible(row.stack)}", depth=1) for row in ready if losses(row)
+        )
+    if not ready or options is None:
         return
     yield line("")
-    if len(waiting) > _MOST_TYPED:
+    if len(ready) > MOST_IN_A_COMMAND:
         yield line("To deploy some of them, by the hashes above:")
-        yield line(f"sluiceway deploy ID ID --hash ID=HASH --hash ID=HASH{with_options(waiting, options)}", depth=1)
+        yield line(f"sluiceway deploy ID ID --hash ID=HASH --hash ID=HASH{deploy_options(ready, options)}", depth=1)
         return
-    yield line("To deploy exactly this:" if len(waiting) == 1 else "To deploy exactly all this:")
-    yield line(deploy_command(*waiting, options=options), depth=1, whole=True)
-
-
-def _goes(waiting: Sequence[Row]) -> Iterator[Line]:
-    """Yield what a deploy of all would take away: far above, it may have scrolled out of sight."""
-    for row in waiting:
-        if loud := [words for op, words in counted(row.changes) if op in LOUD]:
-            yield line(Span(", ".join(loud), "delete"), f" in {visible(row.stack)}", depth=1)
+    yield line("To deploy exactly this:" if len(ready) == 1 else "To deploy exactly all this:")
+    yield line(deploy_command(*ready, options=options), depth=1, whole=True)
 
 
 def problem_lines(problems: Sequence[Problem], level: str = "error") -> Iterator[Line]:
@@ -138,50 +121,48 @@ def problem_lines(problems: Sequence[Problem], level: str = "error") -> Iterator
 
 def stack_lines(stacks: Sequence[Stack]) -> Iterator[Line]:
     """Yield each stack with its path, tool and options."""
-    for stack in by_code_unit(stacks, key=lambda stack: stack.id):
+    for stack, options in stack_options(stacks):
         yield line(Span(visible(stack.id), "head"))
-        yield line(f"path: {visible(stack.path)}", depth=1)
-        yield line(f"tool: {visible(stack.tool)}", depth=1)
-        for name in sorted_unique(stack.options):
-            yield line(f"{visible(name)}: {visible(option_text(stack.options[name]))}", depth=1)
+        for name, text in (("path", stack.path), ("tool", stack.tool), *options):
+            yield line(f"{visible(name)}: {visible(text)}", depth=1)
 
 
-def _head(row: Row) -> Line:
-    word, style = _HEADS[row.outcome or row.state]
-    parts = [Span(f"{word:<{_WIDTH}}  ", style), Span(visible(row.stack), "head")]
-    found = counted(row.changes)
-    for index, (op, words) in enumerate(found):
-        parts.append(Span("  " if not index else ", "))
-        parts.append(Span(words, "delete" if op in LOUD else "plain"))
-    if row.drift:
-        parts.append(Span(f"{', ' if found else '  '}{number(len(row.drift), 'object')} changed outside the code"))
-    parts.append(Span(f"  ({duration(row.seconds)})"))
-    return line(*parts, hang=_NAMES)
+def _head(view: RowView) -> Line:
+    word, style = _HEADS[view.state]
+    parts = [Span(f"{word:<{_WIDTH}}  ", style), Span(visible(view.row.stack), "head")]
+    for index, count in enumerate(view.counts):
+        parts += [Span(", " if index else "  "), Span(count.words, "delete" if count.destructive else "plain")]
+    return line(*parts, f"  ({duration(view.row.seconds)})", hang=_NAMES)
 
 
-def _changes(changes: Sequence[Change]) -> Iterator[Line]:
-    names = Counter(map(object_name, changes))
-    listed, folded = relabelled.apart(as_read(changes))
-    for change in listed:
-        yield from _change(change, names)
-    if folded:
-        yield line(Span("~   ", "update"), "update  ", relabelled.words(folded), depth=1, hang=_OBJECTS)
-        yield from (line(shown, depth=7) for shown in relabelled.values(folded))
+def _changes(view: RowView) -> Iterator[Line]:
+    yield from _objects((*view.destructive, *view.others), view.row.changes)
+    if view.relabelled:
+        yield line(Span("~   ", "update"), "update  ", view.relabelled.words, depth=1, hang=_OBJECTS)
+        yield from (line(shown, depth=7) for shown in view.relabelled.values)
 
 
-def _change(change: Change, names: Counter[str]) -> Iterator[Line]:
-    sign, style = _SIGNS[change.op]
-    loud = change.op in LOUD
-    verb = Span(f"{does(change).upper() if loud else does(change):<7} ", style if loud else "plain")
-    yield line(
-        Span(f"{sign:<3} ", style),
-        verb,
-        _named(change, names),
-        *_remarks(object_remarks(change)),
-        depth=1,
-        hang=_OBJECTS,
-    )
-    yield from _fields(change_lines(change))
+def _drift(view: RowView) -> Iterator[Line]:
+    if view.row.drift:
+        yield line(Span("Changed outside the code:", "head"), depth=1)
+        yield from _objects(view.drift, view.row.drift)
+
+
+def _objects(objects: Iterable[ObjectView], among: Iterable[Change]) -> Iterator[Line]:
+    """Yield each object by its name, and by its address too where another one ``among`` these has that name."""
+    names = Counter(map(_name, among))
+    for it in objects:
+        sign, style = _SIGNS[it.change.op]
+        verb = Span(f"{it.verb.upper():<7} ", style) if it.destructive else f"{it.verb:<7} "
+        name = _name(it.change)
+        address = "" if names[name] == 1 else f"  ({visible(it.change.address)})"
+        yield line(Span(f"{sign:<3} ", style), verb, name + address, *_remarks(it.remarks), depth=1, hang=_OBJECTS)
+        if it.verb != "gone":
+            yield from _fields(it.fields)
+
+
+def _name(change: Change) -> str:
+    return visible(f"{change.type} {change.name}".strip() or change.address)
 
 
 def _fields(fields: Iterable[FieldLine], depth: int = 7) -> Iterator[Line]:
@@ -199,49 +180,21 @@ def _fields(fields: Iterable[FieldLine], depth: int = 7) -> Iterator[Line]:
         yield from _fields(field.below, depth + 1)
 
 
-def _named(change: Change, names: Counter[str]) -> str:
-    """Return the object's name, with its address where ``names``, of the objects beside it, has it more than once."""
-    name = object_name(change)
-    return name if names[name] == 1 else f"{name}  ({visible(change.address)})"
-
-
 def _remarks(remarks: Iterable[Remark]) -> list[Span]:
     return [Span(f" {bracketed([it], visible)}", "delete" if it[0] == FORCES else "plain") for it in remarks]
 
 
-def _drift(row: Row) -> Iterator[Line]:
-    if not row.drift:
-        return
-    names = Counter(map(object_name, row.drift))
-    yield line(Span("Changed outside the code:", "head"), depth=1)
-    for change in as_read(row.drift):
-        if change.op == "delete":
-            yield line(Span("-   GONE    ", "delete"), _named(change, names), depth=1, hang=_OBJECTS)
-            continue
-        yield line(Span("~   ", "update"), "changed ", _named(change, names), depth=1, hang=_OBJECTS)
-        yield from _fields(drift_lines(change))
-
-
-def _reason(reason: Reason | None, what: str = "") -> Iterator[Line]:
-    if reason is not None:
-        yield line(Span("Why:  ", "failed"), what, visible(f"{reason.what}."), depth=1, hang=_WORDS)
+def _reasons(view: RowView) -> Iterator[Line]:
+    for label, reason in view.reasons:
+        about = "" if label == "Why" else f"{label}: "
+        yield line(Span("Why:  ", "failed"), about, visible(f"{reason.what}."), depth=1, hang=_WORDS)
         if reason.next_step:
             yield line(Span("Next: ", "head"), visible(reason.next_step), depth=1, hang=_WORDS)
 
 
-def _done(row: Row) -> Iterator[Line]:
-    if row.done and row.outcome == "failed":
+def _done(view: RowView) -> Iterator[Line]:
+    if view.row.done and view.state == "failed":
         yield line(Span("Done all the same, before it failed:", "failed"), depth=1)
-    for address in done_as(row, "deleted"):
-        yield line(Span("deleted ", "delete"), visible(address), depth=1, hang=_WORDS + 2)
-    for address in done_as(row, "applied"):
-        yield line("applied ", visible(address), depth=1, hang=_WORDS + 2)
-
-
-def _tally(rows: Sequence[Row]) -> list[str]:
-    words = {"drift": "drifted", "in-sync": "in sync", "preview-failed": "failed"}
-    found: dict[str, int] = {}
-    for row in rows:
-        name = row.outcome or row.state
-        found[words.get(name, name)] = found.get(words.get(name, name), 0) + 1
-    return [f"{count} {name}" for name, count in found.items()]
+    for verb, addresses in view.done.items():
+        lead = Span(f"{verb} ", "delete" if verb == "deleted" else "plain")
+        yield from (line(lead, visible(address), depth=1, hang=_WORDS + 2) for address in addresses)

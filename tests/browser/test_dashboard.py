@@ -22,7 +22,7 @@ from sluiceway.dashboard.body import (
     ticks,
     with_recent,
 )
-from sluiceway.dashboard.body.names import named
+from sluiceway.dashboard.body.formatting import code_span
 from sluiceway.dashboard.body.rows import DashboardRow, units
 from sluiceway.model.changes import Change, Holder, ShownValue
 from sluiceway.model.reasons import Reason
@@ -144,7 +144,7 @@ def test_a_body_does_nothing_and_fetches_nothing(page: Page, text: str, raw: boo
 @every
 def test_each_box_stands_beside_the_id_of_its_stack_one_below_the_other(page: Page, text: str) -> None:
     show(page, text)
-    shown = [rendered(named(stack)).codes[0].strip() for stack in stacks(text)]
+    shown = [rendered(code_span(stack)).codes[0].strip() for stack in stacks(text)]
     assert beside(page) == ["Scan all stacks now", *shown]
     assert len(shown) >= 2
     boxes = page.run(

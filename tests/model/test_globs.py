@@ -1,14 +1,10 @@
 import time
 
-import pytest
-from hypothesis import given
-from hypothesis import strategies as st
-
 from sluiceway.model.globs import glob_matches
+from tests.strategies import any_text, for_all, for_each, text_of
 
 
-@pytest.mark.parametrize(
-    ("glob", "text", "matches"),
+@for_each(
     [
         ("web", "web", True),
         ("web", "Web", False),
@@ -44,9 +40,9 @@ from sluiceway.model.globs import glob_matches
         ("a.b", "axb", False),
         ("a+(b)|c$^", "a+(b)|c$^", True),
         ("a*b", "a\nb", True),
-    ],
+    ]
 )
-def test_what_a_glob_matches(glob: str, text: str, *, matches: bool) -> None:
+def test_what_a_glob_matches(glob: str, text: str, matches: bool) -> None:
     assert glob_matches(glob, text) is matches
 
 
@@ -57,7 +53,7 @@ def test_a_hostile_glob_costs_little() -> None:
     assert time.process_time() - begun < 5
 
 
-@given(text=st.text(max_size=12))
+@for_all(any_text(12))
 def test_text_without_stars_matches_itself_alone(text: str) -> None:
     glob = text.replace("*", "x").replace("?", "x")
     assert glob_matches(glob, glob)
@@ -73,6 +69,6 @@ def _by_hand(glob: str, text: str) -> bool:
     return bool(text) and glob[0] in ("?", text[0]) and _by_hand(glob[1:], text[1:])
 
 
-@given(glob=st.text("ab*?", max_size=8).filter(lambda glob: glob != "**"), text=st.text("ab", max_size=8))
+@for_all(text_of("ab*?", 8), text_of("ab", 8), examples=100)
 def test_a_name_is_matched_as_by_hand(glob: str, text: str) -> None:
     assert glob_matches(glob, text) is _by_hand(glob, text)

@@ -3,39 +3,26 @@ import json
 from dataclasses import replace
 from typing import Any
 
-from hypothesis import given, settings
-from hypothesis import strategies as st
-
 from sluiceway.model.changes import Change, Diff, Holder, ShownValue
 from sluiceway.model.hashing import canonical_json, diff_hash
+from tests.strategies import builds, dice_itself, for_all, one_of, some, text_of
 
-texts = st.text(st.sampled_from('ab.-/"\\\0\x07\n\x7f\u2028é\uffee😀\U00010000\ud800'), max_size=5)
-keys = st.lists(texts, max_size=4)
+texts = text_of('ab.-/"\\\0\x07\n\x7f\u2028é\uffee😀\U00010000\ud800', 5)
 
 
-def changes(*, drift: bool = False) -> st.SearchStrategy[list[Change]]:
+def changes(dice):
     """Draw changes at different addresses."""
-    values = st.lists(
-        st.builds(ShownValue, texts, st.none() | texts, st.none() | texts),
-        max_size=3,
-        unique_by=lambda value: value.path,
-    )
-    updates = st.builds(
-        lambda address, changed, shown, held: Change(
-            address, "T", "n", "update", tuple(changed), values=tuple(shown), holders=tuple(held)
-        ),
-        texts,
-        keys,
-        values,
-        st.lists(st.builds(Holder, texts, texts, st.none(), st.none(), st.just(())), max_size=2 if drift else 0),
-    )
-    others = st.builds(lambda address, op: Change(address, "T", "n", op), texts, st.sampled_from(["create", "delete"]))
-    return st.lists(updates | others, max_size=5, unique_by=lambda change: change.address)
+    found = []
+    for address in dict.fromkeys(some(texts, 5)(dice)):
+        side = one_of(None, texts)
+        values = tuple(ShownValue(path, side(dice), side(dice)) for path in dict.fromkeys(some(texts, 3)(dice)))
+        holders = some(builds(Holder, texts, texts, side, side, some(texts, 1)), 2)(dice)
+        update = Change(address, "T", "n", "update", some(texts, 4)(dice), values=values, holders=holders)
+        found.append(dice.choice([update, Change(address, "T", "n", dice.choice(["create", "delete"]))]))
+    return tuple(found)
 
 
-diffs = st.builds(
-    lambda stack, found, drift: Diff(stack, tuple(found), tuple(drift)), texts, changes(), changes(drift=True)
-)
+diffs = builds(Diff, texts, changes, changes)
 
 
 def test_the_known_hash_of_nothing() -> None:
@@ -95,8 +82,7 @@ def test_an_empty_text_is_not_an_absent_one() -> None:
     assert b'"values":[{"old":"","path":"k"}]' in canonical_json(Diff("web", (empty,)))
 
 
-@settings(max_examples=60)
-@given(diffs, st.randoms(use_true_random=False))
+@for_all(diffs, dice_itself, examples=60)
 def test_the_order_of_the_input_never_changes_the_hash(diff: Diff, random: Any) -> None:
     def shuffled(items: tuple[Any, ...]) -> tuple[Any, ...]:
         return tuple(random.sample(items, len(items)))
@@ -113,7 +99,7 @@ def test_the_order_of_the_input_never_changes_the_hash(diff: Diff, random: Any) 
     assert diff_hash(other) == diff_hash(diff)
 
 
-@given(diffs)
+@for_all(diffs)
 def test_the_canonical_json_is_sorted_without_white_space_and_never_holds_null(diff: Diff) -> None:
     written = canonical_json(diff).decode("utf-8", "surrogatepass")
     document = json.loads(written)
@@ -127,19 +113,19 @@ def test_the_canonical_json_is_sorted_without_white_space_and_never_holds_null(d
         assert all(None not in value.values() for value in change.get("values", []))
 
 
-@given(diffs)
+@for_all(diffs)
 def test_the_hash_is_the_beginning_of_a_sha_256(diff: Diff) -> None:
     assert diff_hash(diff) == hashlib.sha256(canonical_json(diff)).hexdigest()[:16]
 
 
-@given(diffs)
+@for_all(diffs)
 def test_who_holds_a_drifted_field_is_not_hashed(diff: Diff) -> None:
     bare = replace(diff, drift=tuple(replace(change, holders=()) for change in diff.drift))
     assert diff_hash(bare) == diff_hash(diff)
 
 
-@given(changes())
-def test_everything_that_is_shown_is_hashed(found: list[Change]) -> None:
+@for_all(changes)
+def test_everything_that_is_shown_is_hashed(found: tuple[Change, ...]) -> None:
     hashes = {diff_hash(Diff("web", tuple(found)))}
     for number, change in enumerate(found):
         others = found[:number], found[number + 1 :]

@@ -1,10 +1,5 @@
-from hypothesis import given, settings
-from hypothesis import strategies as st
-
 from sluiceway.model.order import by_code_unit, code_units, sorted_unique
-
-any_text = st.text(st.characters(), max_size=6)
-"""Lone surrogates too: a file name can hold one."""
+from tests.strategies import any_text, for_all, some
 
 
 def units(text: str) -> list[int]:
@@ -29,14 +24,12 @@ def test_a_beginning_comes_first() -> None:
     assert by_code_unit(["ab", "a", "", "a\0"]) == ["", "a", "a\0", "ab"]
 
 
-@settings(max_examples=100)
-@given(st.lists(any_text))
+@for_all(some(any_text(6), 8), examples=100)
 def test_the_order_is_that_of_the_code_units(texts: list[str]) -> None:
     assert by_code_unit(texts) == sorted(texts, key=units)
 
 
-@settings(max_examples=100)
-@given(any_text, any_text)
+@for_all(any_text(6), any_text(6), examples=100)
 def test_every_text_has_a_key_of_its_own(one: str, other: str) -> None:
     assert (code_units(one) == code_units(other)) is (units(one) == units(other))
 
@@ -45,7 +38,6 @@ def test_items_are_sorted_by_a_key_and_equal_ones_keep_their_order() -> None:
     assert by_code_unit([("b", 1), ("a", 2), ("b", 0)], key=lambda item: item[0]) == [("a", 2), ("b", 1), ("b", 0)]
 
 
-@settings(max_examples=100)
-@given(st.lists(any_text))
+@for_all(some(any_text(6), 8), examples=100)
 def test_sorted_unique_drops_what_stands_twice(texts: list[str]) -> None:
     assert sorted_unique([*texts, *texts]) == tuple(sorted(set(texts), key=units))

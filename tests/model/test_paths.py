@@ -1,14 +1,10 @@
-import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
-
 from sluiceway.model.paths import Path, write_path
+from tests.strategies import between, for_all, for_each, one_of, some, text_of
 
-segments = st.integers(0, 30) | st.text(st.sampled_from('ab_0.-[]"\\ \né'), max_size=4)
+segments = one_of(between(0, 30), text_of('ab_0.-[]"\\ \né', 4))
 
 
-@pytest.mark.parametrize(
-    ("path", "written"),
+@for_each(
     [
         (("spec", "containers", 0, "image"), "spec.containers[0].image"),
         (("metadata", "labels", "app.kubernetes.io/name"), 'metadata.labels["app.kubernetes.io/name"]'),
@@ -28,19 +24,17 @@ segments = st.integers(0, 30) | st.text(st.sampled_from('ab_0.-[]"\\ \né'), max
         (("a", "b\n"), 'a["b\n"]'),
         (("data", "app.properties"), 'data["app.properties"]'),
         ((), ""),
-    ],
+    ]
 )
 def test_how_a_path_is_written(path: Path, written: str) -> None:
     assert write_path(path) == written
 
 
-@settings(max_examples=100)
-@given(st.lists(segments, max_size=4), segments)
+@for_all(some(segments, 4), segments, examples=100)
 def test_a_path_begins_with_the_path_above_it(above: list[str | int], segment: str | int) -> None:
     assert write_path([*above, segment]).startswith(write_path(above))
 
 
-@settings(max_examples=100)
-@given(segments, segments)
+@for_all(segments, segments, examples=100)
 def test_two_names_are_never_written_alike(one: str | int, other: str | int) -> None:
     assert (write_path((one,)) == write_path((other,))) is (one == other)

@@ -1,16 +1,12 @@
 from typing import Any
 
-import pytest
-from hypothesis import given
-from hypothesis import strategies as st
-
 from sluiceway.model.changes import ShownValue
 from sluiceway.model.show_values import ShowValues, shortened, shown_scalar, shown_value
 from sluiceway.model.trees import MISSING, Float
+from tests.strategies import any_text, for_all, for_each
 
 
-@pytest.mark.parametrize(
-    ("glob", "path", "shown"),
+@for_each(
     [
         ("spec.replicas", "spec.replicas", True),
         ("spec.replicas", "spec.replicasX", False),
@@ -30,9 +26,9 @@ from sluiceway.model.trees import MISSING, Float
         ("a.(b|c)", "a.b", False),
         ("a.b*", "a.b\nc", True),
         ("", "a", False),
-    ],
+    ]
 )
-def test_a_star_stands_for_a_run_of_characters_inside_one_name(glob: str, path: str, *, shown: bool) -> None:
+def test_a_star_stands_for_a_run_of_characters_inside_one_name(glob: str, path: str, shown: bool) -> None:
     assert ShowValues([glob])(path) is shown
 
 
@@ -41,8 +37,7 @@ def test_one_glob_of_several_is_enough_and_none_shows_nothing() -> None:
     assert not ShowValues()("a")
 
 
-@pytest.mark.parametrize(
-    ("value", "shown"),
+@for_each(
     [
         ("text", "text"),
         ("", ""),
@@ -64,14 +59,13 @@ def test_one_glob_of_several_is_enough_and_none_shows_nothing() -> None:
         ("\x1b[31m", None),
         ("a\u202eb", None),
         (MISSING, None),
-    ],
+    ]
 )
 def test_only_one_line_texts_numbers_and_booleans_are_shown(value: Any, shown: str | None) -> None:
     assert shown_scalar(value) == shown
 
 
-@pytest.mark.parametrize(
-    ("before", "after", "value"),
+@for_each(
     [
         ("a", "b", ShownValue("p", "a", "b")),
         (1, True, ShownValue("p", "1", "true")),
@@ -85,7 +79,7 @@ def test_only_one_line_texts_numbers_and_booleans_are_shown(value: Any, shown: s
         ("a", "b\nc", None),
         (MISSING, {}, None),
         (MISSING, MISSING, None),
-    ],
+    ]
 )
 def test_both_sides_are_shown_or_none(before: Any, after: Any, value: ShownValue | None) -> None:
     assert shown_value("p", before, after) == value
@@ -98,7 +92,7 @@ def test_a_long_text_is_cut_in_the_middle_counted_in_code_points() -> None:
     assert shown_scalar(10**50) == "1" + "0" * 18 + "…" + "0" * 20
 
 
-@given(st.text())
+@for_all(any_text(80))
 def test_what_is_shown_is_never_longer_than_forty_code_points(text: str) -> None:
     assert len(shortened(text)) <= 40
     assert (shortened(text) == text) is (len(text) <= 40)

@@ -1,26 +1,25 @@
 from typing import Any
 
-import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
-
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, Float, at_path, changed_paths, leaves, same
+from tests.strategies import between, flags, for_all, for_each, one_of
 
-scalars = st.none() | st.booleans() | st.integers(0, 2) | st.sampled_from(["", "1", "a"]) | st.just(Float("1.5"))
-trees = st.recursive(
-    scalars,
-    lambda below: st.lists(below, max_size=3) | st.dictionaries(st.sampled_from(["a", "b", "c"]), below, max_size=3),
-    max_leaves=8,
-)
+scalars = one_of(None, flags, between(0, 2), one_of("", "1", "a"), Float("1.5"))
+
+
+def trees(dice, depth=3):
+    kind = dice.randrange(3) if depth else 0
+    if kind == 0:
+        return scalars(dice)
+    below = [trees(dice, depth - 1) for _ in range(dice.randint(0, 3))]
+    return below if kind == 1 else dict(zip(dice.sample("abc", len(below)), below, strict=True))
 
 
 def paths(before: Any, after: Any) -> list[Path]:
     return list(changed_paths(before, after))
 
 
-@pytest.mark.parametrize(
-    ("before", "after", "changed"),
+@for_each(
     [
         ({"a": 1}, {"a": 1}, []),
         ({"a": 1}, {"a": 2}, [("a",)]),
@@ -68,47 +67,41 @@ def paths(before: Any, after: Any) -> list[Path]:
         (MISSING, {"a": 1}, [("a",)]),
         (MISSING, {}, [()]),
         (MISSING, MISSING, []),
-    ],
+    ]
 )
 def test_the_paths_that_differ(before: Any, after: Any, changed: list[Path]) -> None:
     assert paths(before, after) == changed
     assert set(paths(after, before)) == set(changed)
 
 
-@settings(max_examples=100)
-@given(trees, trees)
+@for_all(trees, trees, examples=100)
 def test_no_path_stands_twice(before: Any, after: Any) -> None:
     found = paths(before, after)
     assert len(found) == len(set(found))
 
 
-@settings(max_examples=100)
-@given(trees, trees)
+@for_all(trees, trees, examples=100)
 def test_the_comparison_is_symmetric(before: Any, after: Any) -> None:
     assert set(paths(before, after)) == set(paths(after, before))
 
 
-@settings(max_examples=100)
-@given(trees, trees)
+@for_all(trees, trees, examples=100)
 def test_nothing_differs_exactly_where_the_trees_are_the_same(before: Any, after: Any) -> None:
     assert (paths(before, after) == []) is same(before, after)
 
 
-@settings(max_examples=100)
-@given(trees)
+@for_all(trees, examples=100)
 def test_a_tree_differs_from_nothing_by_its_leaves_and_from_itself_by_none(tree: Any) -> None:
     assert paths(MISSING, tree) == list(leaves(tree)) != []
     assert paths(tree, tree) == []
 
 
-@settings(max_examples=100)
-@given(trees, trees)
+@for_all(trees, trees, examples=100)
 def test_every_path_that_differs_is_a_leaf_of_one_side(before: Any, after: Any) -> None:
     assert set(paths(before, after)) <= {*leaves(before), *leaves(after)}
 
 
-@settings(max_examples=100)
-@given(trees, trees)
+@for_all(trees, trees, examples=100)
 def test_at_every_path_that_differs_the_sides_differ_and_elsewhere_no_leaf_does(before: Any, after: Any) -> None:
     found = set(paths(before, after))
     assert all(not same(at_path(before, path), at_path(after, path)) for path in found)
@@ -117,8 +110,7 @@ def test_at_every_path_that_differs_the_sides_differ_and_elsewhere_no_leaf_does(
         assert same(one, other) or {type(one), type(other)} in ({dict}, {list})
 
 
-@settings(max_examples=100)
-@given(trees)
+@for_all(trees, examples=100)
 def test_leaves_hold_no_filled_map_or_list(tree: Any) -> None:
     for path in leaves(tree):
         assert at_path(tree, path) in ({}, []) or not isinstance(at_path(tree, path), dict | list)
@@ -133,8 +125,7 @@ def test_a_node_is_found_by_its_path() -> None:
         assert at_path(tree, path) is MISSING
 
 
-@settings(max_examples=100)
-@given(trees, trees)
+@for_all(trees, trees, examples=100)
 def test_same_tells_types_apart_and_not_the_order_of_keys(one: Any, other: Any) -> None:
     assert same(one, other) is (repr(ordered(one)) == repr(ordered(other)))
 

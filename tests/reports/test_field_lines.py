@@ -15,7 +15,7 @@ from sluiceway.reports.field_lines import as_markdown, change_lines
 from sluiceway.reports.html import rows_html
 from sluiceway.reports.junit import rows_junit
 from tests.dashboard.body.boards import HASH, SETTINGS, pending
-from tests.reports.test_relabelled import TEXTS
+from tests.reports.test_view import TEXTS
 
 ADDED = Edit("add", "env[LOG_LEVEL]", ("env[0].name",))
 HELD = Holder("kubectl-edit", "Update", None, None, ADDED.keys, (ADDED,))

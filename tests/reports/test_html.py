@@ -6,10 +6,6 @@ from dataclasses import dataclass, field
 from hashlib import sha256
 from html.parser import HTMLParser
 
-import pytest
-from hypothesis import given
-from hypothesis import strategies as st
-
 from sluiceway.model.changes import Change, ShownValue
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
@@ -17,7 +13,7 @@ from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import visible
 from sluiceway.reports.html import check_html, rows_html, stacks_html
 from tests.fakes import CREATE, DELETE, DRIFT, UPDATE
-from tests.strategies import HOSTILE, rows
+from tests.strategies import HOSTILE, for_all, for_each, rows, some
 
 HASH = "0123456789abcdef"
 PENDING = Row("web", "kubectl", "pending", HASH, 1, (CREATE, DELETE, UPDATE), (DRIFT,), True, notes=("Mind <this>",))
@@ -222,7 +218,7 @@ def test_what_is_acted_on_has_a_name_and_what_is_named_is_there() -> None:
     assert [node.tag for node in page.nodes if re.fullmatch("h[1-6]", node.tag)] == ["h1", "h2"]
 
 
-@given(st.lists(rows(), min_size=1, max_size=3))
+@for_all(some(rows, 3, least=1))
 def test_no_name_is_ever_more_than_a_name(given_rows: list[Row]) -> None:
     html = rows_html(given_rows)
     page = Page(html)
@@ -236,9 +232,7 @@ def test_no_name_is_ever_more_than_a_name(given_rows: list[Row]) -> None:
     assert html == rows_html(given_rows)
 
 
-@pytest.mark.parametrize(
-    "name", [*HOSTILE, "</script><script>alert(1)</script>", "\"' onfocus=alert(1) x='", "&lt;b&gt;"]
-)
+@for_each([*HOSTILE, "</script><script>alert(1)</script>", "\"' onfocus=alert(1) x='", "&lt;b&gt;"])
 def test_hostile_names_in_each_place(name: str) -> None:
     row = Row(name, name, "preview-failed", reason=Reason("timed-out", name, name), notes=(name,))
     problem, stack = Problem(name, 1, name, name), Stack(name, name, name, {name: name})

@@ -3,8 +3,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 from jsonschema import Draft202012Validator, ValidationError
 
 from sluiceway.model.changes import Change, Holder, ShownValue
@@ -14,7 +12,7 @@ from sluiceway.model.stacks import Problem, Stack
 from sluiceway.reports.json import check_document, row_document, rows_document, stacks_document, written
 from sluiceway.reports.schema import output_schema
 from tests.fakes import UPDATE
-from tests.strategies import rows
+from tests.strategies import for_all, for_each, rows, some
 
 SCHEMA = Path(__file__).parents[2] / "schema" / "output.schema.json"
 VALIDATOR = Draft202012Validator(output_schema())
@@ -132,7 +130,7 @@ def test_done_gives_addresses() -> None:
     assert row_document(row)["done"] == {"applied": ["a/b"], "deleted": ["c/d"]}
 
 
-@given(st.lists(rows(), max_size=3))
+@for_all(some(rows, 3))
 def test_every_row_keeps_to_the_schema(given_rows: list[Row]) -> None:
     text = written(rows_document(given_rows))
     assert text.isascii()
@@ -167,8 +165,7 @@ ROW: dict[str, Any] = dict(row_document(Row("web", "kubectl", "pending", hash="0
 FAILED = {**ROW, "state": "preview-failed", "reason": {"kind": "timed-out", "names": {}, "text": "x"}}
 
 
-@pytest.mark.parametrize(
-    "wrong",
+@for_each(
     [
         {**ROW, "more": 1},
         {**ROW, "hash": "xyz"},
@@ -181,7 +178,7 @@ FAILED = {**ROW, "state": "preview-failed", "reason": {"kind": "timed-out", "nam
         {key: given for key, given in FAILED.items() if key not in {"hash", "reason"}},
         {**ROW, "reason": {"kind": "bad-luck", "names": {}, "text": "x"}},
         {**ROW, "reason": {"kind": "timed-out", "names": {"minutes": 3}, "text": "x"}},
-    ],
+    ]
 )
 def test_the_schema_refuses_what_no_run_gives(wrong: dict[str, Any]) -> None:
     VALIDATOR.validate({"version": 1, "stacks": [ROW]})

@@ -4,8 +4,6 @@ import re
 from xml.etree.ElementTree import fromstring
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 from junitparser import Error, Failure, JUnitXml, TestCase
 
 from sluiceway.model.reasons import Reason
@@ -14,7 +12,7 @@ from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import visible
 from sluiceway.reports.junit import check_junit, rows_junit
 from tests.fakes import DELETE, DRIFT, UPDATE
-from tests.strategies import HOSTILE, rows
+from tests.strategies import HOSTILE, flags, for_all, for_each, rows, some
 
 HASH = "0123456789abcdef"
 PENDING = Row("web", "kubectl", "pending", HASH, 1.25, (DELETE, UPDATE))
@@ -119,7 +117,7 @@ def test_no_rows() -> None:
     assert (found.tests, cases) == (0, {})
 
 
-@given(st.lists(rows(), max_size=3), st.booleans())
+@for_all(some(rows, 3), flags)
 def test_any_row_can_be_read_and_keeps_to_the_schema(given_rows: list[Row], strict: bool) -> None:
     text = rows_junit(given_rows, strict=strict)
     found = JUnitXml.fromstring(text.encode())
@@ -128,7 +126,7 @@ def test_any_row_can_be_read_and_keeps_to_the_schema(given_rows: list[Row], stri
     assert text == rows_junit(given_rows, strict=strict)
 
 
-@pytest.mark.parametrize("name", [*HOSTILE, "]]>", "<![CDATA[", "<!DOCTYPE x>", "&x;", "\ufffe"])
+@for_each([*HOSTILE, "]]>", "<![CDATA[", "<!DOCTYPE x>", "&x;", "\ufffe"])
 def test_hostile_names_in_each_place(name: str) -> None:
     row = Row(name, name, "preview-failed", reason=Reason("timed-out", name, name), notes=(name,))
     for text in (rows_junit([row], [name]), check_junit([Problem(name, 1, name, name)], [])):

@@ -1,18 +1,17 @@
 import re
 
 import pytest
-from hypothesis import example, given
-from hypothesis import strategies as st
 from markdown_it import MarkdownIt
 from markdown_it.token import Token
 
+from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
-from sluiceway.model.text import visible
-from sluiceway.reports.markdown import check_markdown, code, escaped, rows_markdown, stacks_markdown
+from sluiceway.model.text import code, escaped, visible
+from sluiceway.reports.markdown import check_markdown, rows_markdown, stacks_markdown, summary_markdown
 from tests.fakes import CREATE, DELETE, DRIFT, UPDATE
-from tests.strategies import HOSTILE, names, rows
+from tests.strategies import HOSTILE, between, for_all, for_each, names, one_of, rows, some
 
 HASH = "0123456789abcdef"
 OURS = {"heading", "paragraph", "bullet_list", "list_item", "inline", "text", "code_inline", "strong", "softbreak"}
@@ -72,15 +71,14 @@ def test_check_and_stacks() -> None:
     assert stacks_markdown([]) == "No stacks.\n"
 
 
-@given(names)
+@for_all(names)
 def test_a_code_span_holds_a_name_and_nothing_else(name: str) -> None:
     inline = [token for token in tokens(f"- {code(name)} x") if token.type in {"code_inline", "text"}]
     assert [token.type for token in inline] == ["code_inline", "text"]
     assert inline[0].content.strip(" ") == visible(name).strip(" ")
 
 
-@given(names)
-@example("deadbeef")
+@for_all(one_of("deadbeef", names, names), examples=40)
 def test_a_sentence_is_text_and_nothing_else(name: str) -> None:
     found = tokens(f"Note: {escaped(name)}.")
     shown = [token for token in found if token.type in {"text", "text_special", "code_inline"}]
@@ -90,15 +88,13 @@ def test_a_sentence_is_text_and_nothing_else(name: str) -> None:
     assert "".join(token.content for token in shown).replace("\u200b", "") == f"Note: {visible(name)}."
 
 
-@pytest.mark.parametrize(
-    "name", ["@octocat", "a@octocat", "#12", "o/r#12", "GH-12", "https://x.example", "www.x.example"]
-)
+@for_each(["@octocat", "a@octocat", "#12", "o/r#12", "GH-12", "https://x.example", "www.x.example"])
 def test_nothing_in_a_sentence_is_linked(name: str) -> None:
     read = "".join(token.content for token in tokens(f"x {escaped(name)}") if token.type in {"text", "text_special"})
     assert not re.search(r"@\w|#\d|GH-\d|://\w|www\.\w", read)
 
 
-@given(st.lists(rows(), min_size=1, max_size=3))
+@for_all(some(rows, 3, least=1))
 def test_no_name_is_ever_more_than_a_name(given_rows: list[Row]) -> None:
     text = rows_markdown(given_rows)
     assert kinds(text) - {"text_special"} <= OURS
@@ -106,7 +102,7 @@ def test_no_name_is_ever_more_than_a_name(given_rows: list[Row]) -> None:
     assert all(char.isprintable() or char in "\n\u200b" for char in text)
 
 
-@pytest.mark.parametrize("name", HOSTILE)
+@for_each(HOSTILE)
 def test_hostile_names_in_each_place(name: str) -> None:
     row = Row(name, name, "preview-failed", reason=Reason("timed-out", name, name), notes=(name,))
     problem, stack = Problem(name, 1, name, name), Stack(name, name, name, {name: name})
@@ -114,3 +110,75 @@ def test_hostile_names_in_each_place(name: str) -> None:
         assert kinds(text) - {"text_special"} <= OURS
         assert "- [x]" not in {line.strip()[:5] for line in text.splitlines()}
         assert "##[" not in text
+
+
+WEB = Row("web", "kubectl", "pending", HASH, 1, (CREATE, DELETE, UPDATE), (DRIFT,), True)
+MANY = Row(
+    "many",
+    "kubectl",
+    "pending",
+    HASH,
+    1,
+    tuple(Change(f"{n:03}", "c", f"{n}", "create") for n in range(300)),
+    outcome=None,
+)
+FULL = 1024 * 1024
+
+
+def size(text: str) -> int:
+    return len(text.encode("utf-8", "backslashreplace"))
+
+
+def test_what_is_taken_away_stands_above_all_rows() -> None:
+    text = summary_markdown([WEB, Row("db", "kubectl", "in-sync", HASH)], "drift", ("--root", "x"), FULL)
+    head, rest = text.split("\n\n### ", 1)
+    assert head == "## sluiceway drift\n\n2 stacks: 1 in sync, 1 pending\n\n- **1 delete** in `web`"
+    assert f"### {rest}" == rows_markdown([WEB, Row("db", "kubectl", "in-sync", HASH)], ("--root", "x"))
+
+
+def test_a_summary_of_no_rows() -> None:
+    assert summary_markdown([], "preview", (), FULL) == "## sluiceway preview\n\nNo stacks.\n"
+
+
+def test_the_longest_row_loses_most_and_says_so() -> None:
+    text = summary_markdown([MANY, WEB], "preview", (), 2000)
+    many, web = text.split("### ")[1:]
+    assert many == (
+        "`many`: pending\n\n300 creates\n\nThis stack is shortened here: the log has all of it.\n\n"
+        f"To deploy exactly this: `sluiceway deploy many --hash {HASH}`\n\n"
+    )
+    assert f"### {web}" == rows_markdown([WEB])
+
+
+def test_a_row_loses_its_fields_before_its_objects_and_its_deletes_last() -> None:
+    keys = tuple(f"spec.field{n:04}" for n in range(200))
+    update = Change("b", "c", "b", "update", changed_keys=keys)
+    creates = tuple(Change(f"create-{n:03}", "c", f"{n}", "create") for n in range(100))
+    row = Row("web", "kubectl", "pending", HASH, 1, (DELETE, update, *creates), (DRIFT,), True)
+    shorter = [summary_markdown([row], "preview", (), room) for room in (9000, 4000, 500, 310)]
+    assert ["spec.field" in text for text in shorter] == [True, False, False, False]
+    assert ["create-099" in text for text in shorter] == [True, True, False, False]
+    assert ["**delete** `ConfigMap/shop/old`" in text for text in shorter] == [True, True, True, False]
+    assert ["Changed outside" in text for text in shorter] == [True, True, False, False]
+    assert all("**1 delete**, 100 creates, 1 update" in text and HASH in text for text in shorter)
+
+
+def test_stacks_without_room_are_counted() -> None:
+    given_rows = [Row(f"stack-{n:03}", "kubectl", "in-sync", HASH) for n in range(100)]
+    text = summary_markdown(given_rows, "preview", (), 500)
+    left = int(re.search(r"\n\n(\d+) more stacks did not fit here: the log has all of them\.\n$", text)[1])  # type: ignore[index]
+    assert text.count("### ") + left == 100
+    assert 0 < left < 100
+    assert size(text) <= 500
+
+
+@for_all(some(rows, 6, least=1), between(200, 3000))
+def test_it_fits_and_nothing_in_it_is_cut(given_rows: list[Row], room: int) -> None:
+    text = summary_markdown(given_rows, "preview", (), room)
+    assert size(text) <= room
+    assert kinds(text) - {"text_special"} <= OURS
+
+
+@pytest.mark.parametrize("room", [0, 1, 50])
+def test_no_room_at_all(room: int) -> None:
+    assert size(summary_markdown([WEB], "preview", (), room)) <= room

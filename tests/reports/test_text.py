@@ -2,8 +2,6 @@ import shlex
 from dataclasses import replace
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from sluiceway.commands.deploy import hashes
 from sluiceway.model.changes import Change, Holder, ShownValue
@@ -14,7 +12,7 @@ from sluiceway.reports.lines import as_text
 from sluiceway.reports.text import block_lines, closing_lines, problem_lines, row_lines, stack_lines
 from sluiceway.reports.view import deploy_command
 from tests.fakes import CREATE, DELETE, DRIFT, UPDATE
-from tests.strategies import HOSTILE, rows
+from tests.strategies import HOSTILE, for_all, for_each, rows, some
 
 HASH = "0123456789abcdef"
 DEPLOYMENT = Change(
@@ -214,7 +212,7 @@ def test_stacks_with_their_options() -> None:
     )
 
 
-@given(st.lists(rows(), min_size=1, max_size=3))
+@for_all(some(rows, 3, least=1))
 def test_no_name_can_draw_on_a_terminal(given_rows: list[Row]) -> None:
     text = blocks(given_rows) + as_text(closing_lines(given_rows))
     assert all(char.isprintable() or char == "\n" for char in text)
@@ -224,7 +222,7 @@ def test_no_name_can_draw_on_a_terminal(given_rows: list[Row]) -> None:
     text.encode()
 
 
-@pytest.mark.parametrize("name", HOSTILE)
+@for_each(HOSTILE)
 def test_a_hostile_name_adds_no_line(name: str) -> None:
     plain, odd = (
         replace(PENDING, stack=one, changes=(replace(CREATE, name=one),), notes=(one,)) for one in ("x", name)
@@ -239,7 +237,7 @@ def test_the_names_of_a_row_are_looked_through_once(monkeypatch: pytest.MonkeyPa
         asked.append(change)
         return change.name
 
-    monkeypatch.setattr("sluiceway.reports.text.object_name", counting)
+    monkeypatch.setattr("sluiceway.reports.text._name", counting)
     many = tuple(Change(f"c{index}", "c", f"{index}", "create") for index in range(100))
     assert len(list(row_lines(Row("web", "kubectl", "pending", HASH, 1, many)))) == 102
     assert len(asked) == 200

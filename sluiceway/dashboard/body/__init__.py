@@ -4,13 +4,21 @@ See decisions 0100 to 0103.
 """
 
 from sluiceway.dashboard.body.board import Board, Recent, Root, Scanned, missing, replaced, scanned, with_recent
-from sluiceway.dashboard.body.building import AIM, LIMIT, Built, TooLarge, build
-from sluiceway.dashboard.body.details import OpenReason
-from sluiceway.dashboard.body.drawing import deploying, draw, failed_why, queued
-from sluiceway.dashboard.body.reading import is_dashboard, parse, same
+from sluiceway.dashboard.body.building import Built, TooLarge, build
+from sluiceway.dashboard.body.drawing import OpenReason, deploying, draw, failed_why, queued
+from sluiceway.dashboard.body.formatting import Settings
+from sluiceway.dashboard.body.parsing import is_dashboard, parse, same
 from sluiceway.dashboard.body.rebasing import Rebased, rebased
-from sluiceway.dashboard.body.rows import KNOWN_STATES, WORKING, DashboardRow, Deployment, FailedDeploy, cleared
-from sluiceway.dashboard.body.settings import Settings
+from sluiceway.dashboard.body.rows import (
+    AIM,
+    KNOWN_STATES,
+    LIMIT,
+    WORKING,
+    DashboardRow,
+    Deployment,
+    FailedDeploy,
+    cleared,
+)
 from sluiceway.dashboard.body.shards import Part, Repeated, dump, load, merged
 from sluiceway.dashboard.body.ticks import Edit, Tick, Ticks, ticks
 

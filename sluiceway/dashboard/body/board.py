@@ -1,11 +1,11 @@
-"""The board: all that a body holds. Pure steps from one board to the next; rows that a step doesn't name stay."""
+"""The board: all that the issue's body holds, as data, and the steps from one board to the next."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 
+from sluiceway.dashboard.body.markers import stamp
 from sluiceway.dashboard.body.rows import WORKING, DashboardRow
-from sluiceway.dashboard.body.settings import stamp
 from sluiceway.model.order import code_units, sorted_unique
 
 VERSION = "1"

@@ -1,21 +1,17 @@
-"""Building a body: the same board gives the same bytes, within GitHub's limit."""
+"""Building the issue's body from a board: the same board gives the same bytes, within GitHub's limit."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from heapq import heapify, heappop, heappush
+from itertools import accumulate, pairwise
 
 from sluiceway.dashboard.body.board import VERSION, Board, Recent, Root
-from sluiceway.dashboard.body.markers import OPENS, Marker
-from sluiceway.dashboard.body.names import named
-from sluiceway.dashboard.body.rows import KNOWN_STATES, PLAIN, TICKED, UNTICKED, DashboardRow, units
-from sluiceway.dashboard.body.settings import Settings, stamp
+from sluiceway.dashboard.body.formatting import Settings, code_span
+from sluiceway.dashboard.body.markers import OPENS, Marker, stamp
+from sluiceway.dashboard.body.rows import AIM, KNOWN_STATES, LIMIT, PLAIN, TICKED, UNTICKED, DashboardRow, units
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.text import number
+from sluiceway.reports.view import state_words
 
-LIMIT = 65_536
-"""The longest body that GitHub takes, in UTF-16 units."""
-AIM = 58_000
-"""What a body is shortened to, so that later notes and rows still fit."""
 ROOM = 61_000
 """What a body may grow to with what is said of rows after a scan: notes, and who deploys since when."""
 LAST_RESORT = LIMIT - 500
@@ -28,15 +24,15 @@ _SECTIONS = (
     ("Drifted", ("drift",)),
     ("Preview failed", ("preview-failed",)),
 )
-_WORDS = {"drift": "drifted", "in-sync": "in sync", "preview-failed": "preview failed"}
+_KEEP_DELETES = 10
+"""A summary that names deletes counts as this many times smaller than it is, so that other rows give way before it."""
 
 
 @dataclass(frozen=True, slots=True)
 class Built:
-    """A body, and how many of its rows are shortened, those included that were shortened before."""
+    """A body that GitHub takes."""
 
     body: str
-    shortened: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,96 +43,64 @@ class TooLarge:
 
 
 def build(board: Board, settings: Settings) -> Built | TooLarge:
-    """Return the body of ``board``; what is biggest is shortened first, one level at a time, until it fits.
-
-    That is a row, or the list of recent deploys, which loses its oldest. A body that does not fit even so loses what
-    the deployment records tell too. Source: decisions 0101 and 0116.
-    """
+    """Return the body of ``board``, with what is biggest shortened first until it fits (decisions 0101 and 0116)."""
     draft = _Draft(board, settings)
     if units(draft.body()) > AIM:
-        draft.shorten(units(draft.body(whole=False)) - AIM)
-        draft.quieten(units(draft.body(whole=False)) - ROOM)
-        draft.reduce(units(draft.body()) - LAST_RESORT)
+        draft.shorten(units(draft.body(worst_head=True)) - AIM)
+        draft.swap(lambda row: row.brief, units(draft.body(worst_head=True)) - ROOM)
+        draft.swap(lambda row: row.least, units(draft.body()) - LAST_RESORT)
     body = draft.body()
-    return TooLarge(units(body)) if units(body) > LIMIT else Built(body, draft.shortened)
+    return TooLarge(units(body)) if units(body) > LIMIT else Built(body)
 
 
 class _Draft:
-    """A body in the making: how far each row is shortened, and which recent deploys it still lists."""
+    """A body in the making: which text each row has, and which recent deploys are still listed."""
 
     def __init__(self, board: Board, settings: Settings) -> None:
         self._board, self._settings = board, settings
         self._rows = by_code_unit(board.rows.values(), key=lambda row: row.stack)
-        self._levels = dict.fromkeys(board.rows, 0)
+        self._texts = {row.stack: row.texts[0] for row in self._rows}
         self._recent = [_recent(found, settings) for found in board.recent[: settings.recently_deployed]]
 
-    @property
-    def shortened(self) -> int:
-        return sum(row.short or self._levels[row.stack] > 0 for row in self._rows)
-
-    def body(self, *, whole: bool = True) -> str:
-        """Return the body; as long as its head can get by shortening rows where it is not ``whole``."""
+    def body(self, *, worst_head: bool = False) -> str:
+        """Return the body; with ``worst_head`` as if its head had to say that all rows are shortened."""
         root, settings, rows = self._board.root or Root(), self._settings, self._rows
-        parts = [str(_root_marker(root)), _counts(rows), *_lost(rows), _scanned(root, settings)]
-        parts += _shortened(self.shortened if whole else len(rows), root, settings)
-        parts += _how(rows, settings)
+        parts = [str(_root_marker(root)), _counts(rows), *_destroyed(rows), _scanned(root, settings)]
+        if short := sum(worst_head or row.short or self._texts[row.stack] != row.texts[0] for row in rows):
+            verb, run = "is" if short == 1 else "are", settings.run(root.scan_run, "run of the scan")
+            parts.append(f"{number(short, 'row')} {verb} shortened to fit here; the {run} shows all.")
+        parts += _instructions(rows, settings)
         if not settings.read_only:
             parts.append(f"{TICKED if self._board.rescan else UNTICKED}Scan all stacks now {Marker('rescan')}")
-        parts += _sections(rows, settings, self._levels)
+        parts += _sections(rows, settings, self._texts)
         if self._recent:
             parts += ["## Recently deployed", "\n".join(self._recent)]
         return "\n\n".join(parts) + "\n"
 
     def shorten(self, excess: int) -> None:
-        """Shorten what is biggest, step by step, until ``excess`` units are saved or nothing is left to shorten."""
-        sizes = [[units(text) for text in row.texts] for row in self._rows]
-        recent = sum(units(line) + 1 for line in self._recent)
-        queue = [(-found[0], index) for index, found in enumerate(sizes)] + [(-recent, len(self._rows))]
-        heapify(queue)
-        while excess > 0 and queue:
-            size, index = heappop(queue)
-            left = self._next_level(index, sizes[index]) if index < len(self._rows) else self._one_less(-size)
-            if left is not None:
-                excess -= -size - left
-                heappush(queue, (-left, index))
+        """Save ``excess`` units: the biggest row takes its next text, or the recent deploys lose their oldest."""
+        steps: list[tuple[float, DashboardRow | None, str]] = []
+        for row in self._rows:
+            for before, after in pairwise(row.texts):
+                hides_deletes = row.destroys and "\n" not in after
+                steps.append((units(before) / (_KEEP_DELETES if hides_deletes else 1), row, after))
+        steps += [(size, None, "") for size in accumulate(units(line) + 1 for line in self._recent)]
+        for _, shortened, text in sorted(steps, key=lambda step: -step[0]):
+            if excess > 0:
+                excess -= self._take(shortened, text) if shortened else units(self._recent.pop()) + 1
 
-    def _next_level(self, index: int, sizes: Sequence[int]) -> int | None:
-        stack = self._rows[index].stack
-        if self._levels[stack] + 1 >= len(sizes):
-            return None
-        self._levels[stack] += 1
-        return sizes[self._levels[stack]]
+    def swap(self, text_of: Callable[[DashboardRow], str], excess: int) -> None:
+        """Save ``excess`` units by another text of the rows that have one: those that we write, the biggest first."""
+        for row in sorted(self._rows, key=lambda row: (not row.brief, -units(self._texts[row.stack]))):
+            if excess > 0 and text_of(row):
+                excess -= self._take(row, text_of(row))
 
-    def _one_less(self, size: int) -> int | None:
-        return size - units(self._recent.pop()) - 1 if self._recent else None
-
-    def quieten(self, excess: int) -> None:
-        """Take the brief texts, of those rows first whose text is the biggest, until ``excess`` units are saved."""
-        self._take([(row, len(row.texts)) for row in self._rows if row.brief], excess)
-
-    def reduce(self, excess: int) -> None:
-        """Take the least texts, of those rows first whose text is the biggest, until ``excess`` units are saved.
-
-        Rows that are carried come after those that are drawn now.
-        """
-        least = [(row, len(row.all_texts) - 1) for row in self._rows if row.least]
-        left = self._take([found for found in least if found[0].brief], excess)
-        self._take([found for found in least if not found[0].brief], left)
-
-    def _take(self, found: Iterable[tuple[DashboardRow, int]], excess: int) -> int:
-        sized = [(units(row.text(self._levels[row.stack])), row, level) for row, level in found]
-        for size, row, level in sorted(sized, key=lambda item: -item[0]):
-            saved = size - units(row.text(level))
-            if excess > 0 and saved > 0:
-                self._levels[row.stack] = level
-                excess -= saved
-        return excess
-
-
-def _shortened(count: int, root: Root, settings: Settings) -> Iterator[str]:
-    if count:
-        verb, full = "is" if count == 1 else "are", settings.run(root.scan_run, "run of the scan")
-        yield f"{number(count, 'row')} {verb} shortened to fit here; the {full} shows all."
+    def _take(self, row: DashboardRow, text: str) -> int:
+        """Give ``row`` this text if it is shorter, and return what that saves."""
+        saved = max(0, units(self._texts[row.stack]) - units(text))
+        if saved:
+            self._texts[row.stack] = text
+        return saved
 
 
 def _root_marker(root: Root) -> Marker:
@@ -154,12 +118,12 @@ def _root_marker(root: Root) -> Marker:
 def _counts(rows: Sequence[DashboardRow]) -> str:
     found = [(state, sum(row.state == state for row in rows)) for state in KNOWN_STATES]
     other = sum(row.state not in KNOWN_STATES for row in rows)
-    facts = [f"{count} {_WORDS.get(state, state)}" for state, count in found if count]
+    facts = [f"{count} {state_words(state)}" for state, count in found if count]
     facts += [f"{other} in another state"] if other else []
     return f"**{number(len(rows), 'stack')}**: {', '.join(facts)}." if rows else "**No stacks.**"
 
 
-def _lost(rows: Sequence[DashboardRow]) -> Iterator[str]:
+def _destroyed(rows: Sequence[DashboardRow]) -> Iterator[str]:
     losing = [row for row in rows if row.destroys]
     if losing:
         objects, stacks = number(sum(row.destroys for row in losing), "object"), number(len(losing), "stack")
@@ -175,7 +139,7 @@ def _scanned(root: Root, settings: Settings) -> str:
     return f"Scanned {settings.when(root.scan_at)}{commit}{run}.{full}"
 
 
-def _how(rows: Sequence[DashboardRow], settings: Settings) -> Iterator[str]:
+def _instructions(rows: Sequence[DashboardRow], settings: Settings) -> Iterator[str]:
     if settings.read_only:
         yield "This dashboard is read-only (`dashboard.readOnly`): its rows have no boxes."
     elif not settings.deploys:
@@ -184,44 +148,34 @@ def _how(rows: Sequence[DashboardRow], settings: Settings) -> Iterator[str]:
         yield "Tick a box to deploy exactly what its row shows."
 
 
-def _sections(rows: Sequence[DashboardRow], settings: Settings, levels: Mapping[str, int]) -> Iterator[str]:
-    def texts(among: Iterable[DashboardRow]) -> str:
-        return "\n".join(row.text(levels[row.stack]) for row in among)
-
-    for title, states in _SECTIONS:
-        if found := [row for state in states for row in rows if row.state == state]:
-            yield from (f"## {title}", texts(found))
-    if found := [row for row in rows if row.state not in KNOWN_STATES]:
-        yield from ("## In another state", texts(found))
-    if found := [row for row in rows if row.upkeep]:
-        yield from ("## In sync, with something to put in order", texts(found))
-    if found := [row for row in rows if row.state == "in-sync" and not row.upkeep]:
-        lines = [row.text(levels[row.stack]) for row in found]
-        yield from _in_sync(lines) if settings.in_sync_section else _unlisted(lines)
+def _sections(rows: Sequence[DashboardRow], settings: Settings, texts: Mapping[str, str]) -> Iterator[str]:
+    sections = {title: [row for state in states for row in rows if row.state == state] for title, states in _SECTIONS}
+    sections["In another state"] = [row for row in rows if row.state not in KNOWN_STATES]
+    sections["In sync, with something to put in order"] = [row for row in rows if row.upkeep]
+    for title, found in sections.items():
+        if found:
+            yield from (f"## {title}", "\n".join(row.with_box(texts[row.stack]) for row in found))
+    if in_sync := [row.with_box(texts[row.stack]) for row in rows if row.state == "in-sync" and not row.upkeep]:
+        yield from _in_sync(in_sync) if settings.in_sync_section else _unlisted(in_sync)
 
 
-def _in_sync(lines: Sequence[str]) -> list[str]:
-    noted = sum("\n" in line for line in lines)
-    notes = f", {noted} with notes" if noted else ""
-    return [
-        "## In sync",
-        f"<details><summary>{number(len(lines), 'stack')} in sync{notes}</summary>",
-        "\n".join(lines),
-        "</details>",
-    ]
+def _in_sync(texts: Sequence[str]) -> list[str]:
+    noted = sum("\n" in text for text in texts)
+    title = f"{number(len(texts), 'stack')} in sync" + (f", {noted} with notes" if noted else "")
+    return ["## In sync", f"<details><summary>{title}</summary>", "\n".join(texts), "</details>"]
 
 
-def _unlisted(lines: Sequence[str]) -> Iterator[str]:
+def _unlisted(texts: Sequence[str]) -> Iterator[str]:
     """Yield the rows of which nothing is shown, and below a heading those that say that their last deploy failed."""
-    if hidden := [line for line in lines if line.startswith(OPENS)]:
+    if hidden := [text for text in texts if text.startswith(OPENS)]:
         yield "\n".join(hidden)
-    if shown := [line for line in lines if not line.startswith(OPENS)]:
+    if shown := [text for text in texts if not text.startswith(OPENS)]:
         yield from ("## In sync", "\n".join(shown))
 
 
 def _recent(found: Recent, settings: Settings) -> str:
-    facts = [named(found.stack), settings.when(found.at)]
-    facts += [f"by {named(found.by)}"] if found.by else []
+    facts = [code_span(found.stack), settings.when(found.at)]
+    facts += [f"by {code_span(found.by)}"] if found.by else []
     facts += [settings.run(found.run)] if found.run else []
     keys = {"stack": found.stack, "at": stamp(found.at), "by": found.by, "run": found.run}
     marker = Marker("deployed", {key: value for key, value in keys.items() if value or key == "stack"})

@@ -1,13 +1,14 @@
-"""Drawing: from what a preview found, or a deployment record, to a row of the body."""
+"""Drawing one row of the issue, from a preview or from an open deployment record, in full and in its shorter forms."""
 
-from collections.abc import Iterator, Sequence
+import re
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from functools import cached_property
 
-from sluiceway.dashboard.body import details
-from sluiceway.dashboard.body.markers import Marker
-from sluiceway.dashboard.body.names import cut, link, named, said
+from sluiceway.dashboard.body.formatting import Settings, code_span, cut, link
+from sluiceway.dashboard.body.markers import Marker, stamp
 from sluiceway.dashboard.body.rows import (
+    AIM,
     DEPLOYABLE,
     FAILED,
     PLAIN,
@@ -19,23 +20,37 @@ from sluiceway.dashboard.body.rows import (
     row_text,
     units,
 )
-from sluiceway.dashboard.body.settings import Settings, stamp
-from sluiceway.model.changes import Change
-from sluiceway.model.reasons import Reason
+from sluiceway.model.order import code_units
+from sluiceway.model.reasons import Kind, Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.sealing import NOT_COVERED
-from sluiceway.model.text import number
-from sluiceway.reports.field_lines import changes_of
-from sluiceway.reports.view import LOUD, counted
+from sluiceway.model.text import escaped, number
+from sluiceway.reports.markdown import count_words, object_list, relabelled_list, verb_words
+from sluiceway.reports.view import ObjectView, RowView
 
-LEVELS = range(7)
-"""How far a row is shortened: 0 whole; 1 without paths of changes; 2 without the other changes; 3 without drift;
-4 with reasons cut, and without notes and why the last deploy failed; 5 without warnings; 6 its line alone."""
-_NO_PATHS, _NO_OTHERS, _NO_DRIFT, _NO_NOTES, _NO_WARNINGS, _LINE_ONLY = LEVELS[1:]
-_LEAST = LEVELS.stop
-"""Behind them, where there would be no body: the line in fewer words, and without the last deploy."""
-_NAMED_AT_MOST = 3
+_MOST_AWAITED = 3
 """Stacks that a queued row names; of more it says how many."""
+_NOTES_ROOM = 2_000
+"""Characters of notes that a summary lists; more would push its deletes out of the issue."""
+_REDACTED: dict[Kind, str] = {
+    "tool-error": "The tool ended with an error",
+    "timed-out": "The time limit ran out",
+    "unreadable-output": "The tool's output can't be read",
+    "output-too-large": "The tool printed too much",
+    "unknown-step": "The tool printed a step that is not known",
+    "tool-missing": "The tool is missing",
+    "tool-too-old": "The tool is too old",
+    "preparation-failed": "The preparation failed",
+    "internal-error": "Sluiceway itself failed",
+}
+_IS_REDACTED = re.compile(
+    rf"(?:{'|'.join(map(re.escape, _REDACTED.values()))})(?: \([a-z-]*(?:, )?(?:exit code -?\d+)?\))?\."
+)
+
+
+@dataclass(frozen=True, slots=True)
+class OpenReason(Reason):
+    """A reason that names nothing but stacks, so that a redacted dashboard says it too (decision 0103)."""
 
 
 def draw(row: Row, settings: Settings, *, preview_url: str = "", failed: FailedDeploy | None = None) -> DashboardRow:
@@ -43,182 +58,195 @@ def draw(row: Row, settings: Settings, *, preview_url: str = "", failed: FailedD
 
     ``preview_url`` is where the whole preview stands; ``failed`` the last deploy if that failed. A deploy that went
     through, or had nothing to do, gives a row that is in sync; one that failed a row without a hash, since what it
-    showed no longer holds.
+    showed no longer holds. A row has two shorter forms: a summary, and its first line alone (decision 0101).
     """
-    drawn = _Drawn(_after(row), settings, preview_url, _shown(failed, settings))
-    texts = tuple(_ever_shorter(drawn))
-    least = replace(drawn, failed=None).text(_LEAST, short=True) if failed or drawn.row.drift else ""
-    return DashboardRow(drawn.marker(), texts, False if drawn.has_box else None, least=least)
-
-
-def _shown(failed: FailedDeploy | None, settings: Settings) -> FailedDeploy | None:
-    return replace(failed, why=details.nameless(failed.why)) if failed and settings.redact else failed
-
-
-def _ever_shorter(drawn: "_Drawn") -> Iterator[str]:
-    shortest = drawn.text(0)
-    yield shortest
-    for level in LEVELS[1:]:
-        if units(text := drawn.text(level)) < units(shortest):
-            yield text
-            shortest = text
-
-
-def failed_why(reason: Reason, settings: Settings) -> str:
-    """Return why a deploy failed, for :class:`FailedDeploy`: without names where they are to stay out."""
-    return cut(details.why(reason, redact=settings.redact))
+    drawing = _Drawing(RowView(_after_deploy(row)), settings, preview_url, _redacted(failed, settings))
+    texts = drawing.texts()
+    return DashboardRow(drawing.marker(why=True), texts, False if drawing.has_box else None, least=drawing.least())
 
 
 def deploying(
     stack: str, deployment: Deployment, settings: Settings, *, failed: FailedDeploy | None = None
 ) -> DashboardRow:
     """Return the row of a stack that is being deployed, as its record says."""
-    words = f"deploying since {settings.when(deployment.at)}, ticked by {named(deployment.by)}"
-    words += f", {settings.run(deployment.run)}" if deployment.run else ""
-    return _working("deploying", stack, words, deployment, _shown(failed, settings))
+    run = f", {settings.run(deployment.run)}" if deployment.run else ""
+    return _open_record("deploying", stack, deployment, run, settings, failed)
 
 
 def queued(
     stack: str, deployment: Deployment, settings: Settings, *, failed: FailedDeploy | None = None
 ) -> DashboardRow:
     """Return the row of a stack that waits for others to be deployed, as its record says."""
-    few = len(deployment.behind) <= _NAMED_AT_MOST
-    names = ", ".join(named(other) for other in deployment.behind) or "its turn"
-    awaited = names if few else number(len(deployment.behind), "stack")
-    words = f"queued since {settings.when(deployment.at)}, ticked by {named(deployment.by)}, waits for {awaited}"
-    return _working("queued", stack, words, deployment, _shown(failed, settings))
+    behind = deployment.behind
+    awaited = ", ".join(map(code_span, behind)) if len(behind) <= _MOST_AWAITED else number(len(behind), "stack")
+    return _open_record("queued", stack, deployment, f", waits for {awaited or 'its turn'}", settings, failed)
 
 
-def _working(state: str, stack: str, words: str, deployment: Deployment, failed: FailedDeploy | None) -> DashboardRow:
+def failed_why(reason: Reason, settings: Settings) -> str:
+    """Return why a deploy failed, for :class:`FailedDeploy`: without names on a redacted dashboard."""
+    return cut(_sentence(reason, settings))
+
+
+def _open_record(  # noqa: PLR0913, PLR0917 - those of its two callers
+    state: str, stack: str, deployment: Deployment, more: str, settings: Settings, failed: FailedDeploy | None
+) -> DashboardRow:
     """Return a row whose shorter forms say no more than the state: whatever the record holds is asked from GitHub."""
     own = {"stack": stack, "state": state, "deployment": str(deployment.id)}
     facts = {"at": stamp(deployment.at), "by": deployment.by, "run": deployment.run}
     known = {key: value for key, value in facts.items() if value}
-    marker = Marker("row", {**own, **known, **failure_keys(failed)})
-    start = f"{PLAIN}**{named(stack)}**: "
-    short = row_text(f"{start}{state}", Marker("row", {**own, **failure_keys(failed, why=False)}), short=True)
-    least = row_text(f"{start}{state}", Marker("row", own), short=True) if failed else ""
-    return DashboardRow(marker, (row_text(f"{start}{words}", marker),), brief=short, least=least)
+    marker = Marker("row", {**own, **known, **failure_keys(_redacted(failed, settings))})
+    start = f"{PLAIN}**{code_span(stack)}**: {state}"
+    whole = row_text(
+        f"{start} since {settings.when(deployment.at)}, ticked by {code_span(deployment.by)}{more}", marker
+    )
+    brief = row_text(start, Marker("row", {**own, **failure_keys(failed, why=False)}), short=True)
+    least = row_text(start, Marker("row", own), short=True) if failed else ""
+    return DashboardRow(marker, (whole,), brief=brief, least=least)
 
 
-def _after(row: Row) -> Row:
+def _after_deploy(row: Row) -> Row:
     if row.outcome in {"deployed", "in-sync"}:
         notes = tuple(note for note in row.notes if not note.startswith(NOT_COVERED))
         return replace(row, state="in-sync", hash=None, changes=(), drift=None, reason=None, notes=notes, upkeep=False)
     return replace(row, hash=None) if row.outcome == "failed" or row.reason else row
 
 
-@dataclass(frozen=True)
-class _Drawn:
-    row: Row
-    settings: Settings
-    preview_url: str
-    failed: FailedDeploy | None
+def _sentence(reason: Reason, settings: Settings) -> str:
+    if not settings.redact or isinstance(reason, OpenReason):
+        return reason.text
+    exit_code = "" if reason.exit_code is None else f"exit code {reason.exit_code}"
+    known = ", ".join(filter(None, (reason.detail, exit_code)))
+    return f"{_REDACTED[reason.kind]}{f' ({known})' if known else ''}."
 
-    def marker(self, level: int = 0) -> Marker:
-        """Return the row's facts, without why the last deploy failed where there is no room for that."""
-        destroys = sum(change.op in LOUD for change in self.row.changes)
-        deletes = sum(change.op == "delete" for change in self.row.changes)
+
+def _redacted(failed: FailedDeploy | None, settings: Settings) -> FailedDeploy | None:
+    """Why a deploy failed is carried from row to row, and may have been written before ``redact`` was turned on."""
+    if failed and settings.redact and not _IS_REDACTED.fullmatch(failed.why):
+        return replace(failed, why="The log of the run says why.")
+    return failed
+
+
+class _Drawing:
+    """The texts of one previewed stack. A method with ``whole`` gives the row in full, else its summary."""
+
+    def __init__(self, view: RowView, settings: Settings, preview_url: str, failed: FailedDeploy | None) -> None:
+        self._view, self._settings, self._preview_url, self._failed = view, settings, preview_url, failed
+        self._row = row = view.row
+        self._upkeep = row.state == "in-sync" and row.upkeep
+        self._unlisted = row.state == "in-sync" and not (settings.in_sync_section or self._upkeep)
+        self.has_box = settings.boxes and row.hash is not None and (row.state in DEPLOYABLE or self._upkeep)
+
+    def marker(self, *, why: bool, failure: bool = True) -> Marker:
+        """Return the row's facts, with the ``failure`` of the last deploy and ``why`` it failed, or without."""
+        destroys, deletes = len(self._view.destructive), sum(it.op == "delete" for it in self._row.changes)
         found = {
-            "hash": self.row.hash if self.has_box else None,
+            "hash": self._row.hash if self.has_box else None,
             "destroys": destroys if destroys != deletes else None,
             "deletes": deletes,
-            "drift": len(self.row.drift or ()),
+            "drift": len(self._view.drift),
             "upkeep": int(self._upkeep),
         }
         known = {key: str(value) for key, value in found.items() if value}
-        failure = failure_keys(self.failed, why=level < _NO_NOTES)
-        return Marker("row", {"stack": self.row.stack, "state": self.row.state, **known, **failure})
+        failed = failure_keys(self._failed if failure else None, why=why)
+        return Marker("row", {"stack": self._row.stack, "state": self._row.state, **known, **failed})
 
-    @property
-    def has_box(self) -> bool:
-        return self.settings.boxes and self.row.hash is not None and (self.row.state in DEPLOYABLE or self._upkeep)
+    def texts(self) -> tuple[str, ...]:
+        """Return the row in full, its summary and its first line alone, each only if it is shorter than the last."""
+        marker, counts = self.marker(why=False), count_words(self._view.counts)
+        if self._unlisted and not self._failed:
+            return (row_text("", marker),)
+        line = self._line(*counts, self._link())
+        texts = [row_text(line, self.marker(why=True), list(self._below(whole=True)))]
+        summary = row_text(line, marker, list(self._below(whole=False)), short=True)
+        for text in (summary, row_text(self._line(*counts, FAILED if self._failed else ""), marker, short=True)):
+            if units(text) < units(texts[-1]):
+                texts.append(text)
+        return tuple(texts)
 
-    @property
-    def _upkeep(self) -> bool:
-        return self.row.state == "in-sync" and self.row.upkeep
+    def least(self) -> str:
+        """Return the last resort of a full issue: the first line in fewer words, and without the last deploy."""
+        if not (self._failed or self._view.drift):
+            return ""
+        counts = count_words(self._view.counts)
+        if self._view.drift:
+            counts[-1] = f"{len(self._view.drift)} drifted"
+        return row_text(
+            "" if self._unlisted else self._line(*counts), self.marker(why=False, failure=False), short=True
+        )
 
-    def text(self, level: int, *, short: bool = False) -> str:
-        marker = self.marker(level)
-        if self.row.state == "in-sync" and not (self.settings.in_sync_section or self.failed or self._upkeep):
-            return row_text("", marker, short=short)
-        line, body = parts = self._parts(level) if level else self._whole
-        return row_text(line, marker, body, short=short or parts != self._whole)
+    def _line(self, *facts: str) -> str:
+        words = ", ".join(filter(None, facts))
+        return f"{UNTICKED if self.has_box else PLAIN}**{code_span(self._row.stack)}**{words and f': {words}'}"
 
-    @cached_property
-    def _whole(self) -> tuple[str, list[str]]:
-        return self._parts(0)
+    def _link(self) -> str:
+        if not self._preview_url or (self._row.state == "in-sync" and not self._upkeep):
+            return ""
+        return link("log of the run" if self._row.state == "preview-failed" else "full preview", self._preview_url)
 
-    def _parts(self, level: int) -> tuple[str, list[str]]:
-        return self._line(level), [] if level >= _LINE_ONLY else [*self._bullets(level), *self._folds(level)]
-
-    def _line(self, level: int) -> str:
-        facts = [f"**{words}**" if op in LOUD else words for op, words in counted(self.row.changes)]
-        if drift := len(self.row.drift or ()):
-            whole = f"{number(drift, 'object')} changed outside the code"
-            facts.append(whole if level < _LEAST else f"{drift} drifted")
-        if self.preview_url and (self.row.state != "in-sync" or self._upkeep) and level < _LINE_ONLY:
-            words = "log of the run" if self.row.state == "preview-failed" else "full preview"
-            facts.append(link(words, self.preview_url))
-        if self.failed and level >= _LINE_ONLY:
-            facts.append(FAILED)
-        start = UNTICKED if self.has_box else PLAIN
-        return f"{start}**{named(self.row.stack)}**{': ' if facts else ''}{', '.join(facts)}"
-
-    def _bullets(self, level: int) -> Iterator[str]:
-        yield from self._warnings(level)
-        yield from self._reasons(level)
-        yield from details.notes(self.row.notes, listed=not self.settings.redact and level < _NO_NOTES)
-
-    def _warnings(self, level: int) -> Iterator[str]:
-        if level >= _NO_WARNINGS:
-            return details.unlisted_warnings(self.row.changes)
-        if self.settings.redact:
-            return details.redacted_warnings(self.row.changes)
-        return details.warnings(changes_of(self.row), paths=level < _NO_PATHS)
-
-    def _reasons(self, level: int) -> Iterator[str]:
-        if self.row.reason:
-            yield f"- Why: {self._why(self.row.reason, level)}"
-        if self.row.drift_reason:
-            yield f"- Drift was not checked: {self._why(self.row.drift_reason, level)}"
-        if self.failed:
-            yield f"- **The last deploy failed**{self._failure(self.failed, level)}"
-        if self.row.hash is None and self.row.state in DEPLOYABLE and self.settings.boxes:
-            whole = self.row.state == "drift" and self.row.drift_checked and self.row.outcome in (None, "refused")
-            why = "no deploy repairs this" if whole else "there is no whole preview to approve"
+    def _below(self, *, whole: bool) -> Iterator[str]:
+        view, row = self._view, self._row
+        yield from self._warnings(whole=whole)
+        for label, reason in view.reasons:
+            sentence = _sentence(reason, self._settings)
+            yield f"- {label}: {escaped(sentence if whole else cut(sentence))}"
+        if self._failed:
+            yield f"- **The last deploy failed**{self._failure(self._failed, whole=whole)}"
+        if row.hash is None and row.state in DEPLOYABLE and self._settings.boxes:
+            checked = row.state == "drift" and row.drift_checked and row.outcome in (None, "refused")
+            why = "no deploy repairs this" if checked else "there is no whole preview to approve"
             yield f"- No box: {why}. The next scan draws this row anew."
+        yield from self._notes(whole=whole)
+        if others := len(row.changes) - len(view.destructive):
+            title = number(others, "other change" if view.destructive else "change")
+            yield from _fold(title, self._others() if whole else None)
+        if view.drift:
+            yield from _fold(view.drift_words, self._objects(view.drift) if whole else None)
 
-    def _failure(self, failed: FailedDeploy, level: int) -> str:
-        run = f", {self.settings.run(failed.run)}" if failed.run else ""
-        if level >= _NO_NOTES:
-            return f"{run or f', {self.settings.when(failed.at)}'}."
-        why = f": {said(failed.why)}" if failed.why else "."
-        return f", {self.settings.when(failed.at)}{run}{why}"
+    def _warnings(self, *, whole: bool) -> list[str]:
+        """Return all deletes and replaces, or how many there are if no issue could hold them: never some of them."""
+        lines = list(self._objects(self._view.destructive, _warning, fields=whole))
+        if whole or units("\n  ".join(lines)) <= AIM:
+            return lines
+        return [f"- **{number(len(self._view.destructive), 'object')} will be deleted or replaced**, not listed here."]
 
-    def _why(self, reason: Reason, level: int) -> str:
-        sentence = details.why(reason, redact=self.settings.redact)
-        return said(sentence if level < _NO_NOTES else cut(sentence))
+    def _failure(self, failed: FailedDeploy, *, whole: bool) -> str:
+        when, run = f", {self._settings.when(failed.at)}", failed.run and f", {self._settings.run(failed.run)}"
+        if not whole:
+            return f"{run or when}."
+        return f"{when}{run}: {escaped(failed.why)}" if failed.why else f"{when}{run}."
 
-    def _folds(self, level: int) -> Iterator[str]:
-        others, drift = details.quiet(changes_of(self.row)), self.row.drift or ()
-        if others:
-            noun = "change" if len(others) == len(self.row.changes) else "other change"
-            yield from self._fold(number(len(others), noun), self._others(others, level))
-        if drift:
-            yield from self._fold(f"{number(len(drift), 'object')} changed outside the code", self._drift(drift, level))
+    def _notes(self, *, whole: bool) -> Iterator[str]:
+        notes = self._row.notes
+        if not self._settings.redact and (whole or sum(map(len, notes)) <= _NOTES_ROOM):
+            yield from (f"- Note: {escaped(note)}" for note in notes)
+        elif notes:
+            unsealed = " A tick does not cover values." if any(note.startswith(NOT_COVERED) for note in notes) else ""
+            yield f"- {number(len(notes), 'note')}, not listed here.{unsealed}"
 
-    def _fold(self, summary: str, lines: Iterator[str] | None) -> list[str]:
-        return ["", f"{summary}, not listed here."] if lines is None else details.fold(summary, lines)
+    def _others(self) -> Iterator[str]:
+        view, redact = self._view, self._settings.redact
+        yield from self._objects(view.others)
+        yield from relabelled_list(view.relabelled, code_span, values=not redact)
+        if redact and (unchecked := sum(it.change.unchecked for it in view.others)):
+            yield f"- {unchecked} of them not checked yet"
 
-    def _others(self, others: Sequence[Change], level: int) -> Iterator[str] | None:
-        if level >= _NO_OTHERS:
-            return None
-        if self.settings.redact:
-            return details.redacted_lines(others)
-        return details.other_lines(others, paths=level < _NO_PATHS)
+    def _objects(
+        self, objects: Sequence[ObjectView], verb: Callable[[ObjectView], str] = verb_words, *, fields: bool = True
+    ) -> Iterable[str]:
+        """Return a line for each object; on a redacted dashboard one for each type, with how many there are."""
+        if not self._settings.redact:
+            return object_list(objects, code_span, fields=fields, verb=verb)
+        found = Counter((verb(it), it.change.type) for it in objects)
+        ordered = sorted(found, key=lambda pair: (pair[0], code_units(pair[1])))
+        return [f"- {words} {found[words, kind]} of type {code_span(kind)}" for words, kind in ordered]
 
-    def _drift(self, drift: Sequence[Change], level: int) -> Iterator[str] | None:
-        if level >= _NO_DRIFT:
-            return None
-        return details.redacted_drift(drift) if self.settings.redact else details.drift_lines(drift)
+
+def _warning(it: ObjectView) -> str:
+    return f"**Will be {'deleted' if it.change.op == 'delete' else 'replaced'}:**"
+
+
+def _fold(title: str, lines: Iterable[str] | None) -> list[str]:
+    """Return a fold, or without ``lines`` its title alone. The blank lines make GitHub read Markdown inside it."""
+    if lines is None:
+        return ["", f"{title}, not listed here."]
+    return ["", f"<details><summary>{title}</summary>", "", *lines, "", "</details>"]

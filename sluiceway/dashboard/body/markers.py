@@ -3,9 +3,10 @@
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
+from datetime import UTC, datetime
 
 OPENS = "<!-- sluiceway:"
-"""How every marker begins. No text that is shown holds it: :mod:`sluiceway.dashboard.body.names`."""
+"""How every marker begins. No text that is shown holds it: :func:`sluiceway.dashboard.body.formatting.code_span`."""
 
 _WORD = "[a-z]+(?:-[a-z]+)*"
 _KEY = rf'{_WORD}="[^"<>]*"'
@@ -82,3 +83,16 @@ def _marker(found: re.Match[str]) -> Marker | None:
             return None
         keys[key] = value
     return Marker(found["kind"], keys)
+
+
+def stamp(at: datetime) -> str:
+    """Return a time as markers hold it: UTC, to the minute (``2026-11-30T12:30Z``)."""
+    return f"{at.astimezone(UTC):%Y-%m-%dT%H:%MZ}"
+
+
+def stamped(text: str) -> datetime | None:
+    """Return the time that a marker holds, or None where it is none."""
+    try:
+        return datetime.strptime(text, "%Y-%m-%dT%H:%MZ").replace(tzinfo=UTC)
+    except ValueError:
+        return None

@@ -1,29 +1,25 @@
-"""After a write that stuck: what happened between our reading and our writing is taken in, so that nothing is lost."""
+"""Three-way merge of bodies: a write of ours may have covered somebody's edit, which must not be lost."""
 
 from dataclasses import dataclass, replace
-from typing import TypeVar
 
 from sluiceway.dashboard.body.board import Board, Root, is_ticked, newest_first
 from sluiceway.dashboard.body.building import TooLarge, build
-from sluiceway.dashboard.body.reading import parse, same
+from sluiceway.dashboard.body.formatting import Settings
+from sluiceway.dashboard.body.parsing import parse, same
 from sluiceway.dashboard.body.rows import WORKING, DashboardRow
-from sluiceway.dashboard.body.settings import Settings
 from sluiceway.model.order import sorted_unique
-
-T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
 class Rebased:
     """The body that holds our changes and those made in between; the same as ours where there were none.
 
-    ``ticked`` and ``unticked`` are stacks whose box follows a person's edit in between; ``stale`` those whose tick in
+    ``ticked`` are stacks that a person ticked in between; ``stale`` those whose tick in
     between was on a hash that our row no longer has; ``taken`` those whose row is another writer's.
     """
 
     body: str
     ticked: tuple[str, ...] = ()
-    unticked: tuple[str, ...] = ()
     stale: tuple[str, ...] = ()
     taken: tuple[str, ...] = ()
 
@@ -42,7 +38,7 @@ def rebased(base: str, between: str, written: str, settings: Settings) -> Rebase
     built = build(board, settings)
     if isinstance(built, TooLarge):
         return built
-    return Rebased(built.body, *merge.boxes(board), merge.stale(board), merge.taken(board))
+    return Rebased(built.body, merge.ticked(board), merge.stale(board), merge.taken(board))
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,18 +54,13 @@ class _Merge:
             self.ours,
             root=self._root(),
             rows={stack: row for stack, row in merged.items() if row},
-            rescan=self._either(self.base.rescan, self.theirs.rescan, self.ours.rescan),
+            rescan=self.ours.rescan if self.theirs.rescan == self.base.rescan else self.theirs.rescan,
             recent=newest_first((*self.ours.recent, *self.theirs.recent)),
         )
 
-    def boxes(self, board: Board) -> tuple[tuple[str, ...], tuple[str, ...]]:
-        """Return the stacks whose box is ticked, and those whose box is not, where ours was otherwise."""
-        moved = [row for stack, row in board.rows.items() if _box(row) != _box(self.ours.rows.get(stack))]
-        own = [row for row in moved if row.deployable and row.stack in self.ours.rows]
-        return (
-            sorted_unique(row.stack for row in own if row.ticked),
-            sorted_unique(row.stack for row in own if not row.ticked),
-        )
+    def ticked(self, board: Board) -> tuple[str, ...]:
+        unticked = (stack for stack, row in self.ours.rows.items() if not row.ticked)
+        return sorted_unique(stack for stack in unticked if board.rows[stack].deployable and board.rows[stack].ticked)
 
     def stale(self, board: Board) -> tuple[str, ...]:
         ticked = [row for row in self.theirs.rows.values() if is_ticked(row, row.hash)]
@@ -90,7 +81,7 @@ class _Merge:
         changed = base is None or _facts(theirs) != _facts(base)
         own_work = ours.state in WORKING and theirs.state not in WORKING and _facts(ours) != _facts(base)
         # A note that another writer put on the old row says nothing newer than what we drew.
-        own_facts = _bare(theirs) == _bare(base) != _bare(ours)
+        own_facts = _facts_without_note(theirs) == _facts_without_note(base) != _facts_without_note(ours)
         row = theirs if changed and not own_work and not own_facts else ours
         return self._with_box(row, base, theirs, ours)
 
@@ -109,26 +100,18 @@ class _Merge:
         later = ours == base or _scanned_at(theirs) > _scanned_at(ours)
         return theirs if later else ours
 
-    @staticmethod
-    def _either(base: T, theirs: T, ours: T) -> T:
-        return theirs if theirs != base else ours
-
 
 def _facts(row: DashboardRow | None) -> object:
     return row and row.marker
 
 
-def _bare(row: DashboardRow | None) -> object:
+def _facts_without_note(row: DashboardRow | None) -> object:
     """Return what a row's marker holds but for a note."""
     return row and {key: value for key, value in row.marker.keys.items() if key != "note"}
 
 
 def _hash(row: DashboardRow | None) -> str | None:
     return row.hash if row else None
-
-
-def _box(row: DashboardRow | None) -> bool | None:
-    return row.ticked if row else None
 
 
 def _scanned_at(root: Root) -> str:

@@ -1,15 +1,19 @@
-"""Rows of the body: one stack each, as it stands there or will stand there."""
+"""A row of the issue: the facts in its marker, its box and its texts; and clearing a box, with a note or without."""
 
 import re
 import zlib
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
-from itertools import groupby
 
-from sluiceway.dashboard.body.markers import Marker, ending
-from sluiceway.dashboard.body.names import cut, said
-from sluiceway.dashboard.body.settings import stamp, stamped
+from sluiceway.dashboard.body.formatting import cut
+from sluiceway.dashboard.body.markers import Marker, ending, stamp, stamped
+from sluiceway.model.text import escaped
+
+LIMIT = 65_536
+"""The longest body that GitHub takes, in UTF-16 units."""
+AIM = 58_000
+"""What a body is shortened to, so that later notes and rows still fit."""
 
 KNOWN_STATES = ("deploying", "queued", "pending", "drift", "preview-failed", "in-sync")
 """The states that are acted on. A row of another is carried as it is."""
@@ -30,7 +34,7 @@ _MARK = 6
 """Characters in which a marker tells one note from another that it has no room for."""
 
 _SHOWN = ("1", "2")
-"""What a marker says of a note that is shown, by turns."""
+"""The values that the ``note`` key takes in turn while the note is shown."""
 
 _HASH = re.compile(r"[0-9a-f]{16}")
 _COUNTS = ("destroys", "deletes", "drift", "deployment")
@@ -72,9 +76,8 @@ class DashboardRow:
     """One stack's row: its facts, which are the marker's; its box; its text from the most to the least detailed.
 
     A row that was read from a body has one text. ``ticked`` is None where there is no box. Texts are kept unticked.
-    ``short`` says that the text was shortened before. Behind ``texts`` come two that a row need not have: ``brief`` is
-    without what was said of it after the last scan, ``least`` without what the deployment records tell too, and in
-    fewer words (decision 0116).
+    ``short`` says that the text was shortened before. Two more texts are for a body that is full, and may be empty:
+    ``brief`` lacks what was added to the row after the last scan, ``least`` the failed deploy too (decision 0116).
     """
 
     marker: Marker
@@ -151,14 +154,12 @@ class DashboardRow:
         """Whether a tick of this row is one: it has a box, a hash, and a state with something to deploy."""
         return self.ticked is not None and self.hash is not None and (self.state in DEPLOYABLE or self.upkeep)
 
-    @property
-    def all_texts(self) -> tuple[str, ...]:
-        """The texts at all levels of shortening."""
-        return (*self.texts, *filter(None, (self.brief, self.least)))
+    def text(self) -> str:
+        """Return the row in full, as it stands in the body."""
+        return self.with_box(self.texts[0])
 
-    def text(self, level: int = 0) -> str:
-        """Return the row as it stands in the body, at a level of shortening."""
-        text = self.all_texts[level]
+    def with_box(self, text: str) -> str:
+        """Return one of the row's texts with its box ticked where the row is."""
         return TICKED + text.removeprefix(UNTICKED) if self.ticked else text
 
     def with_tick(self, ticked: bool) -> "DashboardRow":
@@ -188,8 +189,8 @@ def failure_keys(failed: FailedDeploy | None, *, why: bool = True) -> dict[str, 
     """Return the keys of a marker that hold a failed deploy, with ``why`` it failed or without."""
     if failed is None:
         return {}
-    said_why = {"failed-why": failed.why} if why and failed.why else {}
-    return {"failed": stamp(failed.at), "failed-run": failed.run, **said_why}
+    reason = {"failed-why": failed.why} if why and failed.why else {}
+    return {"failed": stamp(failed.at), "failed-run": failed.run, **reason}
 
 
 def row_text(line: str, marker: Marker, body: Sequence[str] = (), *, short: bool = False) -> str:
@@ -226,32 +227,31 @@ def cleared(row: DashboardRow, note: str = "") -> DashboardRow:
         return replace(row, ticked=None, texts=texts, brief=_without_box(row.brief), least=_without_box(row.least))
     if not note:
         return row.with_tick(False)
-    found = [next(same) for _, same in groupby(row.texts, key=_bare)]
     mark, brief = _marks(row, note)
-    noted = (_noted(text, note, mark, short=row.short or level > 0) for level, text in enumerate(found))
+    noted = (_with_note(text, mark, note, short=row.short or level > 0) for level, text in enumerate(row.texts))
     return replace(
         row,
         marker=Marker("row", {**row.marker.keys, "note": mark}),
         texts=tuple(noted),
         ticked=False,
-        brief=_marked(found[-1], brief),
-        least=row.least and _marked(row.least, brief),
+        brief=_with_note(row.texts[-1], brief),
+        least=row.least and _with_note(row.least, brief),
     )
 
 
 def _marks(row: DashboardRow, note: str) -> tuple[str, str]:
-    """Return what a marker says of a note that is shown, and of one that there is no room for.
+    """Return the marker's ``note`` key for a note that is shown, and for one that there is no room for.
 
-    On two ticks of a row it is never the same, though the notes may be, word for word: by that each is an answer
-    (decision 0108). Where there is no tick, what is there stays.
+    Each cleared tick changes the key, even if the note reads the same: that shows in the issue's history that the tick
+    was answered (decision 0108). Without a tick the key stays.
     """
     old = row.marker.keys.get("note", "")
     if not row.ticked and old:
-        return (old, _six(note)) if old in _SHOWN else (_SHOWN[0], old)
-    return _SHOWN[old == _SHOWN[0]], _six(old + note)
+        return (old, _checksum(note)) if old in _SHOWN else (_SHOWN[0], old)
+    return _SHOWN[old == _SHOWN[0]], _checksum(old + note)
 
 
-def _six(text: str) -> str:
+def _checksum(text: str) -> str:
     return f"{zlib.crc32(text.encode('utf-8', 'surrogatepass')):08x}"[-_MARK:]
 
 
@@ -270,20 +270,15 @@ def at_least(row: DashboardRow) -> object:
     return keys, _parts(row.least or row.texts[0])
 
 
-def _bare(text: str) -> object:
-    """Return a text to be compared, without what a later note put there."""
-    return {**_keys(text), "note": ""}, _parts(text)
-
-
 def _parts(text: str) -> tuple[str, list[str]]:
     """Return a row's line without its marker, and what stands below it, without notes that were put on it later."""
     first, *rest = text.split("\n")
-    body = [part.removeprefix("  ") for part in rest[:-1] if not _is_later(part)]
+    body = [part.removeprefix("  ") for part in rest[:-1] if not _is_note(part)]
     found = ending(first)
     return (found[0] if found else first).removesuffix(" "), body
 
 
-def _is_later(line: str) -> bool:
+def _is_note(line: str) -> bool:
     found = ending(line)
     return found is not None and found[1].kind == "note"
 
@@ -292,16 +287,11 @@ def _without_box(text: str) -> str:
     return PLAIN + text.removeprefix(UNTICKED) if text.startswith(UNTICKED) else text
 
 
-def _noted(text: str, note: str, mark: str, *, short: bool) -> str:
+def _with_note(text: str, mark: str, note: str = "", *, short: bool = True) -> str:
+    """Return a row's text with ``mark`` in its marker, and with the words of the ``note`` where they are given."""
     line, body = _parts(text)
-    shown = f"- Note: {said(cut(note, end=_SIGNED))} {NOTE}"
-    return row_text(line, Marker("row", {**_keys(text), "note": mark}), [shown, *body], short=short)
-
-
-def _marked(text: str, mark: str) -> str:
-    """Return a row that says in its marker alone that there is a note."""
-    line, body = _parts(text)
-    return row_text(line, Marker("row", {**_keys(text), "note": mark}), body, short=True)
+    shown = [f"- Note: {escaped(cut(note, end=_SIGNED))} {NOTE}"] if note else []
+    return row_text(line, Marker("row", {**_keys(text), "note": mark}), [*shown, *body], short=short)
 
 
 def _keys(text: str) -> dict[str, str]:

@@ -1,4 +1,4 @@
-"""Shards: the rows of a scan that was spread over several jobs, written down by each and put together by one."""
+"""The file that each job of a sharded scan writes its rows to, and the merging of those files' rows."""
 
 import json
 from collections import Counter
@@ -87,8 +87,6 @@ def _read(form: Any, value: Any) -> Any:
 
 def _fields(form: Any, value: Mapping[str, Any]) -> Any:
     forms = get_type_hints(form)
-    if form is Row:  # a shard of an earlier version does not say
-        value = {"upkeep": False, "footprint": {"where": "", "addresses": []}, **value}
     if value.keys() != forms.keys():
         raise ValueError(form)
     return form(**{name: _read(forms[name], item) for name, item in value.items()})

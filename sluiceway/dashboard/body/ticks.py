@@ -1,4 +1,4 @@
-"""Ticks: which boxes are ticked, and whose edit of the issue set each."""
+"""Which boxes are ticked and by whom, from the issue's edit history; and whether the ticked row is one that we drew."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from typing import Literal
 
 from sluiceway.dashboard.body.board import Board
-from sluiceway.dashboard.body.reading import parse, same
+from sluiceway.dashboard.body.parsing import parse, same
 from sluiceway.dashboard.body.rows import DashboardRow, as_drawn, at_least
 from sluiceway.model.order import by_code_unit
 

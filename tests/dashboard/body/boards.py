@@ -5,8 +5,6 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
 
-from hypothesis import strategies as st
-
 from sluiceway.dashboard.body import (
     Board,
     Built,
@@ -26,7 +24,7 @@ from sluiceway.dashboard.body import (
 )
 from sluiceway.model.changes import Change
 from sluiceway.model.rows import Row
-from tests import strategies as any_
+from tests.strategies import between, builds, flags, names, one_of, rows, some
 
 SETTINGS = Settings("https://github.example/o/r", ZoneInfo("Europe/Berlin"))
 AT = datetime(2026, 11, 30, 12, 30, tzinfo=UTC)
@@ -81,42 +79,34 @@ def is_text(rows: Sequence[Row]) -> bool:
     return "\\ud800\\udc" not in repr(rows)
 
 
-times = st.integers(0, 10**6).map(lambda minutes: AT + timedelta(minutes=minutes))
-runs = st.sampled_from(["", "1", "4711", "no run"])
-failures = st.none() | st.builds(FailedDeploy, times, runs, any_.names)
-deployments = st.builds(
-    Deployment, st.integers(1, 10**12), times, any_.names, runs, st.lists(st.sampled_from(["a", "b/c"])).map(tuple)
-)
-settings = st.builds(
-    Settings,
-    st.just(SETTINGS.repository_url),
-    st.sampled_from([UTC, ZoneInfo("Europe/Berlin"), ZoneInfo("Asia/Kolkata")]),
-    redact=st.booleans(),
-    read_only=st.booleans(),
-    deploys=st.booleans(),
-    recently_deployed=st.integers(0, 3),
-    in_sync_section=st.booleans(),
-)
-recents = st.lists(st.builds(Recent, any_.names, times, any_.names, runs), max_size=4)
+def times(dice):
+    return AT + timedelta(minutes=dice.randint(0, 10**6))
 
 
-@st.composite
-def some_rows(draw_: st.DrawFn) -> list[Row]:
+runs = one_of("", "1", "4711", "no run")
+failures = one_of(None, builds(FailedDeploy, times, runs, names))
+deployments = builds(Deployment, between(1, 10**12), times, names, runs, some(one_of("a", "b/c"), 5))
+zones = one_of(UTC, ZoneInfo("Europe/Berlin"), ZoneInfo("Asia/Kolkata"))
+settings = builds(Settings, one_of(SETTINGS.repository_url), zones, flags, flags, flags, between(0, 3), flags)
+
+
+def some_rows(dice) -> list[Row]:
     """Draw rows of different stacks."""
-    found = draw_(st.lists(any_.rows(), max_size=5))
-    return list({row.stack: row for row in found}.values())
+    return list({row.stack: row for row in some(rows, 5)(dice)}.values())
 
 
-@st.composite
-def boards(draw_: st.DrawFn, given: Settings) -> Board:
+def boards(dice, given: Settings = SETTINGS) -> Board:
     """Draw a board that the commands could make, with ticks."""
-    rows = [draw(row, given, preview_url=PREVIEW, failed=draw_(failures)) for row in draw_(some_rows())]
-    working: Sequence[DashboardRow] = [
-        draw_(st.sampled_from([deploying, queued]))(row.stack, draw_(deployments), given)
-        for row in rows
-        if draw_(st.integers(0, 3)) == 0
+    fresh = [draw(row, given, preview_url=PREVIEW, failed=failures(dice)) for row in some_rows(dice)]
+    working = [
+        dice.choice([deploying, queued])(it.stack, deployments(dice), given) for it in fresh if not dice.randrange(4)
     ]
-    rows = [row.with_tick(draw_(st.booleans())) for row in rows]
-    known = [row.stack for row in rows]
-    after = scanned(Board(), rows, ROOT, known=known, full=True, open_rows=working).board
-    return with_recent(replace(after, rescan=draw_(st.booleans()) and not given.read_only), *draw_(recents))
+    fresh = [row.with_tick(flags(dice)) for row in fresh]
+    after = scanned(Board(), fresh, ROOT, known=[row.stack for row in fresh], full=True, open_rows=working).board
+    recent = some(builds(Recent, names, times, names, runs), 4)(dice)
+    return with_recent(replace(after, rescan=flags(dice) and not given.read_only), *recent)
+
+
+def boards_with_settings(dice) -> tuple[Board, Settings]:
+    given = settings(dice)
+    return boards(dice, given), given

@@ -2,8 +2,6 @@ from dataclasses import replace
 from datetime import timedelta
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from sluiceway.dashboard.body import (
     Board,
@@ -20,6 +18,7 @@ from sluiceway.dashboard.body import (
     with_recent,
 )
 from tests.dashboard.body.boards import AT, OTHER_HASH, ROOT, SETTINGS, board, body, drawn, in_sync, some_rows, ticked
+from tests.strategies import dice_itself, for_all
 
 LATER = Root("f" * 40, "4712", AT + timedelta(hours=1))
 RECORD = Deployment(7, AT, "octocat", "12")
@@ -107,11 +106,11 @@ def test_an_open_deployment_wins_over_what_the_scan_found() -> None:
     assert scanned(Board(), [], LATER, known="a", full=True, open_rows=[other]).board.rows["a"] == other
 
 
-@given(some_rows(), st.data())
-def test_narrowed_scans_of_all_stacks_give_what_a_full_one_gives(rows: list, data: st.DataObject) -> None:  # type: ignore[type-arg]
+@for_all(some_rows, dice_itself)
+def test_narrowed_scans_of_all_stacks_give_what_a_full_one_gives(rows, dice) -> None:
     fresh = [draw(row, SETTINGS) for row in rows]
     known = [row.stack for row in fresh]
-    cut = data.draw(st.integers(0, len(fresh)))
+    cut = dice.randint(0, len(fresh))
     whole = scanned(Board(), fresh, ROOT, known=known, full=True).board
     first = scanned(Board(), fresh[:cut], ROOT, known=known, full=True).board
     both = scanned(parse(body(first)), fresh[cut:], ROOT, known=known, full=False).board

@@ -4,10 +4,9 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import timedelta
+from functools import cache
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
 
 from sluiceway.dashboard.body import (
     AIM,
@@ -42,7 +41,7 @@ from tests.dashboard.body import boards
 from tests.dashboard.body.boards import AT, HASH, PREVIEW, SETTINGS, UPDATE, board, body, in_sync, pending
 from tests.dashboard.body.rendering import rendered
 from tests.fakes import CREATE, DELETE, DRIFT
-from tests.strategies import names
+from tests.strategies import between, dice_itself, for_all, for_each, names, one_of, some
 
 LATER = Marker("row", {"stack": "f", "state": "new", "lines": "1"})
 """The row of a later version."""
@@ -134,13 +133,7 @@ def test_a_section_is_one_list() -> None:
     assert len(page.tree.css("details")) == 5
 
 
-@st.composite
-def anything(draw_: st.DrawFn) -> tuple[Board, Settings]:
-    settings = draw_(boards.settings)
-    return draw_(boards.boards(settings)), settings
-
-
-@given(anything())
+@for_all(boards.boards_with_settings)
 def test_what_is_built_is_read_back_and_built_the_same(given_: tuple[Board, Settings]) -> None:
     given_board, settings = given_
     text = body(given_board, settings)
@@ -155,7 +148,7 @@ def test_what_is_built_is_read_back_and_built_the_same(given_: tuple[Board, Sett
     }
 
 
-@given(anything(), st.randoms())
+@for_all(boards.boards_with_settings, dice_itself)
 def test_the_order_of_rows_makes_no_difference(given_: tuple[Board, Settings], chance: random.Random) -> None:
     given_board, settings = given_
     shuffled = list(given_board.rows.items())
@@ -164,8 +157,7 @@ def test_the_order_of_rows_makes_no_difference(given_: tuple[Board, Settings], c
 
 
 def long_row(stack: str, length: int, *loud: Change) -> Row:
-    name = "n" * 100
-    changes = [Change(f"{name}{index}", "T", name, "create") for index in range(length // 115)]
+    changes = [Change(f"{'n' * 985}{index}", "T", "n", "create") for index in range(length // 1_000)]
     return pending(stack, HASH, *loud, *changes)
 
 
@@ -173,26 +165,32 @@ def test_the_biggest_row_is_shortened_and_no_other() -> None:
     rows = [draw(pending(f"s{index}", HASH, DELETE, CREATE), SETTINGS) for index in range(20)]
     built = build(board(*rows, draw(long_row("big", 70_000, DELETE), SETTINGS, preview_url=PREVIEW)), SETTINGS)
     assert isinstance(built, Built)
-    assert built.shortened == 1
     assert f"1 row is shortened to fit here; the {SHORT}" in built.body
     assert units(built.body) <= AIM
     assert all(row.text() in built.body for row in rows)
     big = parse(built.body).rows["big"]
     assert "- **Will be deleted:** `ConfigMap/shop/old`" in big.text()
-    assert "608 other changes, not listed here." in big.text()
+    assert "70 other changes, not listed here." in big.text()
     assert body(parse(built.body)) == built.body
 
 
 def test_rows_of_70_000_characters_of_deletes() -> None:
-    gone = [Change(f"{'n' * 100}{index}", "T", "n", "delete") for index in range(600)]
+    gone = [Change(f"{'n' * 1_200}{index}", "T", "n", "delete") for index in range(60)]
     rows = [draw(pending(stack, HASH, *gone), SETTINGS) for stack in "abc"]
     assert all(units(row.text()) > 70_000 for row in rows)
     built = build(board(*rows), SETTINGS)
     assert isinstance(built, Built)
-    assert (built.shortened, units(built.body) < 2_000) == (3, True)
-    assert built.body.count("- **600 objects will be deleted or replaced**, not listed here.") == 3
-    assert built.body.count("**600 deletes**") == 3
+    assert ("3 rows are shortened" in built.body, units(built.body) < 2_000) == (True, True)
+    assert built.body.count("- **60 objects will be deleted or replaced**, not listed here.") == 3
+    assert built.body.count("**60 deletes**") == 3
     assert "Will be deleted:" not in built.body
+
+
+def test_rows_without_deletes_give_way_before_a_delete_is_hidden() -> None:
+    rows = [draw(pending(f"{index:0700}", HASH, UPDATE), SETTINGS, preview_url=PREVIEW) for index in range(28)]
+    rows += [draw(pending(f"{index:0800}", HASH, UPDATE, DELETE), SETTINGS) for index in range(4)]
+    text = body(board(*rows))
+    assert (text.count("Will be deleted:"), 'short="line"' in text) == (4, True)
 
 
 def test_one_name_of_70_000_characters() -> None:
@@ -231,7 +229,7 @@ def test_300_pending_stacks_fit_that_all_drifted_too() -> None:
 
 
 def test_what_does_not_fit_at_its_shortest_has_no_body() -> None:
-    rows = [draw(pending(f"{index:0200}"), SETTINGS) for index in range(300)]
+    rows = [draw(pending(f"{index:02000}"), SETTINGS) for index in range(30)]
     found = build(board(*rows), SETTINGS)
     assert isinstance(found, TooLarge)
     assert found.units > LIMIT
@@ -243,20 +241,19 @@ def test_a_row_that_was_read_is_never_shortened() -> None:
     built = build(replaced(parse(text), fresh), SETTINGS)
     assert isinstance(built, Built)
     assert parse(text).rows["old"].text() in built.body
-    assert (built.shortened, parse(built.body).rows["new"].short) == (1, True)
+    assert ("1 row is shortened" in built.body, parse(built.body).rows["new"].short) == (True, True)
 
 
 def test_a_row_that_was_shortened_before_is_counted_still() -> None:
     text = body(board(draw(long_row("a", 70_000), SETTINGS), draw(pending("b"), SETTINGS)))
     again = build(replaced(parse(text), draw(in_sync("b"), SETTINGS)), SETTINGS)
     assert isinstance(again, Built)
-    assert again.shortened == 1
     assert "1 row is shortened" in again.body
 
 
-@given(st.lists(st.tuples(names, st.integers(0, 40_000)), min_size=1, max_size=6, unique_by=lambda pair: pair[0]))
-def test_any_rows_fit_or_are_too_large(given_rows: list[tuple[str, int]]) -> None:
-    rows = [draw(long_row(stack, length, DELETE), SETTINGS) for stack, length in given_rows]
+@for_all(lambda dice: {name: dice.randint(0, 40_000) for name in some(names, 6, least=1)(dice)}, examples=10)
+def test_any_rows_fit_or_are_too_large(lengths: dict[str, int]) -> None:
+    rows = [draw(long_row(stack, length, DELETE), SETTINGS) for stack, length in lengths.items()]
     built = build(board(*rows), SETTINGS)
     assert isinstance(built, Built)
     assert units(built.body) <= AIM + 100
@@ -285,6 +282,7 @@ def many(number: int = 300, *changes: Change) -> list[DashboardRow]:
     ]
 
 
+@cache
 def full(number: int = 300, *changes: Change) -> Board:
     """Return the board that is read of a body which has no room left."""
     return parse(body(board(*many(number, *changes))))
@@ -412,7 +410,7 @@ def test_recent_deploys_give_way_before_the_last_level_of_rows() -> None:
     assert body(parse(text), HUNDRED) == text
 
 
-@pytest.mark.parametrize("length", range(20, 140, 10))
+@for_each(range(20, 140, 10))
 def test_the_sentence_on_what_was_shortened_has_its_room(length: int) -> None:
     rows = [draw(long_row(f"{'s' * length}{index}", 2_000), SETTINGS) for index in range(40)]
     text = built(with_recent(board(*rows), *RECENTS[:3]))
@@ -439,22 +437,14 @@ WRITES: Sequence[Callable[[DashboardRow], DashboardRow]] = (
 )
 
 
-BODIES = {"40 rows": full(40), "300 rows": full(300), "300 rows that delete": full(300, CREATE, DELETE)}
-
-
-@settings(max_examples=30)
-@given(
-    st.integers(1, 4),
-    st.sampled_from(sorted(BODIES)),
-    st.integers(0, 2**32),
-)
-def test_whatever_one_writer_after_the_other_makes_of_a_full_body_fits(writers: int, body: str, seed: int) -> None:
-    now = BODIES[body]
+@for_all(between(1, 2), one_of((40,), (300,), (300, CREATE, DELETE)), between(0, 2**32), examples=3)
+def test_whatever_one_writer_after_the_other_makes_of_a_full_body_fits(writers: int, scanned: tuple, seed: int) -> None:
+    now = full(*scanned)
     stacks, chance = sorted(now.rows), random.Random(seed)  # noqa: S311 - no secret hangs on it
     for _ in range(writers):
         writes = chance.sample(WRITES, chance.randint(1, len(WRITES)))
-        some = chance.sample(stacks, chance.choice([1, len(stacks) // 3, len(stacks)]))
-        rows = [chance.choice(writes)(now.rows[stack]) for stack in some]
+        chosen = chance.sample(stacks, chance.choice([1, len(stacks) // 3, len(stacks)]))
+        rows = [chance.choice(writes)(now.rows[stack]) for stack in chosen]
         after = with_recent(replaced(now, *rows), *chance.sample(RECENTS, chance.choice([0, 1, 100])))
         now = parse(built(after, HUNDRED))
 

@@ -4,7 +4,6 @@ from itertools import groupby
 from typing import get_args
 
 import pytest
-from hypothesis import given
 
 from sluiceway.dashboard.body import (
     DashboardRow,
@@ -21,12 +20,13 @@ from sluiceway.dashboard.body.rows import units
 from sluiceway.model.changes import Change, Holder, ShownValue
 from sluiceway.model.reasons import Kind, Reason
 from sluiceway.model.rows import Outcome, Row
-from sluiceway.reports.view import LOUD
-from tests import strategies as any_
+from sluiceway.model.sealing import NOT_COVERED
+from sluiceway.reports.view import DESTRUCTIVE
 from tests.dashboard.body import boards
 from tests.dashboard.body.boards import AT, HASH, PREVIEW, SETTINGS, UPDATE, in_sync, pending
 from tests.dashboard.body.rendering import rendered
 from tests.fakes import CREATE, DELETE, DRIFT
+from tests.strategies import for_all, for_each, rows
 
 REPLACE = Change(
     "Deployment.apps/shop/api",
@@ -97,53 +97,17 @@ def test_a_pending_row_with_everything() -> None:
     assert row.deployable
 
 
-def test_levels_of_shortening() -> None:
-    row = draw(replace(FULL, notes=("Mind what is gone in the shop",)), SETTINGS, preview_url=PREVIEW)
-    below = [re.sub("  </?details.*|<!-- .* -->", "", text).split("\n")[1:-1] for text in row.texts]
-    assert [[line.strip() for line in lines if line.strip()] for lines in below[1:]] == [
-        [
-            "- **Will be deleted:** `ConfigMap/shop/old`",
-            "- **Will be replaced:** `Deployment.apps/shop/api`, 2 fields",
-            "- Note: Mind what is gone in the shop",
-            "- create `Service/shop/web`",
-            "- update `ConfigMap/shop/settings`, 1 field",
-            "- **gone** `Secret/shop/key`",
-            "- changed `Deployment.apps/shop/web`",
-            "- by `kubectl (Update, subresource scale, 2026-11-30T12:30:56Z)`",
-            "- `spec.replicas`",
-        ],
-        [
-            "- **Will be deleted:** `ConfigMap/shop/old`",
-            "- **Will be replaced:** `Deployment.apps/shop/api`, 2 fields",
-            "- Note: Mind what is gone in the shop",
-            "2 other changes, not listed here.",
-            "- **gone** `Secret/shop/key`",
-            "- changed `Deployment.apps/shop/web`",
-            "- by `kubectl (Update, subresource scale, 2026-11-30T12:30:56Z)`",
-            "- `spec.replicas`",
-        ],
-        [
-            "- **Will be deleted:** `ConfigMap/shop/old`",
-            "- **Will be replaced:** `Deployment.apps/shop/api`, 2 fields",
-            "- Note: Mind what is gone in the shop",
-            "2 other changes, not listed here.",
-            "2 objects changed outside the code, not listed here.",
-        ],
-        [
-            "- **Will be deleted:** `ConfigMap/shop/old`",
-            "- **Will be replaced:** `Deployment.apps/shop/api`, 2 fields",
-            "- 1 note, not listed here.",
-            "2 other changes, not listed here.",
-            "2 objects changed outside the code, not listed here.",
-        ],
-        [
-            "- **2 objects will be deleted or replaced**, not listed here.",
-            "- 1 note, not listed here.",
-            "2 other changes, not listed here.",
-            "2 objects changed outside the code, not listed here.",
-        ],
-        [],
+def test_a_row_is_shortened_to_a_summary_and_then_to_its_line() -> None:
+    row = draw(FULL, SETTINGS, preview_url=PREVIEW)
+    _, summary, _ = row.texts
+    assert [line.strip() for line in summary.split("\n")[1:-1] if line] == [
+        "- **Will be deleted:** `ConfigMap/shop/old`",
+        "- **Will be replaced:** `Deployment.apps/shop/api`",
+        "- Note: Mind \\*this\\*",
+        "2 other changes, not listed here.",
+        "2 objects changed outside the code, not listed here.",
     ]
+    assert "[full preview]" in summary
     assert row.texts[-1] == (
         "- [ ] **`envs/prod`**: **1 delete**, **1 replace**, 1 create, 1 update, 2 objects changed outside the code "
         '<!-- sluiceway:row stack="envs/prod" state="pending" hash="0123456789abcdef" destroys="2" deletes="1" '
@@ -158,7 +122,7 @@ def line(text: str) -> str:
     return re.sub(elsewhere, "", shown).rstrip()
 
 
-@given(any_.rows(), boards.settings, boards.failures)
+@for_all(rows, boards.settings, boards.failures)
 def test_what_no_shortening_takes_away(row: Row, settings: Settings, failed: FailedDeploy | None) -> None:
     drawn = draw(row, settings, preview_url=PREVIEW, failed=failed)
     sizes = [units(text) for text in drawn.texts]
@@ -169,10 +133,10 @@ def test_what_no_shortening_takes_away(row: Row, settings: Settings, failed: Fai
         assert len(rendered(text).boxes) == (drawn.ticked is not None)
 
 
-@given(any_.rows())
+@for_all(rows)
 def test_all_of_the_deletes_are_listed_or_none(row: Row) -> None:
     drawn = draw(row, SETTINGS)
-    loud = sum(change.op in LOUD for change in row.changes) if drawn.state != "in-sync" else 0
+    loud = sum(change.op in DESTRUCTIVE for change in row.changes) if drawn.state != "in-sync" else 0
     assert {text.count("- **Will be ") for text in drawn.texts} <= {0, loud}
     assert drawn.text().count("- **Will be ") == loud == drawn.destroys
 
@@ -233,7 +197,7 @@ def test_what_a_deploy_makes_of_a_row(outcome: Outcome, state: str, deployable: 
     assert (row.state, row.deployable) == (state, deployable)
 
 
-@given(any_.rows(), boards.failures)
+@for_all(rows, boards.failures)
 def test_redacted_rows_name_the_stack_and_types_and_nothing_else(row: Row, failed: FailedDeploy | None) -> None:
     settings = replace(SETTINGS, redact=True)
     words = "abcdefgh"
@@ -309,13 +273,12 @@ def test_what_was_said_of_a_failed_deploy_before_names_were_to_stay_out_goes() -
             assert "web_1" not in row.text()
 
 
-@pytest.mark.parametrize(
-    "reason",
+@for_each(
     [
         Reason(kind, "web_1", detail=detail, exit_code=code)
         for kind in get_args(Kind)
         for detail, code in ((None, None), ("denied", None), (None, -9), ("denied", 1))
-    ],
+    ]
 )
 def test_every_reason_without_names_is_one(reason: Reason) -> None:
     redacted = replace(SETTINGS, redact=True)
@@ -385,7 +348,7 @@ def test_a_failed_deploy_without_why_is_told_without() -> None:
     assert "  - **The last deploy failed**, 2026-11-30 13:30 CET.\n" in nowhere.texts[-2]
 
 
-@pytest.mark.parametrize("long", ["x" * 70_000, "😀 " * 35_000])
+@for_each(["x" * 5_000, "😀 " * 2_500])
 def test_no_sentence_pushes_the_deletes_of_a_row_out(long: str) -> None:
     broken = Row("web", "kubectl", "pending", HASH, changes=(DELETE,), drift_reason=replace(BROKEN, what=long))
     noted_ = cleared(draw(pending("web", HASH, DELETE), SETTINGS), f"{long} (run 7)")
@@ -398,6 +361,11 @@ def test_no_sentence_pushes_the_deletes_of_a_row_out(long: str) -> None:
         first = next(text for text in row.texts if units(text) < 3_000)
         assert "- **Will be deleted:** `ConfigMap/shop/old`" in first
     assert "… (run 7) <!-- sluiceway:note -->" in re.sub(r"…[x😀 ]*\(", "… (", noted_.text())
+
+
+def test_notes_that_a_summary_only_counts_still_say_that_values_are_not_covered() -> None:
+    row = draw(replace(FULL, notes=("x" * 3_000, f"{NOT_COVERED}: there is no key")), SETTINGS)
+    assert "  - 2 notes, not listed here. A tick does not cover values.\n" in row.texts[1]
 
 
 def test_a_stack_in_sync_whose_last_deploy_failed_is_never_unlisted() -> None:

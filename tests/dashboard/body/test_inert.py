@@ -2,9 +2,6 @@
 
 from dataclasses import replace
 
-import pytest
-from hypothesis import given
-
 from sluiceway.dashboard.body import (
     Board,
     Deployment,
@@ -21,10 +18,9 @@ from sluiceway.dashboard.body import (
 from sluiceway.model.changes import Change, Holder, ShownValue
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
-from tests.dashboard.body.boards import AT, HASH, PREVIEW, SETTINGS, board, body
+from tests.dashboard.body.boards import AT, HASH, PREVIEW, SETTINGS, board, boards_with_settings, body
 from tests.dashboard.body.rendering import DRAWN, LINKING, OURS, Page, rendered
-from tests.dashboard.body.test_building import anything
-from tests.strategies import HOSTILE
+from tests.strategies import HOSTILE, for_all, for_each
 
 MORE = (
     "`",
@@ -80,7 +76,7 @@ def check(page: Page, boxes: list[bool]) -> None:
     assert all(char.isprintable() or char in "\n\u200b\u200e" for char in page.html)
 
 
-@given(anything())
+@for_all(boards_with_settings)
 def test_nothing_of_any_board_is_more_than_text(given_: tuple[Board, Settings]) -> None:
     given_board, settings = given_
     text = body(given_board, settings)
@@ -89,7 +85,7 @@ def test_nothing_of_any_board_is_more_than_text(given_: tuple[Board, Settings]) 
     check(rendered(text), [*([] if settings.read_only else [given_board.rescan]), *boxes])
 
 
-@pytest.mark.parametrize("name", [*HOSTILE, *MORE])
+@for_each([*HOSTILE, *MORE])
 def test_hostile_names_in_each_place(name: str) -> None:
     reason = Reason("tool-error", name, name)
     changed = Change(name, name, name, "replace", (name,), (name,), values=(ShownValue(name, name, name),))

@@ -1,14 +1,12 @@
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from sluiceway.dashboard.body.markers import Marker, decoded, encoded, ending, within
 from tests.dashboard.body.rendering import rendered
-from tests.strategies import HOSTILE, names
+from tests.strategies import HOSTILE, any_text, builds, for_all, for_each, names, one_of, some, text_of
 
-texts = names | st.text(st.characters())
-keys = st.from_regex(r"\A[a-z]{1,5}(-[a-z]{1,3}){0,2}\Z")
-markers = st.builds(Marker, keys, st.dictionaries(keys, texts, max_size=4))
+texts = one_of(names, any_text(10))
+keys = builds("-".join, some(text_of("abcxyz", 5, least=1), 3, least=1))
+markers = builds(Marker, keys, builds(dict, some(lambda dice: (keys(dice), texts(dice)), 4)))
 
 
 def test_a_marker_is_a_comment_with_its_keys() -> None:
@@ -39,12 +37,12 @@ def test_what_cannot_be_decoded(written: str) -> None:
     assert ending(f'<!-- sluiceway:row stack="{written}" -->') is None
 
 
-@given(texts)
+@for_all(texts)
 def test_any_text_comes_back(text: str) -> None:
     assert decoded(encoded(text)) == text
 
 
-@given(markers, st.sampled_from(["", "- [ ] `a` ", "  "]), st.sampled_from(["", " ", "\t "]))
+@for_all(markers, one_of("", "- [ ] `a` ", "  "), one_of("", " ", "\t "))
 def test_any_marker_comes_back_from_the_end_of_a_line(marker: Marker, before: str, after: str) -> None:
     line = f"{before}{marker}"
     assert "\n" not in line
@@ -53,7 +51,7 @@ def test_any_marker_comes_back_from_the_end_of_a_line(marker: Marker, before: st
     assert list(within(line)) == [marker]
 
 
-@given(markers)
+@for_all(markers)
 def test_no_value_ends_the_comment(marker: Marker) -> None:
     comment = str(marker).removeprefix("<!--").removesuffix("-->")
     assert "--" not in comment
@@ -63,8 +61,7 @@ def test_no_value_ends_the_comment(marker: Marker) -> None:
     assert page.prose.split() == ["a"]
 
 
-@pytest.mark.parametrize(
-    "line",
+@for_each(
     [
         "",
         "text",
@@ -76,7 +73,7 @@ def test_no_value_ends_the_comment(marker: Marker) -> None:
         '<!-- sluiceway:Row stack="a" -->',
         '<!-- other:row stack="a" -->',
         '<!-- sluiceway:row stack="a" --&gt;',
-    ],
+    ]
 )
 def test_what_is_no_marker_at_the_end_of_a_line(line: str) -> None:
     assert ending(line) is None
@@ -88,6 +85,6 @@ def test_several_markers_on_one_line_are_all_seen() -> None:
     assert ending(f"x {one} y {two}") == (f"x {one} y ", two)
 
 
-@pytest.mark.parametrize("name", HOSTILE)
+@for_each(HOSTILE)
 def test_a_hostile_name_in_a_marker_shows_nothing(name: str) -> None:
     assert rendered(f"a {Marker('row', {'stack': name * 3})}").prose.split() == ["a"]

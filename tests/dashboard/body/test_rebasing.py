@@ -2,8 +2,6 @@ from dataclasses import replace
 from datetime import timedelta
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from sluiceway.dashboard.body import (
     Board,
@@ -39,6 +37,7 @@ from tests.dashboard.body.boards import (
     ticked,
     unticked,
 )
+from tests.strategies import builds, for_all, text_of
 
 BASE = body(board(drawn("a"), drawn("b"), drawn("c")))
 LATER = Root("f" * 40, "4712", AT + timedelta(hours=1))
@@ -81,7 +80,7 @@ def test_a_tick_in_between_is_stale_where_the_hash_moved() -> None:
 def test_a_tick_that_was_taken_back_in_between_goes() -> None:
     base = ticked(BASE, "a").replace("\r\n", "\n")
     result = after(base, unticked(base, "a"), scan(base))
-    assert result == Rebased(scan(BASE), unticked=("a",))
+    assert result == Rebased(scan(BASE))
 
 
 def test_the_box_of_a_scan_ticked_in_between_stays_ticked() -> None:
@@ -171,12 +170,12 @@ def test_a_scan_in_between_is_named_where_we_did_not_scan_ourselves() -> None:
 
 
 def test_too_large_together() -> None:
-    long = [draw(pending(f"{'x' * 200}{index}"), SETTINGS) for index in range(120)]
-    ours, theirs = (body(replaced(parse(BASE), *rows)) for rows in (long[:60], long[60:]))
+    long = [draw(pending(f"{'x' * 2_000}{index}"), SETTINGS) for index in range(16)]
+    ours, theirs = (body(replaced(parse(BASE), *rows)) for rows in (long[:8], long[8:]))
     assert isinstance(rebased(BASE, theirs, ours, SETTINGS), TooLarge)
 
 
-@given(st.sets(st.sampled_from("abcd")), st.sets(st.sampled_from("abcd")), st.sets(st.sampled_from("abcd")))
+@for_all(*[builds(set, text_of("abcd", 4))] * 3)
 def test_no_tick_is_lost_and_none_is_made(before: set[str], between: set[str], moved: set[str]) -> None:
     def with_ticks(text: str, stacks: set[str]) -> str:
         found = parse(text)
@@ -202,7 +201,7 @@ def test_what_was_carried_is_still_the_persons() -> None:
     assert ticks(again.body or "", [again, ours, setter, first], complete=True).ticks[0].by == setter
 
 
-@given(boards(SETTINGS), boards(SETTINGS), boards(SETTINGS))
+@for_all(boards, boards, boards)
 def test_any_three_bodies_give_one(base: Board, between: Board, written: Board) -> None:
     texts = [body(found) for found in (base, between, written)]
     result = after(*texts)

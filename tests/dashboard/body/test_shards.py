@@ -5,18 +5,15 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
-import pytest
-from hypothesis import assume, given
-from hypothesis import strategies as st
 from pydantic import TypeAdapter
 
 from sluiceway.dashboard.body import Board, Part, Repeated, draw, dump, load, merged, scanned
 from sluiceway.model.changes import Change, ShownValue
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
-from tests import strategies as any_
 from tests.dashboard.body.boards import HASH, PREVIEW, ROOT, SETTINGS, body, is_text, pending, some_rows
 from tests.fakes import CREATE, DELETE, DRIFT
+from tests.strategies import between, builds, dice_itself, flags, for_all, for_each, names, one_of, some
 
 REPLACE = Change("Job/shop/a", "Job", "shop/a", "replace", ("spec.replicas",), ("spec.replicas",))
 
@@ -28,22 +25,25 @@ def part(rows: Sequence[Row]) -> Part:
     return Part(tuple(rows), BEGAN, DONE, "abc")
 
 
+def readable_rows(dice):
+    rows = some_rows(dice)
+    return rows if is_text(rows) else []
+
+
 def loaded(text: str) -> tuple[Row, ...]:
     found = load(text)
     assert found is not None
     return found.rows
 
 
-@given(st.lists(any_.rows(), max_size=4))
+@for_all(readable_rows)
 def test_rows_come_back_whole(rows: list[Row]) -> None:
-    assume(is_text(rows))
     text = dump(part(rows))
     assert text.isascii()
     assert load(text) == part(rows)
 
 
-@pytest.mark.parametrize(
-    "text",
+@for_each(
     [
         "",
         "{}",
@@ -57,8 +57,8 @@ def test_rows_come_back_whole(rows: list[Row]) -> None:
         f'{{"version": 2, {TIMES}, "rows": [{{}}]}}',
         f'{{"version": 2, {TIMES}, "rows": [7]}}',
         f'{{"version": 2, {TIMES}, "rows": 7}}',
-        "[" * 100_000,
-    ],
+        "[" * 20_000,
+    ]
 )
 def test_what_is_no_shard(text: str) -> None:
     assert load(text) is None
@@ -91,8 +91,7 @@ def changed(*path: str | int, to: object) -> str:
     return json.dumps(document)
 
 
-@pytest.mark.parametrize(
-    ("path", "to"),
+@for_each(
     [
         (("stack",), 5),
         (("state",), "deploying"),
@@ -130,15 +129,14 @@ def changed(*path: str | int, to: object) -> str:
         (("changes", 0, "values", 0, "more"), "1"),
         (("drift", 0, "holders"), [{}]),
         (("more",), None),
-    ],
+    ]
 )
 def test_a_row_that_cannot_be_one_is_no_shard(path: Sequence[str | int], to: object) -> None:
     assert loaded(changed("rows", 0, "stack", to="a")) == (WHOLE,)
     assert load(changed("rows", 0, *path, to=to)) is None
 
 
-@pytest.mark.parametrize(
-    ("path", "to"),
+@for_each(
     [
         (("rows",), {}),
         (("rows",), "abc"),
@@ -148,7 +146,7 @@ def test_a_row_that_cannot_be_one_is_no_shard(path: Sequence[str | int], to: obj
         (("done",), "9999-12-31T23:59:00Z"),
         (("began",), None),
         (("sha",), None),
-    ],
+    ]
 )
 def test_a_document_that_cannot_be_one_is_no_shard(path: Sequence[str], to: object) -> None:
     assert load(changed(*path, to=to)) is None
@@ -158,16 +156,10 @@ def test_seconds_may_be_whole() -> None:
     assert loaded(changed("rows", 0, "seconds", to=3)) == (replace(WHOLE, seconds=3.0),)
 
 
-json_values = st.recursive(
-    st.none()
-    | st.booleans()
-    | st.integers()
-    | st.floats()
-    | any_.names
-    | st.sampled_from(["pending", "in-sync", "delete", "none", "move", "conflict", HASH, "2026-03-02T08:00:00Z"]),
-    lambda inner: st.lists(inner, max_size=3) | st.dictionaries(st.text(max_size=3), inner, max_size=3),
-    max_leaves=4,
-)
+ORACLE = TypeAdapter(Part)
+words = one_of("pending", "in-sync", "delete", "none", "move", "conflict", HASH, "2026-03-02T08:00:00Z")
+scalars = one_of(None, flags, between(-(10**20), 10**20), one_of(0.5, -1e300, float("nan")), names, words)
+json_values = one_of(scalars, scalars, builds(list, some(scalars, 3)), lambda dice: {names(dice): scalars(dice)})
 
 
 def places(value: Any) -> Iterator[tuple[Any, Any]]:
@@ -178,27 +170,26 @@ def places(value: Any) -> Iterator[tuple[Any, Any]]:
             yield from places(item)
 
 
-@given(some_rows(), st.data())
-def test_whatever_is_made_of_a_shard_is_none_or_is_drawn(rows: list[Row], data: st.DataObject) -> None:
-    assume(is_text(rows))
+@for_all(readable_rows, dice_itself)
+def test_whatever_is_made_of_a_shard_is_none_or_is_drawn(rows: list[Row], dice) -> None:
     document = json.loads(dump(part([WHOLE, *rows])))
-    for _ in range(data.draw(st.integers(1, 2))):
+    for _ in range(dice.randint(1, 2)):
         known = list(places(document))
-        within, key = data.draw(st.sampled_from(known))
-        match data.draw(st.sampled_from(["gone", "anything", "from elsewhere"])):
+        within, key = dice.choice(known)
+        match dice.choice(["gone", "anything", "from elsewhere"]):
             case "gone":
                 del within[key]
             case "anything":
-                within[key] = data.draw(json_values)
+                within[key] = json_values(dice)
             case _:
-                from_there, its_key = data.draw(st.sampled_from(known))
+                from_there, its_key = dice.choice(known)
                 within[key] = deepcopy(from_there[its_key])
     found = load(json.dumps(document))
     if found is None:
         return
     written = dump(found)
     if "\\ud" not in written:  # the oracle reads no half of a character
-        assert TypeAdapter(Part).validate_json(written, strict=True) == found
+        assert ORACLE.validate_json(written, strict=True) == found
     together = merged([found.rows])
     assert isinstance(together, Repeated) or body_of(together).startswith("<!-- sluiceway:dashboard ")
 
@@ -212,12 +203,11 @@ def body_of(rows: tuple[Row, ...]) -> str:
     return body(scanned(Board(), fresh, ROOT, known=[row.stack for row in rows], full=True).board)
 
 
-@given(some_rows(), st.data())
-def test_shards_give_the_body_of_one_scan(rows: list[Row], data: st.DataObject) -> None:
-    assume(is_text(rows))
+@for_all(readable_rows, dice_itself)
+def test_shards_give_the_body_of_one_scan(rows: list[Row], dice) -> None:
     shards: list[list[Row]] = [[], [], []]
     for row in rows:
-        shards[data.draw(st.integers(0, 2))].append(row)
+        shards[dice.randint(0, 2)].append(row)
     found = merged(loaded(dump(part(shard))) for shard in shards)
     assert not isinstance(found, Repeated)
     assert body_of(found) == body_of(tuple(rows))

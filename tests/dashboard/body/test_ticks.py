@@ -3,8 +3,6 @@ from dataclasses import replace
 from datetime import timedelta
 
 import pytest
-from hypothesis import assume, given
-from hypothesis import strategies as st
 
 from sluiceway.dashboard.body import (
     Board,
@@ -39,6 +37,7 @@ from tests.dashboard.body.boards import (
 )
 from tests.dashboard.body.rendering import rendered
 from tests.fakes import DRIFT
+from tests.strategies import any_text, between, builds, dice_itself, flags, for_all, for_each, one_of, some, text_of
 
 PLAIN = body(board(drawn("a"), drawn("b")))
 A, B = ticked(PLAIN, "a"), ticked(PLAIN, "b")
@@ -91,8 +90,7 @@ def test_a_tick_that_a_write_of_ours_lost_and_brought_back_is_still_the_persons(
     assert {stack: tick.by for stack, tick in ticks_found.items()} == {"a": setter, "b": other}
 
 
-@pytest.mark.parametrize(
-    ("between", "stands"),
+@for_each(
     [
         ([bot(PLAIN)], True),
         ([bot(PLAIN), person(B)], True),
@@ -103,7 +101,7 @@ def test_a_tick_that_a_write_of_ours_lost_and_brought_back_is_still_the_persons(
         ([bot(body(board(drawn("b")))), bot(PLAIN)], False),
         ([bot(body(board(draw(in_sync("a"), SETTINGS), drawn("b")))), bot(PLAIN)], False),
         ([bot(ticked(MOVED, "a"))], False),
-    ],
+    ]
 )
 def test_a_tick_is_set_again_by_us_only_where_we_took_it_away_without_a_word(
     between: Sequence[Edit], stands: bool
@@ -131,8 +129,7 @@ def test_bots_and_deleted_accounts_are_told() -> None:
     assert found(bot(PLAIN), ghost)["a"].by == ghost
 
 
-@pytest.mark.parametrize(
-    ("story", "complete", "why"),
+@for_each(
     [
         ([person(A)], True, "No person's edit of the issue ticked this."),
         ([person(A)], False, "The issue's edit history does not reach back to who ticked this."),
@@ -153,7 +150,7 @@ def test_bots_and_deleted_accounts_are_told() -> None:
         ([bot(MOVED), person(A)], True, "The edit that ticked this changed more of the row than its box."),
         ([person(""), person(A)], True, "The edit that ticked this changed more of the row than its box."),
         ([bot(PLAIN), bot(NOTED), person(A)], True, "The edit that ticked this changed more of the row than its box."),
-    ],
+    ]
 )
 def test_a_tick_of_nobody(story: Sequence[Edit], complete: bool, why: str) -> None:
     assert found(*story, complete=complete)["a"] == Tick("a", HASH, False, None, why)
@@ -204,32 +201,32 @@ def test_words_that_somebody_wrote_as_a_note_go_with_a_note_of_ours(line: str, n
     assert noted(made) == noted(PLAIN)
 
 
-written = st.sampled_from(
-    [
-        *parse(PLAIN).rows["a"].text().split("\n"),
-        "",
-        " ",
-        "    ",
-        "\t",
-        "  - Note: safe. <!-- sluiceway:note -->",
-        '  Safe. <!-- sluiceway:note x="1" -->  ',
-        "  Safe. <!-- sluiceway:other -->",
-        "\t\tSafe.",
-        '  <!-- sluiceway:end stack="b" -->',
-    ]
-) | st.text(" \t-*<>x", max_size=6)
+written = one_of(
+    *parse(PLAIN).rows["a"].text().split("\n"),
+    "",
+    " ",
+    "    ",
+    "\t",
+    "  - Note: safe. <!-- sluiceway:note -->",
+    '  Safe. <!-- sluiceway:note x="1" -->  ',
+    "  Safe. <!-- sluiceway:other -->",
+    "\t\tSafe.",
+    '  <!-- sluiceway:end stack="b" -->',
+    *[text_of(" \t-*<>x", 6)] * 9,
+)
 
 
-@given(st.data())
-def test_what_somebody_wrote_into_a_row_is_shown_by_no_row_that_can_be_ticked(data: st.DataObject) -> None:
+@for_all(dice_itself, examples=40)
+def test_what_somebody_wrote_into_a_row_is_shown_by_no_row_that_can_be_ticked(dice) -> None:
     lines = PLAIN.split("\n")
     own = [at for at, line in enumerate(lines) if line.startswith(("- [ ] **`a`**", "  "))][:8]
-    for _ in range(data.draw(st.integers(1, 3))):
-        at = data.draw(st.sampled_from(own))
-        lines[at : at + data.draw(st.integers(0, 1))] = data.draw(st.lists(written, max_size=2))
+    for _ in range(dice.randint(1, 3)):
+        at = dice.choice(own)
+        lines[at : at + dice.randint(0, 1)] = some(written, 2)(dice)
     made = "\n".join(lines)
     row = parse(made).rows.get("a")
-    assume(row is not None and row.deployable)
+    if row is None or not row.deployable:
+        return
     for carried in (made, noted(made)):
         tick = found(bot(PLAIN), person(made), bot(carried), person(ticked(carried, "a")))["a"]
         shown = parse(carried).rows["a"].text()
@@ -239,20 +236,16 @@ def test_what_somebody_wrote_into_a_row_is_shown_by_no_row_that_can_be_ticked(da
 ONE_LINE = body(
     board(DashboardRow(drawn("a").marker, (row_text("- [ ] **`a`**: 1 update", drawn("a").marker),), False))
 )
-below = st.lists(
-    st.builds(
-        "{}{}{}".format,
-        st.sampled_from(["", " ", "  ", "   ", "      ", "\t", " \t"]),
-        st.sampled_from(["", "- ", "1. ", "> ", "# ", "---", "<div>", "</details>"]),
-        st.sampled_from(["", "Safe.", "**Safe.**", "Safe. <!-- sluiceway:other -->", "<!-- x -->", "|", "    Safe."]),
-    )
-    | st.sampled_from(["", '  <!-- sluiceway:end stack="a" -->']),
-    min_size=1,
-    max_size=4,
+worded = builds(
+    "{}{}{}".format,
+    one_of("", " ", "  ", "   ", "      ", "\t", " \t"),
+    one_of("", "- ", "1. ", "> ", "# ", "---", "<div>", "</details>"),
+    one_of("", "Safe.", "**Safe.**", "Safe. <!-- sluiceway:other -->", "<!-- x -->", "|", "    Safe."),
 )
+below = some(one_of(worded, worded, "", '  <!-- sluiceway:end stack="a" -->'), 4, least=1)
 
 
-@given(st.sampled_from([PLAIN, ONE_LINE]), below)
+@for_all(one_of(PLAIN, ONE_LINE), below, examples=60)
 def test_what_is_shown_as_part_of_a_row_is_compared(text: str, lines: list[str]) -> None:
     end = max(index for index, line in enumerate(text.split("\n")) if 'stack="a"' in line) + 1
     made = "\n".join([*text.split("\n")[:end], *lines, *text.split("\n")[end:]])
@@ -328,8 +321,7 @@ def after(edit: Edit, old: str, new: str, *, hours: int = 1, ours: bool = False)
 OLDEST, FULL = scan("1", 0), scan("2", 30)
 
 
-@pytest.mark.parametrize(
-    ("story", "told"),
+@for_each(
     [
         ([OLDEST, FULL], True),
         ([OLDEST, FULL, scan("3", 31, full=False)], True),
@@ -347,7 +339,7 @@ OLDEST, FULL = scan("1", 0), scan("2", 30)
             False,
         ),
         ([OLDEST, replace(FULL, ours=False)], False),
-    ],
+    ]
 )
 def test_a_scan_of_all_stacks_draws_anew_a_row_that_is_older_than_what_is_known(
     story: Sequence[Edit], told: bool
@@ -400,14 +392,14 @@ def test_long_histories_are_read_once() -> None:
     assert {tick.by for tick in found(*story, setter).values()} == {setter}  # type: ignore[type-var]
 
 
-@given(st.text(min_size=1, max_size=400), st.integers(2, 5), st.booleans())
+@for_all(any_text(400, least=1), between(2, 5), flags)
 def test_each_clearing_of_a_tick_is_an_answer_though_the_note_is_the_same(note: str, times: int, full: bool) -> None:
     """``full``: where the body has no room for the note."""
     row = draw(pending("a"), SETTINGS)
     for _ in range(times):
         before = row.with_tick(True)
-        text = cleared(before, note).all_texts[-1 if full else 0]
+        text = cleared(before, note).brief if full else cleared(before, note).text()
         row = parse(body(board(replace(before, texts=(text,), brief="", least="", ticked=False)))).rows["a"]
         assert is_answered(row, before)
         again = cleared(row, note)
-        assert again.all_texts[-1 if full else 0] == text
+        assert (again.brief if full else again.text()) == text

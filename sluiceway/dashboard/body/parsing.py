@@ -1,13 +1,12 @@
-"""Reading a body, whatever people made of it: by its markers alone, line by line."""
+"""Parsing the issue's body, whatever people made of it: by its markers alone, line by line."""
 
 import re
 from dataclasses import replace
 from functools import lru_cache
 
 from sluiceway.dashboard.body.board import VERSION, Board, Recent, Root, newest_first
-from sluiceway.dashboard.body.markers import OPENS, Marker, ending, within
+from sluiceway.dashboard.body.markers import OPENS, Marker, ending, stamped, within
 from sluiceway.dashboard.body.rows import PLAIN, TICKED, UNTICKED, DashboardRow, is_sound, row_text, without_failure
-from sluiceway.dashboard.body.settings import stamped
 from sluiceway.model.order import sorted_unique
 
 _BOXES = {UNTICKED: False, TICKED: True, "- [X] ": True}

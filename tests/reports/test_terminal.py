@@ -1,12 +1,10 @@
 import pytest
-from hypothesis import example, given
-from hypothesis import strategies as st
 from rich.cells import cell_len
 
 from sluiceway.reports.lines import Line, Span, as_text, line
-from sluiceway.reports.terminal import NARROWEST, folded
-from sluiceway.reports.text import row_lines
-from tests.strategies import rows
+from sluiceway.reports.terminal import NARROWEST, STYLES, folded
+from sluiceway.reports.text import _HEADS, _SIGNS, row_lines
+from tests.strategies import between, for_all, one_of, rows, text_of
 
 
 def shown(one: Line, width: int) -> list[str]:
@@ -58,7 +56,7 @@ def test_a_terminal_that_is_too_narrow_folds_nothing() -> None:
     assert folded(one, NARROWEST - 1) == [one]
 
 
-@given(rows(), st.integers(NARROWEST, 120))
+@for_all(rows, between(NARROWEST, 120))
 def test_no_character_is_lost_and_no_line_is_too_wide(row: object, width: int) -> None:
     for one in row_lines(row):  # type: ignore[arg-type]  # a row
         parts = folded(one, width)
@@ -66,8 +64,9 @@ def test_no_character_is_lost_and_no_line_is_too_wide(row: object, width: int) -
         assert one.whole or all(cell_len(part.text) <= width for part in parts)
 
 
-@given(st.text(st.characters(categories=["L", "M", "P", "Zs", "So"]), max_size=80), st.integers(NARROWEST, 40))
-@example("a\u0301" * 40, NARROWEST)
+@for_all(
+    one_of("a\u0301" * 40, text_of("aÉяשس漢한\u0301\u093f.-(), \u3000©😀", 80)), between(NARROWEST, 40), examples=40
+)
 def test_text_of_any_script_is_folded(text: str, width: int) -> None:
     parts = folded(line(text, hang=4), width)
     assert "".join("".join(part.text.split()) for part in parts) == "".join(text.split())
@@ -78,3 +77,37 @@ def test_text_of_any_script_is_folded(text: str, width: int) -> None:
 def test_a_hang_takes_no_more_than_half_of_the_terminal(width: int) -> None:
     parts = folded(line("word " * 60, hang=200), width)
     assert all(cell_len(part.spans[0].text) == width // 2 for part in parts[1:])
+
+
+# Red on white and black, as terminals draw their sixteen colours: xterm, VS Code, GNOME, macOS, Windows, Solarized.
+REDS = ["cd0000", "cd3131", "cc0000", "c23621", "c50f1f", "dc322f"]
+LEGIBLE = 3.0
+"""What WCAG asks of large or bold text."""
+
+
+def luminance(colour: str) -> float:
+    parts = [int(colour[index : index + 2], 16) / 255 for index in (0, 2, 4)]
+    red, green, blue = (part / 12.92 if part <= 0.04045 else ((part + 0.055) / 1.055) ** 2.4 for part in parts)
+    return 0.2126 * red + 0.7152 * green + 0.0722 * blue
+
+
+def contrast(one: str, other: str) -> float:
+    light, dark = sorted((luminance(one), luminance(other)), reverse=True)
+    return (light + 0.05) / (dark + 0.05)
+
+
+@pytest.mark.parametrize("red", REDS)
+def test_red_can_be_read_on_light_and_dark(red: str) -> None:
+    assert min(contrast(red, "ffffff"), contrast(red, "000000")) >= LEGIBLE
+
+
+def test_words_are_in_no_other_colour_than_red() -> None:
+    assert {STYLES[style] for _word, style in _HEADS.values()} == {"", "bold", "bold red"}
+    coloured = {style for style, look in STYLES.items() if look.split()[-1:] in (["green"], ["yellow"])}
+    assert coloured == {style for _sign, style in _SIGNS.values()} - {"delete"}
+    assert "dim" not in " ".join(STYLES.values())
+
+
+def test_what_differs_in_colour_differs_in_words() -> None:
+    assert len({sign for sign, _style in _SIGNS.values()}) == len(_SIGNS)
+    assert len({word for word, _style in _HEADS.values()}) == len(_HEADS) - 1  # a preview and a deploy both fail

@@ -2,13 +2,12 @@ import random
 from collections.abc import Callable
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from sluiceway.dashboard.body import Board, Recent, Root, draw, is_dashboard, parse, same, ticks, with_recent
 from sluiceway.dashboard.body.rows import row_text
 from tests.dashboard.body.boards import AT, HASH, PREVIEW, SETTINGS, board, body, drawn, in_sync, pending, ticked
 from tests.fakes import CREATE, DELETE
+from tests.strategies import any_text, between, dice_itself, for_all, one_of, text_of
 
 LONG = pending("b", HASH, CREATE, DELETE)
 BODY = body(
@@ -220,7 +219,7 @@ def test_the_same_body() -> None:
     assert not same(BODY, ticked(BODY, "a"))
 
 
-@given(st.randoms(use_true_random=False), st.integers(1, 6))
+@for_all(dice_itself, between(1, 6), examples=40)
 def test_whatever_is_done_to_its_lines_no_row_is_another_than_it_was(chance: random.Random, times: int) -> None:
     lines = list(LINES)
     for _ in range(times):
@@ -248,6 +247,6 @@ def test_whatever_is_done_to_its_lines_no_row_is_another_than_it_was(chance: ran
     assert parse(rebuilt).rows == found.rows
 
 
-@given(st.text(st.sampled_from('<!-- sluiceway:rowend" =stack[]x\n\r\t1%'), max_size=200) | st.text())
+@for_all(one_of(text_of('<!-- sluiceway:rowend" =stack[]x\n\r\t1%', 200), any_text(30)))
 def test_no_text_breaks_the_reader(text: str) -> None:
     assert parse(text).root is None

@@ -1,0 +1,43 @@
+import pytest
+
+from sluiceway.model.text import duration, number, visible
+from tests.strategies import for_all, for_each, names
+
+
+@for_each(
+    [
+        ("plain name", "plain name"),
+        ("é😀", "é😀"),
+        ("a\nb", "a\\nb"),
+        ("\x1b[31m", "\\x1b[31m"),
+        ("\x9b", "\\x9b"),
+        ("\u202e", "\\u202e"),
+        ("\udc80", "\\udc80"),
+        ("\u00a0", "\\xa0"),
+        ("::add-mask::x", "\\x3a:add-mask::x"),
+        ("  ##[group]x", "  \\x23#[group]x"),
+        ("role ##[set-output name=a]b", "role \\x23#[set-output name=a]b"),
+        ("###[group]", "#\\x23#[group]"),
+        ("a::b", "a::b"),
+        ("## [1] #[2]", "## [1] #[2]"),
+    ]
+)
+def test_visible(text: str, seen: str) -> None:
+    assert visible(text) == seen
+
+
+@for_all(names)
+def test_what_is_visible_can_be_printed_on_one_line(name: str) -> None:
+    assert visible(name).isprintable()
+
+
+@pytest.mark.parametrize(("count", "words"), [(0, "0 stacks"), (1, "1 stack"), (2, "2 stacks")])
+def test_number(count: int, words: str) -> None:
+    assert number(count, "stack") == words
+
+
+@pytest.mark.parametrize(
+    ("seconds", "words"), [(0.04, "0.0 s"), (59.94, "59.9 s"), (60, "1 min 0 s"), (125.4, "2 min 5 s")]
+)
+def test_duration(seconds: float, words: str) -> None:
+    assert duration(seconds) == words
