@@ -1,4 +1,4 @@
-"""Changes of one object that come from several readings: the code's, the plugin's, and those of the live objects."""
+"""Joins and subtracts the changes that several readings give of one object: the code's, the plugin's, the cluster's."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace

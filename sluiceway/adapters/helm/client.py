@@ -1,4 +1,4 @@
-"""One Helm stack at work: its target and its commands."""
+"""Runs helm for one stack, and keeps its values and Secrets out of the job log."""
 
 import shutil
 from collections.abc import Iterable, Mapping
@@ -11,23 +11,14 @@ from sluiceway.adapters.helm.chart.values import values_of, with_cause
 from sluiceway.adapters.helm.commands import Commands
 from sluiceway.adapters.helm.errors import failed
 from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.model.reasons import Reason
-from sluiceway.processes import Outcome
-
-
-def write_chart(chart: Path, files: Mapping[str, str]) -> None:
-    """Write a chart anew, which is called as its directory."""
-    shutil.rmtree(chart, ignore_errors=True)
-    for name, text in {"Chart.yaml": f"apiVersion: v2\nname: {chart.name}\nversion: 1.0.0\n", **files}.items():
-        file = chart / name
-        file.parent.mkdir(0o700, parents=True, exist_ok=True)
-        file.touch(0o600)
-        file.write_text(text, encoding="utf-8")
+from sluiceway.processes import Command, Outcome, Running
 
 
 @dataclass(frozen=True, slots=True)
 class HelmClient:
-    """What every step of one stack needs."""
+    """Helm, pointed at the release of one stack."""
 
     place: Workplace
     target: Target
@@ -35,13 +26,44 @@ class HelmClient:
 
     @classmethod
     def at(cls, place: Workplace) -> "HelmClient":
-        """Open a session for the stack of ``place``, and conceal what its values files hold."""
+        """Return the client for the stack of ``place``, and conceal what its values files hold."""
         target = Target.of(place.stack)
         place.conceal(values_of(place))
         place.spare((target.release, target.namespace))
         chart = str(place.built or target.chart)
         originals = {chart: target.chart} if place.built else {}
         return cls(place, target, Commands(replace(target, chart=chart), place.directory, place.private, originals))
+
+    @property
+    def chart_directory(self) -> Path:
+        """Where a local chart lies in the checkout."""
+        return self.place.directory / self.target.chart
+
+    def start(self, command: Command) -> Running:
+        """Start a command."""
+        return self.place.runner.start(command)
+
+    def run(self, command: Command) -> Outcome:
+        """Run a command to its end."""
+        return self.place.runner.run(command)
+
+    def read_render(self, outcome: Outcome) -> list[manifests.Manifest] | Reason:
+        """Return the objects that ``helm template`` printed, and conceal what their Secrets hold."""
+        if not succeeded(outcome):
+            return self.failed(outcome, "helm template")
+        self.conceal_secrets(outcome.stdout)
+        return manifests.parse(manifests.decoded(outcome.stdout), self.target.namespace, "the render")
+
+    def write_chart(self, name: str, files: Mapping[str, str]) -> Path:
+        """Write a small chart into the private directory: what helm has no command for, it does for a chart."""
+        chart = self.place.private / name
+        shutil.rmtree(chart, ignore_errors=True)
+        for path, text in {"Chart.yaml": f"apiVersion: v2\nname: {name}\nversion: 1.0.0\n", **files}.items():
+            file = chart / path
+            file.parent.mkdir(0o700, parents=True, exist_ok=True)
+            file.touch(0o600)
+            file.write_text(text, encoding="utf-8")
+        return chart
 
     def conceal_secrets(self, printed: bytes) -> None:
         """Conceal what the Secrets of a printed text hold."""

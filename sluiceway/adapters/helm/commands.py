@@ -1,4 +1,4 @@
-"""The command lines of helm, exactly."""
+"""Every command line of helm that the adapter runs."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
@@ -19,7 +19,7 @@ OTHER_KUBERNETES = "Error: chart requires kubeVersion: "
 """How helm begins to say that a chart wants another Kubernetes."""
 
 CRDS_MADE = "Error: INSTALLATION FAILED: execution error at (kinds/templates/end.yaml:1:3): made"
-"""How the install of our chart ends that has made its ``crds`` (see ``crds.py``)."""
+"""How the install of our chart ends once it has created its ``crds``: it fails on purpose, so no release is stored."""
 
 _OF_CRDS = 'level=WARN msg="This chart or one of its subcharts contains CRDs.*'
 """What Helm 4 says in each render of such a chart."""
@@ -59,7 +59,7 @@ class Capabilities:
         return {(name.partition("/")[0], name.rpartition("/")[2]) for name in self.served}
 
     def flags(self) -> tuple[str, ...]:
-        """Return the flags that tell it to a render which does not ask the cluster. One word may not be too long."""
+        """Return the flags for a render without a cluster; in pieces, since the length of one argument is limited."""
         lists = (",".join(self.served[at : at + 200]) for at in range(0, len(self.served), 200))
         return (f"--kube-version={self.version}", *(f"--api-versions={it}" for it in lists))
 
@@ -76,8 +76,8 @@ class RenderMode:
     upgrade: bool = False
     validate: bool = False
     schemas: bool = True
-    ahead: tuple[Capabilities, Capabilities] | None = None
-    """Where a first install makes kinds: the cluster before and after that."""
+    new_kinds: tuple[Capabilities, Capabilities] | None = None
+    """Where a first install creates CRDs: what the cluster serves before and after that."""
     cluster_kinds: frozenset[tuple[str, str]] = frozenset()
     """The kinds of the chart's ``crds`` whose objects have no namespace."""
 
@@ -122,21 +122,21 @@ class Commands:
 
     def diff(self) -> Command:
         """Ask what a deploy would change of what helm stored for the release."""
-        return self._diff("--output=structured")
+        return self._run(self._diff_argv("--output=structured"), without=PLUGIN_VARIABLES)
 
     def three_way(self, output: str = "structured") -> Command:
         """Ask what a deploy would change of the live objects: the code's changes and the drift."""
-        return self._diff("--three-way-merge", "--no-hooks", f"--output={output}")
+        return self._run(self._diff_argv("--three-way-merge", "--no-hooks", f"--output={output}"), PLUGIN_VARIABLES)
 
     def diff_for_a_person(self, told: Capabilities | None = None) -> Command:
         """Show the same diff as text, with the person's own settings of the plugin."""
-        anew = ("--normalize-manifests",) if self.target.left else ()  # our post-renderer writes in another form
+        anew = ("--normalize-manifests",) if self.target.ignored else ()  # our post-renderer writes in another form
         argv = self._diff_argv("--output=diff", *anew, *(("--disable-validation", *told.flags()) if told else ()))
         return replace(self._run(argv, without=("HELM_DEBUG",)), shown=True)
 
     def render(self, mode: RenderMode = PLAIN) -> Command:
         """Render the chart."""
-        flags = (*self.target.chart_flags(), *mode.flags(), "--dry-run=server", *self._values())
+        flags = (*self.target.chart_flags(), *mode.flags(), "--dry-run=server", *self.target.values_flags())
         return replace(self._command("template", *flags), answers=frozenset({_OF_CRDS}))
 
     def second_render(self, mode: RenderMode) -> Command:
@@ -147,10 +147,10 @@ class Commands:
     def dry_upgrade(self) -> Command:
         """Print the release that an upgrade would make: no other render knows its revision."""
         flags = ("--dry-run=server", "--reset-values", "--disable-openapi-validation", "--output=json")
-        return _newer(self._command("upgrade", *self.target.chart_flags(), *flags, *self._values()))
+        return _newer(self._command("upgrade", *self.target.chart_flags(), *flags, *self.target.values_flags()))
 
     def first_render(self) -> Command:
-        """Render the chart plainly. That it wants another Kubernetes is an answer here: see ``rendering``."""
+        """Render the chart plainly. A ``kubeVersion`` that does not fit is no error yet: see ``render.template``."""
         return replace(self.render(), answers=frozenset({f"{OTHER_KUBERNETES}*", _OF_CRDS, *_RENDER_FAILED}))
 
     def chart(self) -> Command:
@@ -161,11 +161,13 @@ class Commands:
         """Read the files in the ``crds`` directories of the chart and its subcharts."""
         return _newer(self._show("crds"))
 
-    def unchecked(self, mode: RenderMode, *flags: str, told: Capabilities | None = None) -> Command:
-        """Render the chart, asking the cluster or ``told`` of one. Where one such render fails, another stands in."""
+    def trial_render(self, mode: RenderMode, *flags: str, told: Capabilities | None = None) -> Command:
+        """Try to render the chart, against the cluster or the capabilities ``told``. The caller has a fallback."""
         how = (*replace(mode, validate=False).flags(), *told.flags()) if told else mode.flags()
         asks = ("--dry-run=server",) if told is None else ()
-        command = self._command("template", *self.target.chart_flags(), *how, *asks, *flags, *self._values())
+        command = self._command(
+            "template", *self.target.chart_flags(), *how, *asks, *flags, *self.target.values_flags()
+        )
         return replace(command, tried=True)
 
     def crds_of(self, chart: Path) -> Command:
@@ -192,15 +194,10 @@ class Commands:
         command = self._command("list", self.target.namespace_flag(), "--filter=^$", "--output=json")
         return _newer(replace(command, env={**command.env, "HELM_DRIVER_SQL_CONNECTION_STRING": "none"}, tried=True))
 
-    @property
-    def live_chart(self) -> Path:
-        """The directory of the chart that reads live objects (see ``lookup.py``)."""
-        return self.private / "live"
-
-    def live(self) -> Command:
-        """Render that chart: a dry run of an install tells it the kinds of the cluster, alike with every helm."""
+    def lookup(self, chart: Path) -> Command:
+        """Render our chart that reads live objects. A dry run of an install tells it the served kinds in every helm."""
         flags = (self.target.namespace_flag(), "--dry-run=server", "--disable-openapi-validation")
-        argv = ("helm", "install", "sluiceway-live", str(self.live_chart), *flags)
+        argv = ("helm", "install", "sluiceway-live", str(chart), *flags)
         return _newer(self._run(argv, without=("HELM_DEBUG",)))
 
     def plugins(self) -> Command:
@@ -235,7 +232,15 @@ class Commands:
     def upgrade(self, *flags: str) -> Command:
         """Deploy the release, with the flags that this helm and this deploy want."""
         chart = self.target.chart_flags()
-        arguments = ("upgrade", *chart, "--install", "--reset-values", *flags, "--hide-notes", *self._values())
+        arguments = (
+            "upgrade",
+            *chart,
+            "--install",
+            "--reset-values",
+            *flags,
+            "--hide-notes",
+            *self.target.values_flags(),
+        )
         skip = "--skip-crds"  # they are made before, as far as they are on the row
         return replace(self._command(*arguments, skip), writes=True, newer=(skip,))
 
@@ -243,22 +248,9 @@ class Commands:
         version = (f"--version={self.target.version}",) if self.target.version else ()
         return self._command("show", what, self.target.chart, *version)
 
-    def _diff(self, *flags: str) -> Command:
-        return self._run(self._diff_argv(*flags), without=PLUGIN_VARIABLES)
-
     def _diff_argv(self, *flags: str) -> tuple[str, ...]:
-        return (
-            "helm",
-            "diff",
-            "upgrade",
-            *self.target.chart_flags(),
-            "--install",
-            "--reset-values",
-            "--dry-run=server",
-            *flags,
-            "--no-color",
-            *self._values(),
-        )
+        upgrade = ("upgrade", *self.target.chart_flags(), "--install", "--reset-values", "--dry-run=server")
+        return ("helm", "diff", *upgrade, *flags, "--no-color", *self.target.values_flags())
 
     def _command(self, *arguments: str) -> Command:
         return self._run(("helm", *arguments))
@@ -277,9 +269,7 @@ class Commands:
             chatter=_FOLLOWS_A_LINK if self.originals else (),
         )
 
-    def _values(self) -> tuple[str, ...]:
-        return self.target.values_flags()
-
 
 def _newer(command: Command) -> Command:
+    """Mark a command that older recordings lack: a replay of one answers it with nothing."""
     return replace(command, newer=command.argv)

@@ -1,14 +1,13 @@
-"""Our own reading of an upgrade: what the chart renders against what helm stored for the release.
+"""Compares what the chart renders with what helm stored for the release.
 
-It shares nothing with the diff plugin's reading but helm itself, so that what one loses the other one shows
-(decision 0087).
+The diff plugin does the same and misses some changes, so a preview has both comparisons (decision 0087).
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass, replace
 from typing import Any, Literal
 
-from sluiceway.adapters.helm.manifests import Key, Manifest, clusterwide, decoded_secret, placed
+from sluiceway.adapters.helm.manifests import Key, Manifest, clusterwide, decoded_secret, placed, without_metadata
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoreRules, keep_ignored
 from sluiceway.adapters.kubernetes.managed_fields import with_entries
@@ -48,7 +47,7 @@ class ObjectDiff:
 
 
 def compare(
-    before: Iterable[Manifest], after: Iterable[Manifest], left: IgnoreRules = NO_IGNORE_RULES
+    before: Iterable[Manifest], after: Iterable[Manifest], ignored: IgnoreRules = NO_IGNORE_RULES
 ) -> list[ObjectDiff]:
     """Compare what helm stored with what the chart renders now: an entry for each object of either.
 
@@ -58,8 +57,7 @@ def compare(
     before, after = list(before), list(after)
     cluster_kinds = clusterwide([*before, *after])  # the chart may bring, or drop, the kind of an object that stays
     old, new = (
-        {item.key: item for item in (placed(item, cluster_kinds) for item in side) if not item.only_a_test}
-        for side in (before, after)
+        {item.key: item for item in placed(side, cluster_kinds) if not item.only_a_test} for side in (before, after)
     )
     gone: dict[Key, ObjectDiff] = {}
     for address, hook in [key for key in old if key not in new]:
@@ -74,14 +72,14 @@ def compare(
             new[address, hook] = turned
         elif turned.made_by("upgrade"):
             gone[address, hook] = ObjectDiff("delete", old[address, hook], None, for_a_hook=True)
-    if left:
-        new |= {key: _as_stored(old[key], new[key], left) for key in old.keys() & new.keys()}
+    if ignored:
+        new |= {key: _as_stored(old[key], new[key], ignored) for key in old.keys() & new.keys()}
     keys = [*old, *(key for key in new if key not in old)]
     return [gone.get(key) or _compared(old.get(key), new.get(key)) for key in keys]
 
 
-def stands_twice(items: Iterable[Manifest]) -> Iterator[tuple[Manifest, Manifest]]:
-    """Yield each object that stands twice, with the first one of its name."""
+def duplicates(items: Iterable[Manifest]) -> Iterator[tuple[Manifest, Manifest]]:
+    """Yield each object that is there a second time, behind the first one of its name."""
     seen: dict[tuple[str, bool], Manifest] = {}
     for item in (item for item in items if not item.only_a_test):
         first = seen.setdefault(item.key, item)
@@ -89,14 +87,14 @@ def stands_twice(items: Iterable[Manifest]) -> Iterator[tuple[Manifest, Manifest
             yield first, item
 
 
-def _as_stored(before: Manifest, after: Manifest, left: IgnoreRules) -> Manifest:
+def _as_stored(before: Manifest, after: Manifest, ignored: IgnoreRules) -> Manifest:
     """Return an object of the render with the fields that are left to others as helm stored them: they are no change.
 
     Nor are empty annotations, which Helm 4 drops behind a post-renderer.
     """
-    tree = after.tree if after.hook else keep_ignored(after.tree, before.tree, left.of(after.object))
+    tree = after.tree if after.hook else keep_ignored(after.tree, before.tree, ignored.of(after.object))
     if tree["metadata"].get("annotations") == {} and "annotations" not in before.object.metadata:
-        tree = {**tree, "metadata": {key: node for key, node in tree["metadata"].items() if key != "annotations"}}
+        tree = without_metadata(tree, "annotations")
     return replace(after, tree=tree)
 
 
@@ -110,8 +108,10 @@ def _compared(before: Manifest | None, after: Manifest | None) -> ObjectDiff:
     return ObjectDiff("update" if paths else "same", before, after, paths)
 
 
-def comparable(item: Manifest) -> Any:
+def comparable(item: Manifest | None) -> Any:
     """Return the object as far as two of them are compared: null says nothing, a Secret's data is decoded."""
+    if item is None:
+        return {}
     tree = stated(item.tree)
     return decoded_secret(tree) if item.object.is_secret else tree
 
@@ -155,10 +155,5 @@ def changed(
         return object_changes.delete(live)
     if item.op == "forget":
         return Change(live.address, live.kind, live.place, "none", tracking="forget")
-    before = with_entries(LiveObject(comparable(_present(item.before))), there and there.metadata.get("managedFields"))
-    return object_changes.update(before, comparable(_present(item.after)), paths, shows)
-
-
-def _present(item: Manifest | None) -> Manifest:
-    assert item is not None  # noqa: S101  # an update has both sides
-    return item
+    before = with_entries(LiveObject(comparable(item.before)), there and there.metadata.get("managedFields"))
+    return object_changes.update(before, comparable(item.after), paths, shows)

@@ -1,17 +1,17 @@
-"""The drift check: what the plugin's three-way diff finds, and what we find in the live objects where it is blind."""
+"""The drift check: the plugin's three-way diff, and the live objects themselves where that diff is blind or fails."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm.changes import beyond, beyond_lines, joined, with_holders
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.diff_plugin import structured, text
-from sluiceway.adapters.helm.diff_plugin.structured import Entry
-from sluiceway.adapters.helm.diff_plugin.text import ObjectSides
+from sluiceway.adapters.helm.diff_plugin.structured import read_structured
+from sluiceway.adapters.helm.diff_plugin.text import read_diff_output
 from sluiceway.adapters.helm.diff_plugin.three_way import Diffs, drift_in
-from sluiceway.adapters.helm.ignore_differences import set_up
+from sluiceway.adapters.helm.ignore_differences import by_address, set_up
 from sluiceway.adapters.helm.live.forecast import Forecast, forecast
+from sluiceway.adapters.helm.post_renderer import IgnoredFields
 from sluiceway.adapters.helm.preview.notes import deploy_notes
 from sluiceway.adapters.helm.preview.plan import seals
 from sluiceway.adapters.helm.preview.readings import Readings, with_live
@@ -24,33 +24,7 @@ from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure
-from sluiceway.processes import Outcome, Running
-
-
-def _despite_refusal(failure: Failure, ours: Forecast) -> DriftFound | Failure:
-    """Return the drift of all objects where the diff failed on one that has some; else the failure."""
-    held = (*ours.outside, *ours.unseen, *ours.conflicts, *ours.in_the_way)
-    changed = list(with_holders(joined(held), held))
-    if not changed:
-        return failure
-    refused = next((it for it in changed if _is_refused(it, failure.reason)), None)
-    if refused is None:
-        note = f"changed outside the code; if the cluster refuses the chart for that, undo it by hand: {told(changed)}"
-        return replace(failure, notes=(note,))
-    field = failure.reason.names.get("field", "a field that can't be changed in place")
-    note = (
-        f"no deploy can repair this: the cluster refuses what helm would make of {refused.address} ({field}). Undo the "
-        "change with `kubectl edit`, or make it in the chart too, then check again. If the chart itself is what the "
-        "cluster refuses, the job log says why"
-    )
-    gone = (replace(it, op="delete") for it in ours.gone)
-    return DriftFound(sort_changes([*gone, *map(as_drift, changed)]), (note,), repairable=False)
-
-
-def _is_refused(change: Change, reason: Reason) -> bool:
-    is_invalid = "field" in reason.names or reason.detail == "immutable-field"
-    named = reason.names.get("kind"), reason.names.get("object")
-    return is_invalid and named == (change.type, change.name.rpartition("/")[2])
+from sluiceway.processes import Running
 
 
 def drift(place: Workplace, preview: HelmPreview) -> DriftFound | Failure:
@@ -58,14 +32,19 @@ def drift(place: Workplace, preview: HelmPreview) -> DriftFound | Failure:
     client, changes = HelmClient.at(place), preview.diff.changes
     if preview.readings.start is None:
         return DriftFound()
-    diffs = _start(client, preview.readings)
-    if isinstance(diffs, Reason):
-        return Failure(diffs)
-    readings = with_live(client, preview.readings)
+    # A post-renderer needs the live objects. Without one they are read while the diffs run.
+    readings = with_live(client, preview.readings) if client.target.ignored else preview.readings
     if isinstance(readings, Reason):
         return Failure(readings)
-    found = _finish(client, readings, diffs, changes)
-    ours = forecast(client, readings.compared, readings.live, readings.method)
+    diffs = _start_diffs(client, readings)
+    if isinstance(diffs, Reason):
+        return Failure(diffs)
+    readings = with_live(client, readings)
+    if isinstance(readings, Reason):
+        return Failure(readings)
+    is_new = readings is not preview.readings
+    ours = forecast(client, readings.compared, readings.live, readings.method) if is_new else preview.forecast
+    found = _read_diffs(client, readings, diffs, changes)
     if isinstance(ours, Reason):
         return Failure(ours)
     if isinstance(found, Failure):
@@ -76,9 +55,37 @@ def drift(place: Workplace, preview: HelmPreview) -> DriftFound | Failure:
     return replace(found, seals=seals(client, readings, (*changes, *found.drift, *found.changes)))
 
 
+def _start_diffs(client: HelmClient, readings: Readings) -> Sequence[Running] | Reason:
+    """Start the diff in both of its forms. Its dry runs keep the ignored fields, or the cluster may refuse them."""
+    stored = readings.release.items if readings.release else ()
+    fields = IgnoredFields(client.target.ignored, by_address(stored), readings.live)
+    post = set_up(client, fields, readings.items, helm_3=readings.helm_3)
+    if isinstance(post, Reason):
+        return post
+    return [client.start(post.on(client.commands.three_way(output))) for output in ("structured", "diff")]
+
+
+def _read_diffs(
+    client: HelmClient, readings: Readings, diffs: Sequence[Running], changes: Sequence[Change]
+) -> DriftFound | Failure:
+    """Return what a deploy would put back, as far as the plugin sees it."""
+    doing, namespace = "helm diff upgrade --three-way-merge", client.target.namespace
+    outcome = diffs[0].wait()
+    entries = read_structured(outcome.stdout, namespace) if succeeded(outcome) else client.failed(outcome, doing)
+    if isinstance(entries, Reason):
+        return Failure(entries)
+    outcome, doing = diffs[1].wait(), f"{doing} --output=diff"
+    sides = read_diff_output(outcome.stdout, namespace) if succeeded(outcome) else client.failed(outcome, doing)
+    if isinstance(sides, Reason):
+        return Failure(sides)
+    stored = readings.release.items if readings.release else ()
+    return drift_in(Diffs(readings.entries, entries, sides, stored, client.target.ignored, readings.live), changes)
+
+
 def _with_ours(
     client: HelmClient, readings: Readings, ours: Forecast, found: DriftFound, changes: Sequence[Change]
 ) -> DriftFound | Failure:
+    """Add the drift that only the live objects show, and what a repair would do beside it."""
     found = replace(found, drift=tuple(beyond_lines(beyond(found.drift, ours.spared), changes)))
     unseen = list(beyond(ours.unseen, joined(changes, found.drift)))
     lasting = list(beyond(unseen, joined(ours.outside, ours.conflicts)))
@@ -110,44 +117,33 @@ def _not_repaired(client: HelmClient, readings: Readings, lasting: Sequence[Chan
         f"kubectl apply {namespace} --server-side --force-conflicts --field-manager={MANAGER} -f -`"
     )
     elsewhere = {item.object.namespace for item in readings.stored} - {None, client.target.namespace}
-    if elsewhere or client.target.left:  # kubectl would refuse the one, and reset the other
+    if elsewhere or client.target.ignored:  # kubectl would refuse the one, and reset the other
         way_out = "Set it by hand, with `kubectl patch --type=json`"
     if lasting:
         yield f"no deploy puts back {told(lasting)}: helm patches this release client-side. {way_out}"
 
 
-def _start(client: HelmClient, readings: Readings) -> Sequence[Running] | Reason:
-    """Start the diff in both of its forms. Its dry runs leave what a deploy leaves: the cluster may refuse else."""
-    stored = readings.release.items if readings.release else ()
-    leaving = set_up(client, stored, readings.items, helm_3=readings.mode.validate)
-    if isinstance(leaving, Reason):
-        return leaving
-    return [client.place.runner.start(leaving.on(client.commands.three_way(it))) for it in ("structured", "diff")]
+def _despite_refusal(failure: Failure, ours: Forecast) -> DriftFound | Failure:
+    """Where drift makes the cluster refuse the three-way diff, return it from the live objects; else the failure."""
+    held = (*ours.outside, *ours.unseen, *ours.conflicts, *ours.in_the_way)
+    changed = list(with_holders(joined(held), held))
+    if not changed:
+        return failure
+    refused = next((it for it in changed if _is_refused(it, failure.reason)), None)
+    if refused is None:
+        note = f"changed outside the code; if the cluster refuses the chart for that, undo it by hand: {told(changed)}"
+        return replace(failure, notes=(note,))
+    field = failure.reason.names.get("field", "a field that can't be changed in place")
+    note = (
+        f"no deploy can repair this: the cluster refuses what helm would make of {refused.address} ({field}). Undo the "
+        "change with `kubectl edit`, or make it in the chart too, then check again. If the chart itself is what the "
+        "cluster refuses, the job log says why"
+    )
+    gone = (replace(it, op="delete") for it in ours.gone)
+    return DriftFound(sort_changes([*gone, *map(as_drift, changed)]), (note,), repairable=False)
 
 
-def _finish(
-    client: HelmClient, readings: Readings, diffs: Sequence[Running], changes: Sequence[Change]
-) -> DriftFound | Failure:
-    """Return what a deploy would put back, as far as the plugin sees it."""
-    live = _entries(client, diffs[0].wait(), "helm diff upgrade --three-way-merge")
-    if isinstance(live, Reason):
-        return Failure(live)
-    sides = _sides(client, diffs[1].wait())
-    if isinstance(sides, Reason):
-        return Failure(sides)
-    plain, stored = {it.address: it for it in readings.entries}, readings.release.items if readings.release else ()
-    return drift_in(Diffs(plain, live, sides, stored, client.target.left, readings.live), changes)
-
-
-def _entries(client: HelmClient, outcome: Outcome, doing: str) -> Mapping[str, Entry] | Reason:
-    if not succeeded(outcome):
-        return client.failed(outcome, doing)
-    entries = structured.read_structured(outcome.stdout, client.target.namespace)
-    return entries if isinstance(entries, Reason) else {entry.address: entry for entry in entries}
-
-
-def _sides(client: HelmClient, outcome: Outcome) -> Mapping[str, ObjectSides] | Reason:
-    if not succeeded(outcome):
-        return client.failed(outcome, "helm diff upgrade --three-way-merge --output=diff")
-    found = text.read_diff_output(outcome.stdout, client.target.namespace)
-    return found if isinstance(found, Reason) else {sides.address: sides for sides in found}
+def _is_refused(change: Change, reason: Reason) -> bool:
+    is_invalid = "field" in reason.names or reason.detail == "immutable-field"
+    named = reason.names.get("kind"), reason.names.get("object")
+    return is_invalid and named == (change.type, change.name.rpartition("/")[2])

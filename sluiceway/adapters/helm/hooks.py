@@ -1,4 +1,8 @@
-"""Whose an object is that has the name of a hook. Helm never asks, and puts none of its marks on what a hook makes."""
+"""What the hooks of a deploy do to the cluster, which is on the row even where the chart does not change them.
+
+It follows helm's ``action/hooks.go``. Helm deletes whatever has a hook's name and puts none of its marks on what a hook
+creates, so the owner of such an object has to be worked out (decision 0125).
+"""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
@@ -6,7 +10,7 @@ from dataclasses import dataclass, field, replace
 from sluiceway.adapters.helm import release
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.live.apply import ObjectApply, setting, taken_over
-from sluiceway.adapters.helm.live.lookup import ClusterState, record
+from sluiceway.adapters.helm.live.lookup import ClusterState, revision_ref
 from sluiceway.adapters.helm.manifests import (
     ANY,
     BEFORE,
@@ -21,7 +25,7 @@ from sluiceway.adapters.helm.manifests import (
 from sluiceway.adapters.helm.release import Release
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes import object_changes
-from sluiceway.adapters.kubernetes.helm_ownership import annotations, by_hand, release_of
+from sluiceway.adapters.kubernetes.helm_ownership import annotations, by_hand, is_applied, release_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping, text
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change, sort_changes
@@ -167,13 +171,13 @@ class Hooks:
 
     def wanted(self, client: HelmClient) -> Iterator[ObjectRef]:
         """Yield what has to be known of the cluster; nothing where no hook runs."""
-        yield from (ObjectRef.of(hook.object) for hook in self._running)
+        yield from (hook.ref for hook in self._running)
         if self._running and self.last is not None:
-            yield record(client.target, self.last.revision)  # it tells by the cluster's clock when helm ended
+            yield revision_ref(client.target, self.last.revision)  # it tells by the cluster's clock when helm ended
 
     def foresee(self, client: HelmClient, live: ClusterState, changes: Iterable[Change]) -> HookEffects | Reason:
         """Return the ``changes`` of a deploy with those that its hooks make, or why it must not start."""
-        denied = (live.denied.get(ObjectRef.of(hook.object)) for hook in self._running)
+        denied = (live.denied.get(hook.ref) for hook in self._running)
         if reason := next(filter(None, denied), None):
             return reason
         if foreign := foreign_objects(client, self._running, live, self.last):
@@ -201,7 +205,7 @@ class Hooks:
         )
         earlier = _hooks_run_by(self.last) if self.last else set()
         for hook in self._running:
-            named, plain = ObjectRef.of(hook.object), (hook.address, False)
+            named, plain = hook.ref, (hook.address, False)
             if live.knows(named) or ANY in named.name:
                 there = live.get(named)
                 yield HookRun(
@@ -211,7 +215,7 @@ class Hooks:
                     again=hook.address in earlier,
                     was_plain=plain in stored,
                     is_plain=plain in rendered,
-                    server_side=not self.helm_3 and (self.start is None or there is None or was_applied(there)),
+                    server_side=not self.helm_3 and (self.start is None or there is None or is_applied(there)),
                 )
 
 
@@ -302,13 +306,9 @@ def foreign_objects(
     client: HelmClient, hooks: Iterable[Manifest], live: ClusterState, last: Release | None
 ) -> list[LiveObject]:
     """Return the objects of the hooks' names of which nothing shows that they are this release's."""
-    ended = live.get(record(client.target, last.revision)) if last and last.state == release.DEPLOYED else None
+    ended = live.get(revision_ref(client.target, last.revision)) if last and last.state == release.DEPLOYED else None
     until = max((text(entry.get("time")) for entry in _of_helm(ended)), default="") if ended else ""
-    there = [
-        (found, _is_ours(client.target, hook, found, until))
-        for hook in hooks
-        if (found := live.get(ObjectRef.of(hook.object)))
-    ]
+    there = [(found, _is_ours(client.target, hook, found, until)) for hook in hooks if (found := live.get(hook.ref))]
     unsure = {found.address for found, ours in there if ours is None}
     revisions = _revisions(client, last)
     while unsure and (revision := next(revisions, None)):
@@ -320,11 +320,6 @@ def _hooks_run_by(revision: Release) -> set[str]:
     """Return the addresses of the hooks that may have run up to a revision: the first one is an install."""
     first = revision.revision == 1
     return {item.address for item in revision.items if item.hook and (item.made_by("install") or not first)}
-
-
-def was_applied(found: LiveObject) -> bool:
-    """Tell whether helm made the object server-side, as it then does with all of its release."""
-    return any(entry.get("operation") == "Apply" for entry in _of_helm(found))
 
 
 def _not_ours(target: Target, objects: Sequence[LiveObject]) -> Reason:
@@ -364,7 +359,7 @@ def _revisions(client: HelmClient, last: Release | None) -> Iterator[Release]:
         return
     yield last
     for number in range(last.revision - 1, max(0, last.revision - _KEPT_REVISIONS), -1):
-        if isinstance(read := release.ask(client, number), Release):
+        if isinstance(read := release.read_revision(client, number), Release):
             yield read
 
 

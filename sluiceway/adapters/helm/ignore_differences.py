@@ -1,4 +1,7 @@
-"""Setting up ``post_renderer.py`` in the private directory: Helm 3 takes a program, Helm 4 only a plugin."""
+"""``ignoreDifferences`` for a release: sets up the post-renderer that keeps the live values of ignored fields.
+
+Helm 3 takes a program as post-renderer, Helm 4 only a plugin. Hooks are created anew, so nothing of them is ignored.
+"""
 
 import os
 import pickle
@@ -10,9 +13,8 @@ from pathlib import Path
 
 from sluiceway.adapters.helm import post_renderer
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.live import lookup
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import Manifest, ObjectRef
+from sluiceway.adapters.helm.manifests import Manifest
 from sluiceway.adapters.helm.post_renderer import IgnoredFields
 from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.helm_ownership import is_applied
@@ -21,37 +23,6 @@ from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import leaves
 from sluiceway.processes import Command
-
-
-def by_address(items: Iterable[Manifest]) -> dict[str, Manifest]:
-    """Return the objects that are no hooks."""
-    return {item.address: item for item in items if not item.hook}
-
-
-def concerned(left: IgnoreRules, items: Iterable[Manifest]) -> list[Manifest]:
-    """Return the objects of which fields are left."""
-    return [item for item in items if not item.hook and left.of(item.object)]
-
-
-def reset_by_rollback(
-    left: IgnoreRules, stored: Sequence[Manifest], items: Iterable[Manifest], live: ClusterState, *, helm_3: bool
-) -> str | None:
-    """Return why helm must not roll back to ``stored``: it puts that out as it stands, past any post-renderer.
-
-    That a value is the live one now does not help: others may write while the deploy waits.
-    """
-    there = (it for item in concerned(left, stored) if (it := live.get(ObjectRef.of(item.object))))
-    server_side = not helm_3 and all(map(is_applied, there))
-    forth = IgnoredFields(left, by_address(stored), live, server_side)
-    put_out = (replace(item, tree=forth.stated(item)) for item in concerned(left, items))
-    back = replace(forth, before=by_address(put_out))
-    reset = [
-        item.address
-        for item in concerned(left, stored)
-        if any(map(left.of(item.object).cover, leaves(item.tree))) or back.changes(item)
-    ]
-    return f"helm's rollback would reset fields that are left to others: {listed(reset)}" if reset else None
-
 
 _NAME = "sluiceway-leave"
 _PLUGIN = f"""\
@@ -78,29 +49,21 @@ class PostRendering:
 
 
 def set_up(
-    client: HelmClient,
-    stored: Sequence[Manifest],
-    items: Sequence[Manifest],
-    *,
-    helm_3: bool,
-    server_side: bool = False,
+    client: HelmClient, fields: IgnoredFields, items: Sequence[Manifest], *, helm_3: bool
 ) -> PostRendering | Reason:
-    """Read the fields that are left as they are now, and have ``items`` go out over ``stored`` so that they stay."""
-    objects = concerned(client.target.left, items)
-    live = lookup.read(client, (ObjectRef.of(item.object) for item in objects))
-    if isinstance(live, Reason):
-        return live
-    if live.denied:
-        return next(iter(live.denied.values()))
-    leaving = IgnoredFields(client.target.left, by_address(stored), live, server_side)
-    if not any(map(leaving.changes, objects)):
+    """Have helm apply ``items`` so that the ignored fields stay as they are."""
+    objects, live = concerned(fields.rules, items), fields.live
+    if denied := next((live.denied[item.ref] for item in objects if item.ref in live.denied), None):
+        return denied
+    fields = replace(fields, live=ClusterState({it.ref: live.get(it.ref) for it in objects}))  # no others go to disk
+    if not any(map(fields.changes, objects)):
         return PostRendering()
     plugins = client.place.private / "plugins"
-    write(plugins / _NAME, post_renderer.Task(leaving, client.target.namespace, items))
+    write(plugins / _NAME, post_renderer.Task(fields, client.target.namespace, items))
     if helm_3:
         return PostRendering(("--post-renderer=/bin/sh", f"--post-renderer-args={plugins / _NAME}/run.sh"))
     # The diff is a plugin, and never server-side; another one may fetch the chart.
-    alone = server_side and client.target.is_local
+    alone = fields.server_side and client.target.is_local
     return (None if alone else _link_others(client, plugins)) or PostRendering(
         (f"--post-renderer={_NAME}",), {"HELM_PLUGINS": str(plugins)}
     )
@@ -123,7 +86,7 @@ def write(plugin: Path, task: post_renderer.Task) -> None:
 
 def _link_others(client: HelmClient, plugins: Path) -> Reason | None:
     """Put the job's own plugins beside ours: helm finds those that fetch charts only if it is given one directory."""
-    outcome = client.place.runner.run(client.commands.plugins())
+    outcome = client.run(client.commands.plugins())
     if not succeeded(outcome):
         return client.failed(outcome, "helm env")
     for directory in filter(None, os.fsdecode(outcome.stdout).rstrip("\n").split(os.pathsep)):
@@ -131,3 +94,33 @@ def _link_others(client: HelmClient, plugins: Path) -> Reason | None:
             if not (link := plugins / found.parent.name).exists():
                 link.symlink_to(found.parent.absolute())
     return None
+
+
+def by_address(items: Iterable[Manifest]) -> dict[str, Manifest]:
+    """Return the objects that are no hooks."""
+    return {item.address: item for item in items if not item.hook}
+
+
+def concerned(ignored: IgnoreRules, items: Iterable[Manifest]) -> list[Manifest]:
+    """Return the objects that have ignored fields."""
+    return [item for item in items if not item.hook and ignored.of(item.object)]
+
+
+def reset_by_rollback(
+    ignored: IgnoreRules, stored: Sequence[Manifest], items: Iterable[Manifest], live: ClusterState, *, helm_3: bool
+) -> str | None:
+    """Return why helm must not roll back to ``stored``: it applies that as it stands, past any post-renderer.
+
+    That a value is the live one now does not help: others may write while the deploy waits.
+    """
+    there = (it for item in concerned(ignored, stored) if (it := live.get(item.ref)))
+    server_side = not helm_3 and all(map(is_applied, there))
+    forth = IgnoredFields(ignored, by_address(stored), live, server_side)
+    put_out = (replace(item, tree=forth.stated(item)) for item in concerned(ignored, items))
+    back = replace(forth, before=by_address(put_out))
+    reset = [
+        item.address
+        for item in concerned(ignored, stored)
+        if any(map(ignored.of(item.object).cover, leaves(item.tree))) or back.changes(item)
+    ]
+    return f"helm's rollback would reset fields that are left to others: {listed(reset)}" if reset else None

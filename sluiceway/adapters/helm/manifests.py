@@ -1,7 +1,7 @@
-"""What a chart renders and what a release holds: texts of many documents, read into objects."""
+"""The objects of a render or a stored release, read from the multi-document YAML that helm prints."""
 
 import re
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, Literal, NamedTuple
 
@@ -17,6 +17,7 @@ from sluiceway.adapters.kubernetes.objects import (
     text,
 )
 from sluiceway.adapters.kubernetes.secrets import from_base64, values_of_secret
+from sluiceway.model.reasons import Reason, unreadable
 
 HOOK, HOOK_DELETE, POLICY = "helm.sh/hook", "helm.sh/hook-delete-policy", "helm.sh/resource-policy"
 """The annotations that make an object a hook, that say when helm deletes that, and that keep an object."""
@@ -25,7 +26,7 @@ BEFORE, SUCCEEDED, FAILED = "before-hook-creation", "hook-succeeded", "hook-fail
 """The times at which helm may delete the object of a hook."""
 
 MARK, ANY = "(drawn)", "*"
-"""What stands for a drawn value, and for the drawn end of a name."""
+"""What stands for a value that the chart draws at random, and for the random end of a name."""
 
 Key = tuple[str, bool]
 """An address, and whether it is that of a hook."""
@@ -59,7 +60,7 @@ class Document:
 
 
 class ObjectRef(NamedTuple):
-    """What names a live object; ``namespace`` is empty for one of the cluster."""
+    """The name of an object in the cluster; ``namespace`` is empty for a cluster-scoped one."""
 
     api_version: str
     kind: str
@@ -96,6 +97,11 @@ class Manifest:
     def address(self) -> str:
         """The address in a diff, alike under every tool."""
         return self.object.address
+
+    @property
+    def ref(self) -> ObjectRef:
+        """The name under which the cluster has the object."""
+        return ObjectRef.of(self.object)
 
     @property
     def key(self) -> Key:
@@ -153,16 +159,21 @@ class Manifest:
 
 
 def clusterwide(items: Iterable[Manifest]) -> frozenset[tuple[str, str]]:
-    """Return group and kind of the custom kinds that belong to the cluster, as far as ``items`` define them."""
+    """Return group and kind of the cluster-scoped custom kinds that ``items`` define."""
     return frozenset(kind for kind, of_the_cluster in _scopes(item.tree for item in items) if of_the_cluster)
 
 
-def placed(item: Manifest, cluster_kinds: Collection[tuple[str, str]]) -> Manifest:
-    """Return the object without a namespace where its kind is one of ``cluster_kinds``."""
-    if item.group_kind not in cluster_kinds:
-        return item
-    metadata = {key: node for key, node in item.object.metadata.items() if key != "namespace"}
-    return replace(item, tree={**item.tree, "metadata": metadata})
+def placed(items: Iterable[Manifest], cluster_kinds: Collection[tuple[str, str]]) -> list[Manifest]:
+    """Return the objects, without a namespace where their kind is one of ``cluster_kinds``."""
+    return [
+        replace(it, tree=without_metadata(it.tree, "namespace")) if it.group_kind in cluster_kinds else it
+        for it in items
+    ]
+
+
+def without_metadata(tree: Mapping[str, Any], key: str) -> dict[str, Any]:
+    """Return an object without one key of its metadata."""
+    return {**tree, "metadata": {name: node for name, node in mapping(tree.get("metadata")).items() if name != key}}
 
 
 def split(printed: str) -> Iterator[Document]:
@@ -181,6 +192,14 @@ def read(printed: str, namespace: str) -> list[Manifest]:
     found = [item for document in split(printed) for item in _objects(document)]
     scopes = dict(_scopes(item.tree for item in found))
     return [_named(item, namespace, scopes) for item in found]
+
+
+def parse(printed: str, namespace: str, what: str) -> list[Manifest] | Reason:
+    """Return the objects of a text as :func:`read` does, or why ``what`` can't be read."""
+    try:
+        return read(printed, namespace)
+    except UnreadableManifest as error:
+        return unreadable(f"{what}: {error.place}", error.expected)
 
 
 def secret_values(printed: bytes, namespace: str) -> list[str]:
@@ -248,7 +267,7 @@ def _flat(tree: dict[str, Any]) -> Iterator[dict[str, Any]]:
 
 
 def _scopes(trees: Iterable[dict[str, Any]]) -> Iterator[tuple[tuple[str, str], bool]]:
-    """Yield which kinds belong to the cluster, of the custom ones that the text itself brings."""
+    """Yield each custom kind that the text defines, and whether it is cluster-scoped."""
     for tree in trees:
         if tree.get("kind") == "CustomResourceDefinition":
             spec = mapping(tree.get("spec"))

@@ -101,15 +101,17 @@ def _check_plain(value: str) -> None:
         raise ValueError("holds a backslash: write forward slashes")
 
 
-Release = Annotated[
+ReleaseName = Annotated[
     str,
     text_of(
         RELEASE,
         "at most 53 lower-case letters, digits, `-` and `.`, a letter or digit first and last and around each `.`",
     ),
 ]
-Chart = Annotated[str, Text(_chart, f"{LOCAL_CHART}|{REFERENCE}")]
-Version = Annotated[str, text_of(VERSION, "one exact version, such as `1.2.3` or `1.2.3-rc.1`: no range, no `latest`")]
+ChartName = Annotated[str, Text(_chart, f"{LOCAL_CHART}|{REFERENCE}")]
+ChartVersion = Annotated[
+    str, text_of(VERSION, "one exact version, such as `1.2.3` or `1.2.3-rc.1`: no range, no `latest`")
+]
 ValuesFile = Annotated[str, Text(_values_file, VALUES_FILE)]
 
 
@@ -127,16 +129,16 @@ class HelmOptions(Options):
         }
     )
 
-    release: Release = Field(description="The name of the release.", examples=["web"])
+    release: ReleaseName = Field(description="The name of the release.", examples=["web"])
     namespace: Namespace = Field(description="The namespace of the release (`--namespace`).", examples=["shop"])
-    chart: Chart = Field(
+    chart: ChartName = Field(
         description=(
             "The chart: `./path` or `../path` for one of this repo, relative to the stack's directory, "
             "else `repo/name` or `oci://host/path`."
         ),
         examples=["./", "../charts/web", "bitnami/redis", "oci://registry.example.com/charts/redis"],
     )
-    version: Maybe[Version] = Field(
+    version: Maybe[ChartVersion] = Field(
         default=None,
         description=(
             "The exact version of a chart that is not of this repo (`--version`): required there, and refused for a "

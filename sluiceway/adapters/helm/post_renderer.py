@@ -1,4 +1,4 @@
-"""The program that helm hands its render to where fields are left to others: it gives back what is to go out."""
+"""The program that helm runs as its post-renderer: it puts the live values of ignored fields into the render."""
 
 import pickle
 import sys
@@ -9,7 +9,7 @@ from typing import Any
 
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import Document, Manifest, ObjectRef
+from sluiceway.adapters.helm.manifests import Document, Manifest
 from sluiceway.adapters.kubernetes import gojson
 from sluiceway.adapters.kubernetes.helm_ownership import MANAGER
 from sluiceway.adapters.kubernetes.ignore_differences import IgnoreRules, by_apply, by_patch, keep_ignored
@@ -22,20 +22,20 @@ _FILE = "postrenderer.helm.sh/postrender-filename"
 
 @dataclass(frozen=True, slots=True)
 class IgnoredFields:
-    """One run of helm that leaves fields as they are. ``before`` is what the release has, by address."""
+    """The ignored fields of one run of helm. ``before`` is what the release has, by address."""
 
-    left: IgnoreRules
+    rules: IgnoreRules
     before: Mapping[str, Manifest]
     live: ClusterState = field(repr=False)
     server_side: bool = False
 
     def stated(self, item: Manifest) -> dict[str, Any]:
-        """Return an object of the render as helm has to put it out."""
-        named = ObjectRef.of(item.object)
+        """Return an object of the render as helm has to apply it."""
+        named = item.ref
         live = self.live.get(named) or self.live.get(named._replace(namespace=""))
         if item.hook or live is None:
             return item.tree
-        fields, before = self.left.of(live), self.before.get(item.address) or self.before.get(live.address)
+        fields, before = self.rules.of(live), self.before.get(item.address) or self.before.get(live.address)
         was = before.tree if before else {}
         at_risk = by_apply(live, MANAGER) if self.server_side else by_patch(was, item.tree, fields)
         return keep_ignored(item.tree, live.tree, fields, at_risk)
@@ -49,19 +49,19 @@ class IgnoredFields:
 class Task:
     """What the program is told. ``approved`` is the render of the preview."""
 
-    leaving: IgnoredFields
+    ignored: IgnoredFields
     namespace: str
     approved: Sequence[Manifest]
 
     def done(self, render: str) -> str:
-        """Return the render with the fields left. What is written anew is JSON, which helm can't change by its form."""
+        """Return the render with the live values. What is written anew is JSON, which helm can't change by its form."""
         approved: dict[object, Manifest] = {(item.source, item.group_kind): item for item in self.approved}
         approved |= {item.key: item for item in self.approved}
         return "".join(self._document(document, approved) for document in manifests.split(render))
 
     def _document(self, document: Document, approved: dict[object, Manifest]) -> str:
         items = manifests.read(document.text, self.namespace)
-        if not any(_file(item) or self.leaving.changes(item) for item in items):
+        if not any(_file(item) or self.ignored.changes(item) for item in items):
             return f"---\n{document.text}"
         head = f"---\n# Source: {document.source}\n" if document.source else "---\n"
         return "".join(head + gojson.written(self._object(item, approved), sys.maxsize) for item in items)
@@ -70,7 +70,7 @@ class Task:
         file = _file(item)
         if file and (like := approved.get(item.key) or approved.get((file, item.group_kind))):
             item = replace(item, tree=_mended(item.tree, like.tree))
-        tree = self.leaving.stated(item)
+        tree = self.ignored.stated(item)
         metadata = {key: node for key, node in tree["metadata"].items() if not _filled_in(item, key)}
         if file:
             metadata["annotations"] = {**mapping(metadata.get("annotations")), _FILE: file}

@@ -1,9 +1,10 @@
-"""How helm applies a release: Helm 4 server-side, unless Helm 3 made it."""
+"""What helm stored for a release: a revision with its objects, the history, and how helm applies it."""
 
 import json
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from typing import Any
 
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.client import HelmClient
@@ -21,6 +22,9 @@ RELEASE = "Release"
 
 _HEAD = re.compile(r"([a-z]{1,20}(?:-[a-z]{1,20}){0,2}) ([0-9]{1,9})(?: (\{.*\}))?\n")
 
+_PENDING = ("pending-install", "pending-upgrade", "pending-rollback")
+_STATES = (DEPLOYED, FAILED, SUPERSEDED, UNINSTALLED, "uninstalling", *_PENDING)
+
 
 @dataclass(frozen=True, slots=True)
 class Release:
@@ -33,34 +37,13 @@ class Release:
     """The keys of the values that it was given, without the values."""
 
 
-def is_missing(outcome: Outcome) -> bool:
-    """Tell whether helm answered that there is no such release."""
-    return outcome.ended == "exited" and outcome.exit_code == 1 and NOT_INSTALLED in outcome.stderr.splitlines()
-
-
-def read_release(outcome: Outcome, namespace: str) -> Release | Reason:
-    """Read what :meth:`~sluiceway.adapters.helm.commands.Commands.release` printed."""
-    printed = manifests.decoded(outcome.stdout)
-    head = _HEAD.match(printed)
-    if head is None:
-        return unreadable("helm get all", "a status and a revision")
-    try:
-        items = manifests.read(printed[head.end() :], namespace)
-        given = goyaml.load(head[3]) if head[3] else {}
-    except goyaml.UnreadableYAML:
-        return unreadable("helm get all", "the keys of the values")
-    except manifests.UnreadableManifest as error:
-        return unreadable(f"the release's manifest: {error.place}", error.expected)
-    return Release(head[1], int(head[2]), items, mapping(given))
-
-
-def ask(client: HelmClient, revision: int | None = None) -> Release | Reason | None:
+def read_revision(client: HelmClient, revision: int | None = None) -> Release | Reason | None:
     """Read the last revision of the release, or the one named; None when there is none."""
-    return answer(client, client.place.runner.run(client.commands.release(revision)))
+    return revision_from(client, client.run(client.commands.release(revision)))
 
 
-def answer(client: HelmClient, outcome: Outcome) -> Release | Reason | None:
-    """Read helm's answer to that question."""
+def revision_from(client: HelmClient, outcome: Outcome) -> Release | Reason | None:
+    """Return the revision that ``helm get all`` printed, and conceal what its Secrets hold."""
     if is_missing(outcome):
         return None
     if not succeeded(outcome):
@@ -78,13 +61,29 @@ def answer(client: HelmClient, outcome: Outcome) -> Release | Reason | None:
     )
 
 
-_PENDING = ("pending-install", "pending-upgrade", "pending-rollback")
-_STATES = (DEPLOYED, FAILED, SUPERSEDED, UNINSTALLED, "uninstalling", *_PENDING)
+def read_release(outcome: Outcome, namespace: str) -> Release | Reason:
+    """Parse what helm prints for ``commands.RELEASE_TEMPLATE``."""
+    printed = manifests.decoded(outcome.stdout)
+    head = _HEAD.match(printed)
+    if head is None:
+        return unreadable("helm get all", "a status and a revision")
+    items = manifests.parse(printed[head.end() :], namespace, "the release's manifest")
+    if isinstance(items, Reason):
+        return items
+    try:
+        return Release(head[1], int(head[2]), items, mapping(goyaml.load(head[3])) if head[3] else {})
+    except goyaml.UnreadableYAML:
+        return unreadable("helm get all", "the keys of the values")
+
+
+def is_missing(outcome: Outcome) -> bool:
+    """Tell whether helm answered that there is no such release."""
+    return outcome.ended == "exited" and outcome.exit_code == 1 and NOT_INSTALLED in outcome.stderr.splitlines()
 
 
 @dataclass(frozen=True, slots=True)
 class History:
-    """Helm's word for each revision; none of a release that is not there. An older recording has not ``told``."""
+    """The status of each revision; empty for a release that is not installed. ``told`` is False in older recordings."""
 
     states: Mapping[int, str] = field(default_factory=dict)
     told: bool = True
@@ -130,7 +129,7 @@ def history_of(client: HelmClient, last: Release | None) -> History | Reason:
 
 def read_history(client: HelmClient) -> History | Reason:
     """Ask helm for the history."""
-    outcome = client.place.runner.run(client.commands.history())
+    outcome = client.run(client.commands.history())
     if is_missing(outcome):
         return History()
     if not succeeded(outcome):
@@ -140,10 +139,7 @@ def read_history(client: HelmClient) -> History | Reason:
 
 def parse_history(printed: bytes) -> History | Reason:
     """Read what ``helm history`` printed."""
-    try:
-        entries = json.loads(printed)
-    except (ValueError, RecursionError):
-        entries = None
+    entries = _json(printed)
     if not isinstance(entries, list):
         return unreadable("helm history", "a list of revisions")
     states = {}
@@ -157,7 +153,10 @@ def parse_history(printed: bytes) -> History | Reason:
 
 @dataclass(slots=True)
 class ApplyMethod:
-    """Whether that is server-side, or why it can't be told; None until it matters, since helm has to be asked."""
+    """Whether helm applies the release server-side: Helm 4 does, unless Helm 3 installed it.
+
+    ``answer`` is None until it matters, since asking costs a command.
+    """
 
     answer: bool | Reason | None = None
 
@@ -174,14 +173,18 @@ class ApplyMethod:
 
 
 def _applies_server_side(client: HelmClient) -> bool | Reason:
-    outcome = client.place.runner.run(client.commands.metadata())
+    outcome = client.run(client.commands.metadata())
     if not succeeded(outcome):
         return client.failed(outcome, "helm get metadata")
-    try:
-        metadata = json.loads(outcome.stdout)
-    except (ValueError, RecursionError):
-        metadata = None
-    if not isinstance(metadata, dict) or metadata.get("name") != client.target.release:
+    metadata = mapping(_json(outcome.stdout))
+    if metadata.get("name") != client.target.release:
         return unreadable("helm get metadata", "the metadata of the release")
     method = metadata.get("applyMethod", "csa")
     return method == "ssa" if method in ("csa", "ssa") else unreadable("helm get metadata", "applyMethod csa or ssa")
+
+
+def _json(printed: bytes) -> Any:
+    try:
+        return json.loads(printed)
+    except (ValueError, RecursionError):
+        return None

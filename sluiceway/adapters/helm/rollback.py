@@ -1,11 +1,14 @@
-"""Releases that helm refuses to deploy, and for each a way out that deletes no object."""
+"""When helm may undo a failed deploy, and how a person gets out of a release that helm refuses to deploy.
+
+Helm's rollback and uninstall delete objects that they never created, so both are checked first (decision 0125).
+"""
 
 from collections.abc import Iterator, Sequence
 
 from sluiceway.adapters.helm import ignore_differences, release
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.live import lookup
-from sluiceway.adapters.helm.live.lookup import ClusterState, record
+from sluiceway.adapters.helm.live.lookup import ClusterState, deleted_claims, revision_ref
 from sluiceway.adapters.helm.manifests import Manifest, ObjectRef
 from sluiceway.adapters.helm.release import DEPLOYED, SUPERSEDED, UNINSTALLED, History, Release
 from sluiceway.adapters.helm.target import Target
@@ -31,7 +34,7 @@ def objection(
     # What the deploy's own hooks do to their objects is on the row.
     approved = {item.key for item in items if item.hook and item.made_by("upgrade" if history.states else "install")}
     lost = at_risk(
-        [*(ObjectRef.of(it.object) for it in deleted if it.key not in approved), *lookup.deleted_claims(items, stored)],
+        [*(it.ref for it in deleted if it.key not in approved), *deleted_claims(items, stored)],
         live,
     )
     return f"helm's {undoing} could delete what was there before: {listed(lost)}" if lost else None
@@ -88,10 +91,12 @@ def blocked(client: HelmClient, history: History, last: Release | Reason | None)
 def _way_out(client: HelmClient, history: History, last: Release) -> str:
     """Name a rollback that deletes nothing: to the last good revision, else to the one that was cut off."""
     target = client.target
-    if history.pending and ignore_differences.concerned(target.left, last.items):
+    if history.pending and ignore_differences.concerned(target.ignored, last.items):
         return f"{_forget(target, last.revision)} A rollback could reset the fields that are left to others."
     good = history.newest(DEPLOYED) or history.newest(SUPERSEDED)
-    back = release.ask(client, good) if good and last.state in ("pending-upgrade", "pending-rollback") else None
+    back = (
+        release.read_revision(client, good) if good and last.state in ("pending-upgrade", "pending-rollback") else None
+    )
     if not isinstance(back, Release):
         return _way_on(client, last)
     if lost := _lost(client, last, back):
@@ -117,8 +122,8 @@ def _way_on(client: HelmClient, last: Release) -> str:
 
 
 def _lost(client: HelmClient, last: Release, back: Release) -> list[str]:
-    deleted = [ObjectRef.of(item.object) for item in deleted_by_rollback(last.items, back.items)]
-    deleted += lookup.deleted_claims(last.items, back.items)
+    deleted = [item.ref for item in deleted_by_rollback(last.items, back.items)]
+    deleted += deleted_claims(last.items, back.items)
     live = lookup.read(client, deleted)
     return [named.address for named in deleted] if isinstance(live, Reason) else at_risk(deleted, live)
 
@@ -133,19 +138,14 @@ def _rollback(target: Target, revision: int) -> str:
 
 def _forget(target: Target, revision: int) -> str:
     return (
-        f"`kubectl delete secret {record(target, revision).name} {target.namespace_flag()}` makes helm forget "
+        f"`kubectl delete secret {revision_ref(target, revision).name} {target.namespace_flag()}` makes helm forget "
         f"revision {revision}, and leaves every object as it is. Then `sluiceway drift` shows what is to do."
     )
 
 
-def next_record(target: Target, history: History) -> ObjectRef:
-    """Return the Secret in which helm will store the next revision."""
-    return record(target, history.last + 1)
-
-
 def unread_revision(target: Target, history: History, live: ClusterState) -> Reason | None:
     """Return why helm can't store the next revision: it passes over one that it can't read, without a word."""
-    if live.get(next_record(target, history)) is None:
+    if live.get(revision_ref(target, history.last + 1)) is None:
         return None
     revision = history.last + 1
     return Reason(

@@ -1,10 +1,8 @@
-"""What a Helm stack is pointed at: its release, its chart, and the flags that say so."""
+"""The options of a Helm stack as plain values: its release, its chart, and the flags that name them."""
 
 from dataclasses import dataclass
 
 from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, OPTION, IgnoreRules
-from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.model.paths import Path
 from sluiceway.model.stacks import Stack
 
 
@@ -18,7 +16,7 @@ class Target:
     version: str | None = None
     values_files: tuple[str, ...] = ()
     create_namespace: bool = False
-    left: IgnoreRules = NO_IGNORE_RULES
+    ignored: IgnoreRules = NO_IGNORE_RULES
     wait: bool = True
     rollback: bool = True
 
@@ -33,7 +31,7 @@ class Target:
             version=options.get("version"),
             values_files=tuple(options.get("valuesFiles", ())),
             create_namespace=options.get("createNamespace", False),
-            left=IgnoreRules(options.get(OPTION, ())),
+            ignored=IgnoreRules(options.get(OPTION, ())),
             wait=options.get("wait", True),
             rollback=options.get("wait", True) and options.get("rollback", True),
         )
@@ -42,10 +40,6 @@ class Target:
     def is_local(self) -> bool:
         """Whether the chart is a directory of the repo, and not a reference."""
         return is_local(self.chart)
-
-    def leaves(self, live: LiveObject, path: Path) -> bool:
-        """Tell whether the stack leaves that field of an object to others."""
-        return self.left.of(live).cover(path)
 
     def namespace_flag(self) -> str:
         """Return the flag of every command that reaches the cluster."""

@@ -1,10 +1,10 @@
-"""Helm's own diff, for a person: the plugin's diff as text, with the person's own settings of it."""
+"""``sluiceway diff``: shows the diff plugin's own text, with the person's own settings of the plugin."""
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm import manifests, release
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import RenderMode
-from sluiceway.adapters.helm.crds import directory
+from sluiceway.adapters.helm.crds.directory import may_have_crds
 from sluiceway.adapters.helm.render import template
 from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.model.reasons import Reason
@@ -18,37 +18,29 @@ def tool_diff(place: Workplace) -> ToolDiff | Failure:
     mode = _conceal_both_sides(client)
     if isinstance(mode, Reason):
         return Failure(mode)
-    outcome = place.runner.run(client.commands.diff_for_a_person(mode.ahead[1] if mode.ahead else None))
+    outcome = client.run(client.commands.diff_for_a_person(mode.new_kinds[1] if mode.new_kinds else None))
     if not succeeded(outcome):
         return Failure(client.failed(outcome, "helm diff upgrade"))
     return ToolDiff(differs=bool(outcome.stdout.strip()))
 
 
 def _conceal_both_sides(client: HelmClient) -> RenderMode | Reason:
-    plain, stored = template.start(client), client.place.runner.run(client.commands.release())
-    first = release.is_missing(stored) or stored.stdout.startswith(f"{release.UNINSTALLED} ".encode())
-    render, mode = (_first_install(client) if first else None) or template.finish(client, plain)
-    outcomes = {"helm template": render, "helm get all": stored}
-    for doing, outcome in outcomes.items():
-        if doing == "helm get all" and release.is_missing(outcome):
-            continue  # a release that is not installed yet holds no Secret
+    plain, stored = client.start(client.commands.first_render()), client.run(client.commands.release())
+    missing = release.is_missing(stored)
+    first = missing or stored.stdout.startswith(f"{release.UNINSTALLED} ".encode())
+    render, mode = (_first_install(client) if first else None) or template.plainly(client, plain)
+    for doing, outcome in ({"helm template": render} | ({} if missing else {"helm get all": stored})).items():
         if not succeeded(outcome):
             return client.failed(outcome, doing)
         client.conceal_secrets(outcome.stdout)
-        client.spare_names(_items(outcome.stdout, client.target.namespace))
+        objects = manifests.decoded(outcome.stdout).partition("---\n")[2]  # behind a release's status
+        items = manifests.parse(objects, client.target.namespace, doing)
+        client.spare_names(() if isinstance(items, Reason) else items)
     return mode
 
 
 def _first_install(client: HelmClient) -> tuple[Outcome, RenderMode] | None:
     """Render a chart that may bring kinds as its first install does: the plugin has to be told of them."""
-    version = client.place.runner.run(client.commands.which_helm()) if directory.possible(client) else None
+    version = client.run(client.commands.which_helm()) if may_have_crds(client) else None
     rendered = template.as_deployed(client, version, upgrade=False) if version and version.stdout else None
     return rendered[:2] if isinstance(rendered, tuple) else None
-
-
-def _items(printed: bytes, namespace: str) -> list[manifests.Manifest]:
-    """Read the objects behind the first separator: before it stands a release's status, or nothing."""
-    try:
-        return manifests.read(manifests.decoded(printed).partition("---\n")[2], namespace)
-    except manifests.UnreadableManifest:
-        return []

@@ -29,10 +29,10 @@ def unfit(outcome: Outcome) -> Reason | None:
     return None
 
 
-def major_of(outcome: Outcome) -> int | None:
-    """Return the major version of the helm that printed its version; None where it can't serve."""
+def is_helm_3(outcome: Outcome) -> bool:
+    """Tell whether the helm that printed its version is Helm 3, which renders and applies otherwise than Helm 4."""
     version = _version(outcome)
-    return None if version is None or version.older_than(floors.HELM) else version.major
+    return version is not None and version.major == floors.HELM[0]
 
 
 def warning(outcome: Outcome) -> str:

@@ -11,7 +11,7 @@ from sluiceway.adapters.helm import drift as drifts
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.comparison import compare
 from sluiceway.adapters.helm.diff_plugin.structured import read_structured
-from sluiceway.adapters.helm.manifests import ObjectRef
+from sluiceway.adapters.helm.live.forecast import Forecast
 from sluiceway.adapters.helm.preview import row as previews
 from sluiceway.adapters.helm.preview.readings import Readings
 from sluiceway.adapters.helm.release import ApplyMethod, Release
@@ -45,7 +45,7 @@ def cluster(*there: Tree, gone: Iterable[Tree] = ()) -> Outcome:
 
     def line(tree: Tree, *, found: bool) -> str:
         (item,) = manifests.read(manifest(tree), "shop")
-        return f"    {json.dumps({'name': ObjectRef.of(item.object), 'object': item.tree if found else {}})}\n"
+        return f"    {json.dumps({'name': item.ref, 'object': item.tree if found else {}})}\n"
 
     return printed("".join([*(line(it, found=True) for it in there), *(line(it, found=False) for it in gone)]))
 
@@ -161,9 +161,9 @@ class DriftScene:
         assert not isinstance(entries, Reason)
         start = None if self.state == "uninstalled" else last
         readings = Readings(
-            entries, compare(items, items), last, start, items, b"", method=ApplyMethod(self.server_side)
+            items, last, start, compared=compare(items, items), entries=entries, method=ApplyMethod(self.server_side)
         )
-        preview = previews.HelmPreview(Diff("shop/web", tuple(self.code)), readings=readings)
+        preview = previews.HelmPreview(Diff("shop/web", tuple(self.code)), readings=readings, forecast=Forecast())
         return drifts.drift(replace(there.place, conceal=conceal), preview)
 
     def found(self) -> DriftFound:

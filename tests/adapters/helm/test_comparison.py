@@ -3,7 +3,7 @@
 import pytest
 
 from sluiceway.adapters.helm import manifests
-from sluiceway.adapters.helm.comparison import compare, stands_twice
+from sluiceway.adapters.helm.comparison import compare, duplicates
 from sluiceway.model.paths import write_path
 
 CONFIG = "apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: a{more}}}\n{rest}"
@@ -119,12 +119,12 @@ def test_a_hook_and_a_plain_object_of_one_name_are_compared_apart() -> None:
     both = f"{config('x: 1')}\n---\n{config('x: 1', HOOK)}"
     changed = f"{config('x: 1')}\n---\n{config('x: 2', HOOK)}"
     assert [op for _, op, _ in found(both, changed)] == ["same", "update"]
-    assert list(stands_twice(manifests.read(both, "shop"))) == []
+    assert list(duplicates(manifests.read(both, "shop"))) == []
 
 
-def test_an_object_that_stands_twice_is_named_with_its_first() -> None:
+def test_an_object_that_duplicates_is_named_with_its_first() -> None:
     items = manifests.read(f"{config('x: 1')}\n---\n{config('x: 2')}", "shop")
-    assert list(stands_twice(items)) == [(items[0], items[1])]
+    assert list(duplicates(items)) == [(items[0], items[1])]
 
 
 @pytest.mark.parametrize(

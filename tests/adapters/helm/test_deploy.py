@@ -1,15 +1,15 @@
 """The deploy: which commands it runs, in which order, with which flags, and what it makes of their ends."""
 
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 from sluiceway.adapters.helm import manifests
-from sluiceway.adapters.helm.commands import RenderMode
+from sluiceway.adapters.helm.commands import PLAIN, RenderMode
 from sluiceway.adapters.helm.deploy.preflight import chance
 from sluiceway.adapters.helm.deploy.upgrade import deploy
 from sluiceway.adapters.helm.preview.plan import HelmPlan
+from sluiceway.adapters.helm.preview.readings import Readings
 from sluiceway.model.changes import Change
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.processes import End, Outcome
@@ -51,9 +51,8 @@ def upgrade(*flags: str) -> str:
     )
 
 
-def plan(render: str = RENDER) -> HelmPlan:
-    items = manifests.read(render, "shop")
-    return HelmPlan(CHANGES, tuple(item.address for item in items), items=items)
+def plan(render: str = RENDER, mode: RenderMode = PLAIN) -> HelmPlan:
+    return HelmPlan(Readings(manifests.read(render, "shop"), mode=mode), CHANGES)
 
 
 def metadata(name: str) -> Outcome:
@@ -133,7 +132,7 @@ def test_a_repair_with_helm_3_reads_no_metadata(tmp_path: Path) -> None:
 
 def test_a_chart_that_was_rendered_for_the_clusters_version_is_again(tmp_path: Path) -> None:
     here = at(tmp_path, "v3.18.0")
-    assert isinstance(deploy(here.place, replace(plan(), mode=RenderMode(validate=True)), repair_drift=False), Deployed)
+    assert isinstance(deploy(here.place, plan(mode=RenderMode(validate=True)), repair_drift=False), Deployed)
     assert here.runner.lines[0] == TEMPLATE.replace(" --dry-run", " --validate --dry-run")
 
 
@@ -268,7 +267,7 @@ def test_a_metadata_that_cannot_be_read_deploys_nothing(tmp_path: Path, found: O
     [(printed(RENDER.replace(CANARY, "drawn")), "random-render"), (printed(RENDER), None), (exited(), None)],
 )
 def test_only_two_unlike_renders_are_chance(tmp_path: Path, render: Outcome, detail: str | None) -> None:
-    found = chance(at(tmp_path, template=render).place, replace(plan(), mode=RenderMode(schemas=False)))
+    found = chance(at(tmp_path, template=render).place, plan(mode=RenderMode(schemas=False)))
     assert (found.reason.detail if found else None, found is None) == (detail, detail is None)
 
 

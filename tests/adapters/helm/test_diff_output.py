@@ -133,7 +133,7 @@ def test_a_secret_s_data_tell_which_keys_differ_and_nothing_else(version: str) -
 def test_a_secret_that_the_plugin_could_not_read_changes_all_the_same(version: str) -> None:
     (found,) = captured("secret-bad-base64", version)
     assert (found.address, found.change) == ("Secret/losses-secret-bad-base64/a", "MODIFY")
-    assert (found.before, found.after, found.readable) == (None, None, False)
+    assert (found.before, found.after) == (None, None)
 
 
 def test_a_new_secret_and_one_that_goes() -> None:
@@ -284,10 +284,11 @@ def test_an_error_in_the_place_of_a_secret_is_not_read(side: str, word: str) -> 
     good = dump(secret({"k": "++++++++ # (3 bytes)"}))
     texts = (error, good) if side == "old" else (good, error)
     found = one(printed(*texts, "t, a, Secret (v1) has changed:"))
-    assert (found.before, found.after, found.readable) == (None, None, False)
+    assert (found.before, found.after) == (None, None)
     assert CANARY not in repr(found)
     for header, pair in (("added", ("", error)), ("removed", (error, ""))):
-        assert not one(printed(*pair, f"t, a, Secret (v1) has been {header}:")).readable
+        found = one(printed(*pair, f"t, a, Secret (v1) has been {header}:"))
+        assert (found.before, found.after) == (None, None)
 
 
 def test_a_secret_of_another_group_is_concealed_too() -> None:

@@ -15,7 +15,7 @@ from sluiceway.adapters.helm.commands import RenderMode
 from sluiceway.adapters.helm.deploy.preflight import other_render
 from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import MARK, ObjectRef
-from sluiceway.adapters.helm.preview.plan import HelmPlan
+from sluiceway.adapters.helm.preview.readings import Readings
 from sluiceway.adapters.helm.render import inputs
 from sluiceway.adapters.helm.render.random_values import DrawnValues, between
 from sluiceway.adapters.helm.render.template import SecondRender
@@ -159,7 +159,7 @@ def test_all_but_the_draw_has_to_stay(tmp_path: Path, third: Tree, file: str, te
     session = stack(tmp_path, {TEMPLATE: DRAWS, "prod.yaml": "host: a"}, login("b"), third)
     found = finished(session, login("a"))
     (session.place.directory / file).write_text(text)
-    failure = other_render(session, HelmPlan((), items=found.items, drawn=found))
+    failure = other_render(session, Readings(found.items, drawn=found))
     assert (failure and failure.moved) == (moved or None)
 
 

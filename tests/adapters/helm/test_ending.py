@@ -12,7 +12,8 @@ from sluiceway.adapters.helm.deploy.upgrade import deploy
 from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import ObjectRef
 from sluiceway.adapters.helm.preview.plan import HelmPlan
-from sluiceway.adapters.helm.release import History
+from sluiceway.adapters.helm.preview.readings import Readings
+from sluiceway.adapters.helm.release import History, Release
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import Deployed, Failure
@@ -63,7 +64,8 @@ class Upgrade:
             LOOKUP: [cluster(*self.before), cluster(*self.after)],
         }
         here, known = world(root, answers, **options), History(dict(enumerate(self.states.split(), 1)))
-        plan = HelmPlan(self.changes, items=items(*self.chart), stored=items(*self.release), history=known)
+        start = Release("deployed", 1, items(*self.release)) if self.release else None
+        plan = HelmPlan(Readings(items(*self.chart), start=start, history=known), self.changes)
         result = deploy(here.place, plan, repair_drift=False)
         self.flags = next((" ".join(it.argv[7:-2]) for it in here.runner.asked if it.writes), None)
         return result
@@ -103,7 +105,7 @@ def test_an_object_that_may_not_be_read_is_at_risk_and_not_called_gone() -> None
 
 def test_a_hook_that_the_deploy_replaces_anyway_does_not_stop_a_rollback() -> None:
     both = items(hook(A, "pre-upgrade,pre-rollback"))
-    live = ClusterState({ObjectRef.of(both[0].object): both[0].object})
+    live = ClusterState({both[0].ref: both[0].object})
     assert rollback.objection(History({1: "deployed"}), both, both, live) is None
 
 

@@ -13,15 +13,16 @@ from sluiceway.adapters.helm import drift, manifests
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import RenderMode
 from sluiceway.adapters.helm.comparison import compare
-from sluiceway.adapters.helm.deploy.preflight import last_look
+from sluiceway.adapters.helm.deploy.preflight import check_cluster
 from sluiceway.adapters.helm.deploy.result import ReleaseState
 from sluiceway.adapters.helm.errors import ERRORS
 from sluiceway.adapters.helm.live import lookup
-from sluiceway.adapters.helm.live.forecast import forecast
+from sluiceway.adapters.helm.live.forecast import Forecast, forecast
 from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import ObjectRef
 from sluiceway.adapters.helm.preview import refusals
-from sluiceway.adapters.helm.preview.plan import HelmPlan
+from sluiceway.adapters.helm.preview.plan import HelmPlan, rollback_objection
+from sluiceway.adapters.helm.preview.readings import Readings
 from sluiceway.adapters.helm.release import ApplyMethod, History
 from sluiceway.adapters.kubernetes.errors.conflicts import told
 from sluiceway.adapters.kubernetes.objects import LiveObject
@@ -62,7 +63,7 @@ def there(tree: Tree, helm: str = "", hand: str = "", marks: Any = OURS, uid: st
             {"manager": who, "operation": how, "fieldsV1": held(*it.split())} for who, how, it in entries
         ],
     }
-    return ClusterState({ObjectRef.of(item.object): item.object})
+    return ClusterState({item.ref: item.object})
 
 
 def compared(before: Tree | None, after: Tree | None) -> Any:
@@ -211,8 +212,8 @@ def test_a_claim_that_goes_with_its_set_is_named_and_never_left_to_a_rollback(se
         "persistentVolumeClaimRetentionPolicy": {"whenDeleted": policy},
     }
     code, live = made("StatefulSet", "db", "apps/v1", spec=spec), there(made("PersistentVolumeClaim", "d-db-0"))
-    first = HelmPlan((), items=manifests.read(manifest(code), "shop"), live=live)
-    said = (seen(session, code, None, live).on_objects, first.objection(session.target.left))
+    first = Readings(manifests.read(manifest(code), "shop"), live=live)
+    said = (seen(session, code, None, live).on_objects, rollback_objection(session, first, Forecast()))
     assert ["d-db-0" in str(it) for it in said] == [policy == "Delete"] * 2
 
 
@@ -249,9 +250,9 @@ def test_what_happens_while_a_person_thinks_moves_the_deploy(
 ) -> None:
     then = there(config(a="1"), helm="data.a")
     change = Change("ConfigMap/shop/a", "ConfigMap", "shop/a", "update" if after else "delete")
-    plan = HelmPlan((change,), compared=compared(config(a="1"), after), live=then, method=ApplyMethod(True))
-    assert last_look(session, plan, ReleaseState(History(), then)) == plan
-    assert last_look(session, plan, ReleaseState(History(), now)).moved
+    plan = HelmPlan(Readings(compared=compared(config(a="1"), after), live=then, method=ApplyMethod(True)), (change,))
+    assert check_cluster(session, plan, ReleaseState(History(), then)) == plan
+    assert check_cluster(session, plan, ReleaseState(History(), now)).moved
 
 
 TREES = st.recursive(

@@ -8,12 +8,13 @@ import pytest
 
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.deploy.preflight import last_look
+from sluiceway.adapters.helm.deploy.preflight import check_cluster
 from sluiceway.adapters.helm.deploy.result import ReleaseState
 from sluiceway.adapters.helm.hooks import HookEffects, Hooks
-from sluiceway.adapters.helm.live.lookup import ClusterState, record
-from sluiceway.adapters.helm.manifests import BEFORE, FAILED, HOOK, HOOK_DELETE, SUCCEEDED, Manifest, ObjectRef
+from sluiceway.adapters.helm.live.lookup import ClusterState, revision_ref
+from sluiceway.adapters.helm.manifests import BEFORE, FAILED, HOOK, HOOK_DELETE, SUCCEEDED, Manifest
 from sluiceway.adapters.helm.preview.plan import HelmPlan
+from sluiceway.adapters.helm.preview.readings import Readings
 from sluiceway.adapters.helm.release import History, Release
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.objects import LiveObject
@@ -63,9 +64,9 @@ def upgrade(*chart: Tree, before: list[Tree] | None = None, revision: int = 1) -
 
 def foreseen(root: Path, hooks: Hooks, *there: Tree, earlier: Tree = OLD) -> HookEffects | Reason:
     session = HelmClient.at(world(root, {RELEASE: printed(stored(earlier, state="failed", revision=2))}).place)
-    objects = dict.fromkeys(hooks.wanted(session)) | {ObjectRef.of(item.object): item.object for item in read(*there)}
+    objects = dict.fromkeys(hooks.wanted(session)) | {item.ref: item.object for item in read(*there)}
     if hooks.last:
-        objects[record(session.target, hooks.last.revision)] = LiveObject(left(made("Secret"), at=ENDED))
+        objects[revision_ref(session.target, hooks.last.revision)] = LiveObject(left(made("Secret"), at=ENDED))
     return hooks.foresee(session, ClusterState(objects), ())
 
 
@@ -230,7 +231,7 @@ def test_the_hook_of_a_deploy_that_was_rolled_back_is_the_releases(tmp_path: Pat
 
 def test_what_may_not_be_read_is_not_deleted_unseen(tmp_path: Path) -> None:
     hooks, denied = upgrade(hook(SETTINGS)), Reason("tool-error", "may not get it")
-    live = ClusterState(denied={ObjectRef.of(hooks.items[0].object): denied})
+    live = ClusterState(denied={hooks.items[0].ref: denied})
     assert hooks.foresee(HelmClient.at(world(tmp_path, {}).place), live, ()) is denied
 
 
@@ -240,9 +241,10 @@ def test_what_may_not_be_read_is_not_deleted_unseen(tmp_path: Path) -> None:
 def checked(root: Path, tree: Tree, there: Tree) -> HelmPlan | Failure:
     """Check a plan that creates the hook, when an object of its name has come."""
     (item,) = read(tree)
-    plan = HelmPlan((object_changes.create(item.object),), (item.address,), hooks=upgrade(tree))
-    now = ReleaseState(History(), ClusterState({ObjectRef.of(it.object): it.object for it in read(there)}))
-    return last_look(HelmClient.at(world(root, {}).place), plan, now)
+    last = Release("deployed", 1, [item])
+    plan = HelmPlan(Readings([item], last, last), (object_changes.create(item.object),))
+    now = ReleaseState(History(), ClusterState({it.ref: it.object for it in read(there)}))
+    return check_cluster(HelmClient.at(world(root, {}).place), plan, now)
 
 
 @pytest.mark.parametrize(("there", "why"), [(SETTINGS, NOT_OURS), (marked(SETTINGS), "was not there at the preview")])

@@ -5,7 +5,7 @@ from sluiceway.adapters.helm import ignore_differences, manifests
 from sluiceway.adapters.helm.comparison import compare
 from sluiceway.adapters.helm.ignore_differences import by_address, reset_by_rollback
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import Manifest, ObjectRef
+from sluiceway.adapters.helm.manifests import Manifest
 from sluiceway.adapters.helm.post_renderer import IgnoredFields, Task
 from sluiceway.adapters.kubernetes.ignore_differences import IgnoreRules
 
@@ -22,7 +22,7 @@ def read(printed: str) -> list[Manifest]:
 
 
 CODE = text("theirs: code, ours: one")
-LIVE = ClusterState({ObjectRef.of(item.object): item.object for item in read(text("theirs: live, ours: hand"))})
+LIVE = ClusterState({item.ref: item.object for item in read(text("theirs: live, ours: hand"))})
 LEAVING = IgnoredFields(LEFT, by_address(read(CODE)), LIVE)
 
 

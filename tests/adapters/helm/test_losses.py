@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from sluiceway.adapters.helm import manifests, release
-from sluiceway.adapters.helm.comparison import compare, stands_twice
+from sluiceway.adapters.helm.comparison import compare, duplicates
 from sluiceway.adapters.helm.diff_plugin import structured, text
 from sluiceway.adapters.helm.diff_plugin.merge import Merged, merge
 from sluiceway.adapters.helm.diff_plugin.three_way import Diffs, drift_in
@@ -74,9 +74,7 @@ class Case:
         return merge(self.entries(), compare(before, self.items), lambda _path: False)
 
     def drift(self) -> DriftFound:
-        plain = {entry.address: entry for entry in self.entries()}
-        live = {entry.address: entry for entry in self.entries("three-way.json")}
-        sides = {found.address: found for found in self.sides()}
+        plain, live, sides = self.entries(), self.entries("three-way.json"), self.sides()
         found = drift_in(Diffs(plain, live, sides, self.release.items), self.merged().changes)
         assert isinstance(found, DriftFound)
         return found
@@ -84,7 +82,7 @@ class Case:
     def shown(self) -> Iterator[str]:
         merged = self.merged()
         yield from self.lines(merged.changes, merged.unseen)
-        yield from (f"twice {second.address}" for _, second in stands_twice(self.items))
+        yield from (f"twice {second.address}" for _, second in duplicates(self.items))
         if self.release.state != "deployed":
             yield f"release {self.release.state}"
         if (self.directory / "three-way.json").exists():

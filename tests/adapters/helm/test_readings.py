@@ -280,13 +280,13 @@ def test_helm_3_holds_a_charts_kube_version_against_its_own_and_is_told_the_clus
     found = scene.run(keep=True)
     assert isinstance(found, Preview)
     assert isinstance(found.plan, HelmPlan)
-    assert (found.diff.changes, found.plan.mode.validate) == ((), True)
+    assert (found.diff.changes, found.plan.readings.mode.validate) == ((), True)
     assert scene.started[4:] == ["version --template={{.Version}}", "template web"]
     assert [not_in_the_log(command, KUBE_VERSION) for command in (scene.runner.asked[3], scene.runner.asked[5])] == [
         True,
         False,
     ]
-    assert [item.tree["data"] for item in found.plan.items] == [OLD["data"]]
+    assert [item.tree["data"] for item in found.plan.readings.items] == [OLD["data"]]
 
 
 def not_in_the_log(command: Command, stderr: str) -> bool:

@@ -92,7 +92,7 @@ def test_objects_are_addressed_as_everywhere(version: str) -> None:
 )
 def test_a_text_name_is_a_change_that_can_not_be_read(case: str, address: str, version: str) -> None:
     (found,) = captured(case, version)
-    assert (found.address, found.change, found.fields, found.readable) == (address, "MODIFY", (), False)
+    assert (found.address, found.change, found.fields) == (address, "MODIFY", ())
 
 
 def test_a_namespace_that_is_left_out_is_the_release_s() -> None:
@@ -103,7 +103,7 @@ def test_a_namespace_that_is_left_out_is_the_release_s() -> None:
 def test_an_object_of_the_cluster_under_two_namespaces_is_one_that_changes() -> None:
     (found,) = captured("cluster-object-with-namespace")
     assert (found.address, found.change) == ("ClusterRole.rbac.authorization.k8s.io/losses-a", "MODIFY")
-    assert not found.readable
+    assert not found.fields
 
 
 def test_an_object_that_takes_another_name_goes_and_is_made() -> None:
@@ -116,17 +116,17 @@ def test_an_object_that_takes_another_name_goes_and_is_made() -> None:
 def test_fields_are_kept_as_they_are_printed() -> None:
     (_, deployment, _) = captured("drift")
     assert deployment.fields == (
-        Field("spec", "replicas", "replace"),
-        Field("spec.template.spec.containers[0].env[0]", "value", "replace"),
-        Field("spec.template.spec.containers[0]", "image", "replace"),
+        Field("spec", "replicas"),
+        Field("spec.template.spec.containers[0].env[0]", "value"),
+        Field("spec.template.spec.containers[0]", "image"),
     )
 
 
 def test_a_field_without_a_path_and_one_with_an_empty_key() -> None:
     (version,) = captured("drift-of-another-version")
-    assert version.fields[0] == Field("", "apiVersion", "replace")
+    assert version.fields[0] == Field("", "apiVersion")
     (odd,) = captured("odd-keys")
-    assert odd.fields[0] == Field("spec", "", "replace")
+    assert odd.fields[0] == Field("spec", "")
 
 
 @pytest.mark.parametrize("case", ["secret-changed", "drift-of-a-secret"])
@@ -134,7 +134,7 @@ def test_a_secret_s_fields_stop_at_its_data(case: str) -> None:
     found = captured(case)[0]
     assert found.object.is_secret
     assert [field for field in found.fields if field.path in ("data", "stringData")] == []
-    assert found.fields.count(Field("", "data", "replace")) == 1
+    assert found.fields.count(Field("", "data")) == 1
 
 
 def test_nothing_printed_is_nothing() -> None:
@@ -147,7 +147,7 @@ def test_nothing_printed_is_nothing() -> None:
 def test_a_secret_of_another_group_is_no_secret() -> None:
     found = one(entry(apiVersion="e.com/v1", kind="Secret"))
     assert found.address == "Secret.e.com/t/a"
-    assert found.fields == (Field("data", "k", "replace"),)
+    assert found.fields == (Field("data", "k"),)
 
 
 @pytest.mark.parametrize(
@@ -242,7 +242,7 @@ def test_a_step_that_is_no_text(step: Any) -> None:
 def test_suppressed_changes_are_refused(value: Any) -> None:
     printed = {**entry(), "changesSuppressed": value}
     assert "not suppressed" in refusal(printed).text
-    assert one({**entry(), "changesSuppressed": False}).readable
+    assert one({**entry(), "changesSuppressed": False}).fields
 
 
 @pytest.mark.parametrize("changes", [None, [], {}, "a", 1])
@@ -273,7 +273,7 @@ def test_one_object_in_two_versions_is_one_object() -> None:
 @pytest.mark.parametrize("steps", [("ADD", "REMOVE"), ("REMOVE", "ADD")])
 def test_an_object_that_is_removed_and_added_changes(steps: tuple[str, str]) -> None:
     found = one(output(*(entry(changeType=step) for step in steps)))
-    assert (found.change, found.fields, found.readable) == ("MODIFY", (), False)
+    assert (found.change, found.fields) == ("MODIFY", ())
 
 
 def test_a_new_name_that_is_another_object_s_is_refused() -> None:
@@ -301,7 +301,7 @@ def test_no_value_gets_into_a_reason(broken: dict[str, Any]) -> None:
 def test_a_secret_whose_error_was_printed_as_a_field_is_not_read() -> None:
     changes = [{"field": f"Error parsing new secret: {CANARY}", "change": "add", "newValue": CANARY}]
     found = one(entry(kind="Secret", changes=changes))
-    assert (found.fields, found.readable) == ((), False)
+    assert found.fields == ()
     assert CANARY not in repr(found)
 
 
@@ -309,7 +309,7 @@ def test_a_secret_whose_error_was_printed_as_a_field_is_not_read() -> None:
 def test_any_number_is_read(number: str) -> None:
     printed = output(entry()).replace(f'"newValue": "{CANARY}"'.encode(), f'"newValue": {number}'.encode())
     assert number.encode() in printed
-    assert one(printed).fields == (Field("data", "k", "replace"),)
+    assert one(printed).fields == (Field("data", "k"),)
 
 
 @pytest.mark.parametrize("word", ["NaN", "Infinity", "-Infinity"])

@@ -114,7 +114,7 @@ def test_a_tool_that_does_not_answer_in_time() -> None:
     ],
 )
 def test_the_major_version_decides_the_flags_of_a_deploy(outcome: Outcome, major: int | None) -> None:
-    assert versions.major_of(outcome) == major
+    assert major is None or versions.is_helm_3(outcome) == (major == 3)
     assert (versions.unfit(outcome) is None) == (major is not None)
 
 

@@ -1,1 +1,1 @@
-"""A chart and its values as files: what they are, what they lack, and its private copy."""
+"""A chart and its values as files in the checkout: reading, checking and building them. Nothing here asks a cluster."""

@@ -1,4 +1,8 @@
-"""The preparation: local charts get the dependencies that they lack, in private copies, each chart once a job."""
+"""Builds the missing dependencies of local charts in private copies, each chart once a job (decision 0129).
+
+A copy is made of links. So helm reads the very files, by its own rules for ``.helmignore`` and for links, and a chart
+at the root of a large repo costs no more than another. The one command that writes runs in a directory without any.
+"""
 
 import json
 import os
@@ -53,7 +57,7 @@ def build(stacks: Sequence[Stack], root: Path, runner: Runner, private: Path) ->
         try:
             made = below or _build(chart, root, runner, private, built)
         except OSError as error:
-            made = Failure(dependencies.unreadable(chart.path, error))
+            made = Failure(dependencies.not_copied(chart.path, error))
         if isinstance(made, Failure):
             failures[chart.path] = made
         elif made is not None:

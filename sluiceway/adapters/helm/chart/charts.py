@@ -1,4 +1,4 @@
-"""Local charts and the local charts they depend on, from their files alone."""
+"""Reads a chart's YAML files as helm does, never from outside the repo, and follows its local dependencies."""
 
 import os
 import re
@@ -162,23 +162,22 @@ def tree(directory: Path, root: Path) -> dict[str, Chart]:
     left to helm. A chart that can't be read itself has an empty tree.
     """
     done: dict[str, Chart] = {}
-    first = _opened(directory, root)
-    trail = {} if first is None else {first.chart.path: first}
-    while trail:
-        here = next(reversed(trail.values()))
-        found = next(here.ahead, None)
-        if found is None:
-            trail.popitem()
-            done[here.chart.path] = here.closed(done)
-            continue
-        path = within(found, root)
-        if path is None or path in trail:
-            continue
-        deeper = None if path in done else _opened(found, root)
-        if deeper is not None:
-            trail[path] = deeper
-        if deeper is not None or path in done:
-            here.needs[path] = None
+
+    def follow(place: Path, above: tuple[str, ...]) -> Chart | None:
+        path = within(place, root)
+        if path is None or path in above or path in done:
+            return done.get(path or "")
+        says = read(place, root)
+        if isinstance(says, Unread):
+            return None
+        dependencies = _dependencies(mapping_of(place / OLDER_FILE, root), says)
+        found = [follow(it, (*above, path)) for it in _places(dependencies, root / path)]
+        needs = {it.path: it.level for it in found if it}
+        level = 1 + max(needs.values(), default=0)
+        done[path] = Chart(path, text(_value(says, "name")), bool(dependencies), tuple(needs), level)
+        return done[path]
+
+    follow(directory, ())
     return done
 
 
@@ -199,36 +198,13 @@ def locked(directory: Path, root: Path) -> list[Dependency]:
 
 def stated(says: Mapping[str, Any], key: str) -> str:
     """Return the text at ``key``; helm takes a number for one."""
-    value = _said(says, key)
+    value = _value(says, key)
     return str(value) if isinstance(value, str | int | Float) else ""
-
-
-@dataclass(frozen=True, slots=True)
-class _Open:
-    """A chart whose dependencies are being followed; ``ahead`` gives the directories that are left."""
-
-    chart: Chart
-    ahead: Iterator[Path]
-    needs: dict[str, None]
-
-    def closed(self, done: dict[str, Chart]) -> Chart:
-        level = 1 + max((done[path].level for path in self.needs), default=0)
-        chart = self.chart
-        return Chart(chart.path, chart.name, chart.lists_dependencies, tuple(self.needs), level)
-
-
-def _opened(directory: Path, root: Path) -> _Open | None:
-    path, says = within(directory, root), read(directory, root)
-    if path is None or isinstance(says, Unread):
-        return None
-    dependencies = _dependencies(mapping_of(directory / OLDER_FILE, root), says)
-    chart = Chart(path, text(_said(says, "name")), bool(dependencies))
-    return _Open(chart, _places(dependencies, root / path), {})
 
 
 def _dependencies(*files: dict[str, Any] | Unread) -> list[Dependency]:
     """Return the list of the first of ``files`` that has one."""
-    lists = (_said(says, "dependencies") for says in files if not isinstance(says, Unread))
+    lists = (_value(says, "dependencies") for says in files if not isinstance(says, Unread))
     entries = map(mapping, items(next((found for found in lists if found is not None), None)))
     return [Dependency(stated(it, "name"), stated(it, "version"), stated(it, "repository")) for it in entries]
 
@@ -237,6 +213,6 @@ def _places(dependencies: list[Dependency], directory: Path) -> Iterator[Path]:
     return filter(None, (dependency.place(directory) for dependency in dependencies))
 
 
-def _said(says: Mapping[str, Any], key: str) -> Any:
+def _value(says: Mapping[str, Any], key: str) -> Any:
     """Return the value of ``key``, whose case Go does not mind."""
     return says.get(key, next((value for name, value in says.items() if name.lower() == key), None))

@@ -1,4 +1,4 @@
-"""The files of a Helm stack: its chart and its values files."""
+"""Checks the chart and the values files that a stack names, for ``sluiceway check``."""
 
 import os
 from collections.abc import Iterator

@@ -169,7 +169,7 @@ def not_locked(chart: str, name: str) -> Reason:
     )
 
 
-def unreadable(chart: str, error: OSError) -> Reason:
+def not_copied(chart: str, error: OSError) -> Reason:
     """Return the reason for a chart whose directories can't be read, or whose copy can't be written."""
     return _reason(chart, f"can't be copied ({error.strerror})", "See who may read it, and that TMPDIR has room.")
 

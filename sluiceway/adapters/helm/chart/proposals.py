@@ -1,4 +1,4 @@
-"""Which charts of a repo look like releases, and what a release reads outside of its directory."""
+"""Finds the charts of a repo that look like releases, and their values files, for ``sluiceway init``."""
 
 import os
 import posixpath

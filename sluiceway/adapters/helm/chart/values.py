@@ -1,4 +1,4 @@
-"""The values that a stack's own files hold, none of which may be relayed."""
+"""Collects the values of a stack's own files, which are masked in the job log (decision 0092)."""
 
 import re
 from collections.abc import Iterator

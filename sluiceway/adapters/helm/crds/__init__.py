@@ -1,1 +1,1 @@
-"""Custom kinds: a chart's ``crds``, and objects held against their definitions."""
+"""CustomResourceDefinitions: a chart's ``crds`` directory, and custom objects checked against their definitions."""

@@ -1,4 +1,4 @@
-"""Custom objects held against the definitions of their kinds: the cluster's, and those that the chart brings."""
+"""Checks the custom objects of a deploy against their definitions: the cluster's, and those that the chart brings."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -6,8 +6,7 @@ from dataclasses import dataclass, replace
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import RenderMode
 from sluiceway.adapters.helm.comparison import ObjectDiff
-from sluiceway.adapters.helm.crds import directory
-from sluiceway.adapters.helm.crds.directory import Crds, apply_command
+from sluiceway.adapters.helm.crds.directory import Crds, apply_command, ask_crds, read_crds
 from sluiceway.adapters.helm.errors import ERRORS
 from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import Event, Manifest, ObjectRef
@@ -26,14 +25,14 @@ _MOST = 12
 def of_an_upgrade(client: HelmClient, compared: Iterable[ObjectDiff], mode: RenderMode) -> Crds | Reason:
     """Read the ``crds`` where an upgrade changes a custom object, or anything of a chart that plainly has some."""
     changed = [it.either for it in compared if it.op != "same"]
-    plainly = client.target.is_local and (client.place.directory / client.target.chart / "crds").is_dir()
+    plainly = client.target.is_local and (client.chart_directory / "crds").is_dir()
     needed = any(plainly or not is_built_in(item.object.group) for item in changed)
-    return directory.finish(client, directory.start(client), mode) if needed else Crds()
+    return read_crds(client, ask_crds(client), mode) if needed else Crds()
 
 
 def wanted(compared: Iterable[ObjectDiff], brought: Crds) -> Iterator[ObjectRef]:
     """Yield the definitions that have to be read from the cluster."""
-    yield from (ObjectRef.of(item.object) for item in brought.items)
+    yield from (item.ref for item in brought.items)
     kinds = {it.either.group_kind for it in compared if it.op in ("create", "update")} - brought.kinds.keys()
     for group, kind in sorted(kinds):
         names = () if is_built_in(group) else crd.likely_names(group, kind)
@@ -42,7 +41,7 @@ def wanted(compared: Iterable[ObjectDiff], brought: Crds) -> Iterator[ObjectRef]
 
 def explained(client: HelmClient, reason: Reason, mode: RenderMode) -> Reason:
     """Return why a render failed; with the way out where it lacks a kind that the chart's ``crds`` have."""
-    brought = directory.finish(client, directory.start(client), mode) if reason.detail == "kind-unknown" else None
+    brought = read_crds(client, ask_crds(client), mode) if reason.detail == "kind-unknown" else None
     return _with_command(client, reason, brought, mode) if isinstance(brought, Crds) else reason
 
 
@@ -96,12 +95,12 @@ class CustomKinds:
 
     def marked(self, changes: Iterable[Change]) -> tuple[Change, ...]:
         """Return the changes, those as unchecked whose kinds the cluster does not serve yet."""
-        new = {item.address for item in self._put_out() if ObjectRef.of(item.object) in self.live.unserved}
+        new = {item.address for item in self._put_out() if item.ref in self.live.unserved}
         return tuple(replace(it, unchecked=it.address in new) for it in changes)
 
     def notes(self) -> Iterator[str]:
         """Say what the row can't."""
-        if self.mode.ahead and any(self._put_out()):
+        if self.mode.new_kinds and any(self._put_out()):
             yield (
                 "the kinds of the chart's crds are made first, and the release only if the chart then renders what was "
                 "previewed"
@@ -127,7 +126,7 @@ class CustomKinds:
 
     def _is_kept(self, item: Manifest) -> bool:
         """Tell it as helm does: by the live object."""
-        there = self.live.get(ObjectRef.of(item.object))
+        there = self.live.get(item.ref)
         return (replace(item, tree={**there.tree}) if there else item).kept
 
     def _taken_along(self) -> Reason | None:
@@ -150,7 +149,7 @@ class CustomKinds:
         first = crd.by_kind(item.object for item in self.made)
         later = first | crd.by_kind(item.object for item in self._put_out())
         for item in self._put_out():
-            named, definition = ObjectRef.of(item.object), (later if item.hook else first).get(item.group_kind)
+            named, definition = item.ref, (later if item.hook else first).get(item.group_kind)
             if named not in self.live.unserved or (definition and named.api_version in crd.schemas(definition)):
                 continue
             if item.hook and item.group_kind not in self.brought.kinds:
@@ -199,7 +198,7 @@ class CustomKinds:
         """Say where the cluster is not as the chart's ``crds`` are, and stays so."""
         other = [(item, "not there") for item in self.brought.missing(self.live) if self.event == "upgrade"]
         for item in self.brought.items:
-            there = self.live.get(ObjectRef.of(item.object))
+            there = self.live.get(item.ref)
             if there and (differences := crd.differences(item.object, there)):
                 other.append((item, listed(differences, 3)))
         if other:
@@ -209,7 +208,7 @@ class CustomKinds:
                 f"{listed([f'{item.object.name} ({how})' for item, how in other], 3)}. If the chart's are the newer "
                 f"ones: {command}" + ("; a preview then names the rest" if other[_MOST:] else "")
             )
-        denied = [item.object.name for item in self.brought.items if ObjectRef.of(item.object) in self.live.denied]
+        denied = [item.object.name for item in self.brought.items if item.ref in self.live.denied]
         if denied:
             yield f"the chart's crds are not compared with the cluster: this account may not get {listed(denied)}"
 

@@ -1,7 +1,4 @@
-"""The command with which a person applies files of a chart's ``crds``, in the root of the repo.
-
-It is not ``helm show crds``: that has the files of disabled subcharts too, and Helm 3 prints nothing between two files.
-"""
+"""Reads a chart's ``crds`` directories. They are no part of a release: a first install creates what is missing."""
 
 import os
 import re
@@ -16,14 +13,16 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import Capabilities, RenderMode
 from sluiceway.adapters.helm.crds import unserved
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import Manifest, ObjectRef
+from sluiceway.adapters.helm.manifests import Manifest
 from sluiceway.adapters.kubernetes import crd, goyaml
 from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.model.reasons import Reason, unreadable
+from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome, Running
 
 _TOP_LEVEL = re.compile(r"^(?=[^\s#])", re.MULTILINE)
+
+_APPLY = "kubectl apply --server-side --force-conflicts"
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,35 +37,35 @@ class Crds:
         """The definitions, by group and kind."""
         return crd.by_kind(item.object for item in self.items)
 
-    def ahead(self, mode: RenderMode) -> RenderMode:
+    def first_install(self, mode: RenderMode) -> RenderMode:
         """Return how a first install renders: with the kinds that it has made by then."""
         then = _serving(self.cluster, self.kinds.values())
-        return mode if then == self.cluster else replace(mode, ahead=(self.cluster, then))
+        return mode if then == self.cluster else replace(mode, new_kinds=(self.cluster, then))
 
     def missing(self, live: ClusterState) -> Iterator[Manifest]:
         """Yield what the cluster lacks. Of a definition that may not be read, it tells whether the kind is served."""
         served = self.cluster.kinds
         for item in self.items:
-            named = ObjectRef.of(item.object)
+            named = item.ref
             if not (live.get(named) if live.knows(named) else crd.defined(item.object) in served):
                 yield item
 
 
-def start(client: HelmClient) -> Running | None:
+def ask_crds(client: HelmClient) -> Running | None:
     """Ask whether the chart or a subchart has any; None for a chart that can have none."""
-    return client.place.runner.start(client.commands.crds()) if possible(client) else None
+    return client.start(client.commands.crds()) if may_have_crds(client) else None
 
 
-def possible(client: HelmClient) -> bool:
+def may_have_crds(client: HelmClient) -> bool:
     """Tell from the repo's files whether the chart can have any."""
     if not client.target.is_local:
         return True
-    chart, root = client.place.directory / client.target.chart, client.place.root
+    chart, root = client.chart_directory, client.place.root
     there = any((chart / name).is_dir() for name in ("crds", "charts"))
     return there or any(found.lists_dependencies for found in charts.tree(chart, root).values())
 
 
-def finish(client: HelmClient, asked: Running | None, mode: RenderMode) -> Crds | Reason:
+def read_crds(client: HelmClient, asked: Running | None, mode: RenderMode) -> Crds | Reason:
     """Read them, if there are any. ``helm show crds`` won't do for that: it has those of disabled subcharts too."""
     shown = asked.wait() if asked else None
     if shown is not None and not succeeded(shown):
@@ -82,10 +81,9 @@ def finish(client: HelmClient, asked: Running | None, mode: RenderMode) -> Crds 
     found: dict[str, Manifest] = {}
     for file, text in files.items():
         client.conceal_secrets(text.encode())
-        try:
-            items = manifests.read(text, client.target.namespace)
-        except manifests.UnreadableManifest as error:
-            return unreadable(f"the chart's crds: {error.place}", error.expected)
+        items = manifests.parse(text, client.target.namespace, "the chart's crds")
+        if isinstance(items, Reason):
+            return items
         for item in items:
             found.setdefault(item.address, Manifest(file, hook=False, tree=item.tree))
     return Crds(tuple(found.values()), cluster)
@@ -109,11 +107,11 @@ def _specs(shown: bytes) -> Iterator[LiveObject]:
                 yield LiveObject(goyaml.load(block))
 
 
-_APPLY = "kubectl apply --server-side --force-conflicts"
-
-
 def apply_command(client: HelmClient, items: Iterable[Manifest], mode: RenderMode) -> str:
-    """Return the command, in backticks."""
+    """Return the command with which a person applies these files of the ``crds``, in backticks.
+
+    It is not ``helm show crds``: that has those of disabled subcharts too, and Helm 3 prints nothing between two files.
+    """
     names = sorted({item.source for item in items})
     files = [_in_the_repo(client, name) for name in names]
     if all(files):
@@ -135,7 +133,7 @@ def _rendering(client: HelmClient, mode: RenderMode) -> Iterator[str]:
                 yield f"helm dependency build {chart}"
     if place.stack.path != ".":
         yield f"cd {shlex.quote(place.stack.path)}"
-    argv = client.commands.unchecked(replace(mode, schemas=True), "--include-crds").argv
+    argv = client.commands.trial_render(replace(mode, schemas=True), "--include-crds").argv
     yield f'{shlex.join(argv[:3])} {chart} {shlex.join(argv[4:])} --output-dir="$d"'
 
 
@@ -143,7 +141,7 @@ def _in_the_repo(client: HelmClient, name: str) -> str:
     """Return where a file that helm calls so lies in the repo; empty where it does not, or in a package."""
     if not client.target.is_local:
         return ""
-    root, chart = client.place.root, client.place.directory / client.target.chart
+    root, chart = client.place.root, client.chart_directory
     below = name.partition("/")[2]
     subchart, _, rest = below.rpartition("charts/")[2].partition("/")
     others = (root / it.path / rest for it in charts.tree(chart, root).values() if it.name == subchart)

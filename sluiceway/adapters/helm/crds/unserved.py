@@ -1,4 +1,8 @@
-"""What further kinds change of a chart, carried over to the render that asked the cluster."""
+"""Renders a chart for a cluster that does not serve the kinds of its ``crds`` yet (decision 0127).
+
+Helm prints no render with an object of such a kind, but it writes one to files. And it lets a chart either ask the
+cluster or be told of further kinds, never both: so there are renders of each sort, which are merged.
+"""
 
 import json
 import re
@@ -8,7 +12,7 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from sluiceway.adapters.helm import manifests
-from sluiceway.adapters.helm.client import HelmClient, write_chart
+from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import Capabilities, RenderMode
 from sluiceway.adapters.helm.manifests import Document, Key
 from sluiceway.adapters.kubernetes.errors.exits import succeeded
@@ -28,12 +32,14 @@ data:
   served: {{ .Capabilities.KubeVersion.Version }} {{ .Capabilities.APIVersions | sortAlpha | join " " }}
 """
 
+_ABSENT = object()
+
 
 def capabilities(client: HelmClient, mode: RenderMode) -> Capabilities | Reason | None:
     """Return what the cluster tells a chart of itself; None in a recording that is older than this reading."""
-    chart, doing = client.place.private / "served", "helm template of the chart that reads the cluster's kinds"
-    write_chart(chart, {"templates/served.yaml": _ASKS})
-    outcome = client.place.runner.run(client.commands.served(chart, validate=mode.validate))
+    doing = "helm template of the chart that reads the cluster's kinds"
+    chart = client.write_chart("served", {"templates/served.yaml": _ASKS})
+    outcome = client.run(client.commands.served(chart, validate=mode.validate))
     if not succeeded(outcome):
         return client.failed(outcome, doing)
     found = _SERVED.search(manifests.decoded(outcome.stdout))
@@ -49,28 +55,27 @@ def crd_files(client: HelmClient, mode: RenderMode, then: Callable[[], Capabilit
     if isinstance(files, Outcome):  # the chart may insist on its kinds, or `lookup` one
         files = _files(client, mode, "--include-crds", told=then())
     if isinstance(files, Outcome):
-        return _in_earnest(client, mode, files)
+        return _fail_aloud(client, mode, files)
     names = sorted(filter(_IN_CRDS.match, files), key=lambda name: (name.count("/charts/"), name))
     return {name: files[name] for name in names}
 
 
 def render(client: HelmClient, mode: RenderMode, now: Capabilities, then: Capabilities) -> Outcome:
     """Foresee what the chart renders once the cluster is as ``then`` says. A deploy sees whether that came true."""
-    runner, commands = client.place.runner, client.commands
-    running = [runner.start(commands.unchecked(mode, told=told)) for told in (now, then)]
+    running = [client.start(client.commands.trial_render(mode, told=told)) for told in (now, then)]
     asking = _files(client, mode)
     before, after = (it.wait() for it in running)
     if isinstance(asking, Outcome):
-        return after if succeeded(after) else _in_earnest(client, mode, asking)
+        return after if succeeded(after) else _fail_aloud(client, mode, asking)
     printed = "".join(asking[name] for name in sorted(asking))
     if succeeded(before) and succeeded(after) and before.stdout != after.stdout:
         printed = merge_renders(printed, manifests.decoded(before.stdout), manifests.decoded(after.stdout))
     return Outcome("exited", 0, printed.encode(), after.stderr)
 
 
-def _in_earnest(client: HelmClient, mode: RenderMode, failed: Outcome) -> Outcome:
+def _fail_aloud(client: HelmClient, mode: RenderMode, failed: Outcome) -> Outcome:
     """Let the render fail once more: this time helm's words reach the job log."""
-    outcome = client.place.runner.run(client.commands.render(mode)) if failed.ended == "exited" else failed
+    outcome = client.run(client.commands.render(mode)) if failed.ended == "exited" else failed
     return failed if succeeded(outcome) else outcome
 
 
@@ -78,24 +83,20 @@ def _files(
     client: HelmClient, mode: RenderMode, *flags: str, told: Capabilities | None = None
 ) -> dict[str, str] | Outcome:
     """Render into files; return their texts by name, or how it failed. Helm prints them, for a recording to hold."""
-    runner, commands = client.place.runner, client.commands
-    output, chart = client.place.private / "output", client.place.private / "files"
-    outcome = runner.run(commands.unchecked(mode, *flags, f"--output-dir={output}", told=told))
+    output = client.place.private / "output"
+    outcome = client.run(client.commands.trial_render(mode, *flags, f"--output-dir={output}", told=told))
     written = sorted(file for file in output.rglob("*") if file.is_file())
     texts = [f"---\n{_MARK}{file.relative_to(output)}\n{manifests.decoded(file.read_bytes())}" for file in written]
     shutil.rmtree(output, ignore_errors=True)
     if not succeeded(outcome):
         return outcome
-    write_chart(chart, {f"crds/{number}.yaml": text for number, text in enumerate(texts)})
-    outcome = runner.run(commands.crds_of(chart))
+    chart = client.write_chart("files", {f"crds/{number}.yaml": text for number, text in enumerate(texts)})
+    outcome = client.run(client.commands.crds_of(chart))
     shutil.rmtree(chart)
     if not succeeded(outcome):
         return outcome
     parts = _FILE.split(manifests.decoded(outcome.stdout))
     return {name: text.removesuffix("\n") for name, text in zip(parts[1::2], parts[2::2], strict=True)}
-
-
-_ABSENT = object()
 
 
 class _Part(NamedTuple):

@@ -1,1 +1,1 @@
-"""The steps around ``helm upgrade``: last looks, whether it may be undone, and what came of it."""
+"""The deploy: the checks before ``helm upgrade``, the upgrade itself, and what came of it."""

@@ -1,4 +1,4 @@
-"""The last look at the cluster before helm starts: a person may take long to agree."""
+"""The checks right before a deploy: the chart renders the same, and nobody changed the release or its objects."""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -8,39 +8,34 @@ from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.deploy.result import ReleaseState
 from sluiceway.adapters.helm.live.forecast import Forecast, forecast
-from sluiceway.adapters.helm.manifests import Manifest, ObjectRef
+from sluiceway.adapters.helm.manifests import Manifest
 from sluiceway.adapters.helm.preview.plan import HelmPlan
+from sluiceway.adapters.helm.preview.readings import Readings
 from sluiceway.adapters.helm.render import inputs, template
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change
 from sluiceway.model.order import sorted_unique
-from sluiceway.model.reasons import Reason, unreadable
+from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.trees import same
 
 
-def other_render(client: HelmClient, plan: HelmPlan) -> Failure | None:
+def other_render(client: HelmClient, planned: Readings) -> Failure | None:
     """Render the chart once more; return why nothing can be deployed, or None when it is what the preview saw."""
-    outcome = template.run(client, plan.mode)
-    if not succeeded(outcome):
-        return Failure(client.failed(outcome, "helm template"))
-    client.conceal_secrets(outcome.stdout)
-    try:
-        items = manifests.read(manifests.decoded(outcome.stdout), client.target.namespace)
-    except manifests.UnreadableManifest as error:
-        return Failure(unreadable(f"the render: {error.place}", error.expected))
-    objects = _differing(plan.items, plan.drawn.marked([manifests.placed(it, plan.mode.cluster_kinds) for it in items]))
-    if not objects and plan.drawn.paths and plan.drawn.inputs != inputs.digest(client):
-        objects = sorted_unique(address for address, _ in plan.drawn.paths)
+    items, drawn = client.read_render(template.run(client, planned.mode)), planned.drawn
+    if isinstance(items, Reason):
+        return Failure(items)
+    objects = _differing(planned.items, drawn.marked(manifests.placed(items, planned.mode.cluster_kinds)))
+    if not objects and drawn.paths and drawn.inputs != inputs.digest(client):
+        objects = sorted_unique(address for address, _ in drawn.paths)
     return Failure(_other_objects(objects), moved=True) if objects else None
 
 
 def chance(place: Workplace, plan: HelmPlan) -> Failure | None:
     """Render the chart once more; return what is not as ``plan`` has it. A render that fails tells nothing."""
-    if plan.mode.schemas:  # an older recording, which holds no render for this
+    if plan.readings.mode.schemas:  # an older recording, which holds no render for this
         return None
-    failure = other_render(HelmClient.at(place), plan)
+    failure = other_render(HelmClient.at(place), plan.readings)
     return failure if failure is not None and failure.moved else None
 
 
@@ -62,21 +57,22 @@ def _other_objects(objects: tuple[str, ...]) -> Reason:
     )
 
 
-def last_look(client: HelmClient, plan: HelmPlan, now: ReleaseState) -> HelmPlan | Failure:
-    """Return the plan as helm will carry it out, or why it must not start."""
-    if now.history.told and (now.history.last, now.history.state) != (plan.history.last, plan.history.state):
+def check_cluster(client: HelmClient, plan: HelmPlan, now: ReleaseState) -> HelmPlan | Failure:
+    """Return the plan as helm will carry it out, or why it must not start: a person may take long to agree."""
+    then = plan.readings
+    if now.history.told and (now.history.last, now.history.state) != (then.history.last, then.history.state):
         reason = Reason("preparation-failed", "somebody worked on the release since the preview", "Preview again.")
         return Failure(reason, moved=True)
-    hooked = plan.hooks.foresee(client, now.live, plan.changes)
+    hooked = then.hooks.foresee(client, now.live, plan.changes)
     if isinstance(hooked, Reason):
         return Failure(hooked)
-    fresh = forecast(client, plan.compared, now.live, plan.method)
+    fresh = forecast(client, then.compared, now.live, then.method)
     if isinstance(fresh, Reason):
         return Failure(fresh)
-    dropped = [ObjectRef.of(it.either.object) for it in plan.compared if it.after is None and not it.either.hook]
+    dropped = [it.either.ref for it in then.compared if it.after is None and not it.either.hook]
     unseen = {
         "what the deploy would delete was made anew since the preview": [
-            named.address for named in dropped if now.live.uid(named) not in (plan.live.uid(named), "")
+            named.address for named in dropped if now.live.uid(named) not in (then.live.uid(named), "")
         ],
         # The hooks of a repair are the drift check's.
         "a hook would delete what was not there at the preview": (
@@ -89,8 +85,7 @@ def last_look(client: HelmClient, plan: HelmPlan, now: ReleaseState) -> HelmPlan
     for what, addresses in unseen.items():
         if addresses:
             return _moved(what, sorted_unique(addresses))
-    applied = tuple(address for address in plan.applied if address not in hooked.idle)
-    return replace(plan, changes=hooked.changes, applied=applied, forecast=fresh)
+    return replace(plan, changes=hooked.changes, idle=hooked.idle, forecast=fresh)
 
 
 def _destroyed(changes: Iterable[Change]) -> set[str]:

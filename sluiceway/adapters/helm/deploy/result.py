@@ -1,4 +1,4 @@
-"""Fields that the cluster dropped in a deploy: helm only warns of them, unless it applies server-side."""
+"""Tells what ``helm upgrade`` did from the release and the cluster: helm's exit code and words leave much out."""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -10,10 +10,19 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.errors import State, state_of
 from sluiceway.adapters.helm.live import lookup
 from sluiceway.adapters.helm.live.forecast import not_arrived
-from sluiceway.adapters.helm.live.lookup import ClusterState, record
+from sluiceway.adapters.helm.live.lookup import (
+    ClusterState,
+    claims_of,
+    has_namespace,
+    key_ref,
+    namespace_ref,
+    revision_ref,
+)
 from sluiceway.adapters.helm.manifests import ObjectRef
 from sluiceway.adapters.helm.preview.plan import HelmPlan
+from sluiceway.adapters.helm.preview.readings import Readings
 from sluiceway.adapters.helm.release import History, read_history
+from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes.errors.conflicts import told
 from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
@@ -24,6 +33,20 @@ from sluiceway.model.results import Deployed, Failure
 from sluiceway.processes import Outcome
 
 NOTHING = "nothing was deployed"
+
+_COUNTERS = ("deployment.kubernetes.io/revision", "deprecated.daemonset.template.generation")
+"""Annotations that count each rollout, also the one back."""
+
+
+_ENDINGS: dict[State | None, str] = {
+    "rolled-back": "helm rolled the release back, as far as it said; hooks and kept objects stay",
+    "uninstalled": "helm uninstalled the release, as far as it said; hooks, kept objects, crds and the namespace stay",
+    "rollback-failed": "the deploy was half done, and so is the rollback",
+    "uninstall-failed": "what this first deploy made may still be there, in part or whole",
+}
+
+
+_UNKNOWN = re.compile(r'\bunknown field \\?"([A-Za-z0-9_.\[\]/-]{1,200})\\?"')
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,29 +59,24 @@ class ReleaseState:
 
 def read_state(client: HelmClient, plan: HelmPlan) -> ReleaseState | Reason:
     """Read the release, and all that its deploy may touch."""
-    history = read_history(client)
+    history, then = read_history(client), plan.readings
     if isinstance(history, Reason):
         return history
-    live = lookup.read(client, [*_touched(client, plan), *plan.hooks.wanted(client), lookup.key_ref(client.target)])
+    live = lookup.read(client, [*_touched(client.target, then), *then.hooks.wanted(client), key_ref(client.target)])
     return live if isinstance(live, Reason) else ReleaseState(history, live)
 
 
-def _touched(client: HelmClient, plan: HelmPlan) -> Iterator[ObjectRef]:
-    target = client.target
-    aside = (
-        lookup.key_ref(target),
-        rollback.next_record(target, plan.history),
-        record(target, plan.history.last),
-    )
-    yield from (named for named in (*plan.live.objects, *plan.live.denied) if named not in aside)
-    yield from (ObjectRef.of(item.object) for item in (*plan.items, *plan.stored) if not item.only_a_test)
-    yield from lookup.claims_of(plan.items)
-    if target.create_namespace and not plan.history.states and not lookup.has_namespace(target, plan.live):
-        yield lookup.namespace_ref(target)
+def _touched(target: Target, then: Readings) -> Iterator[ObjectRef]:
+    aside = (key_ref(target), revision_ref(target, then.history.last + 1), revision_ref(target, then.history.last))
+    yield from (ref for ref in (*then.live.objects, *then.live.denied) if ref not in aside)
+    yield from (item.ref for item in (*then.items, *then.stored) if not item.only_a_test)
+    yield from claims_of(then.items)
+    if target.create_namespace and not then.history.states and not has_namespace(target, then.live):
+        yield namespace_ref(target)
 
 
 def result_of(client: HelmClient, plan: HelmPlan, before: ReleaseState, outcome: Outcome) -> Deployed | Failure:
-    """Return what the upgrade did that ended so."""
+    """Return what the upgrade did, given how helm ended."""
     if succeeded(outcome):
         found = _went_through(client, plan, before)
         return replace(found, notes=(*found.notes, *dropped_fields(outcome.stderr)))
@@ -68,13 +86,13 @@ def result_of(client: HelmClient, plan: HelmPlan, before: ReleaseState, outcome:
     after = read_state(client, plan)
     if isinstance(after, Reason) or not after.history.told:
         return Failure(reason, notes=(by_helms_word(outcome),))
-    left = Leftovers.between(before.live, after.live, _touched(client, plan))
+    left = Leftovers.between(before.live, after.live, _touched(client.target, plan.readings))
     return Failure(reason, notes=(*left.notes(), _state(client, after.history)), done=left.done())
 
 
 def _state(client: HelmClient, history: History) -> str:
     if history.blocks:
-        return rollback.blocked(client, history, release.ask(client)).text.removesuffix(".")
+        return rollback.blocked(client, history, release.read_revision(client)).text.removesuffix(".")
     revision = f" (revision {history.last})" if history.states else ""
     return f"the release {client.target.release} is {history.state} now{revision}"
 
@@ -87,7 +105,7 @@ def _went_through(client: HelmClient, plan: HelmPlan, before: ReleaseState) -> D
         unsure = f", nor that {', '.join(deletes)} is gone" if deletes else ""
         return Deployed(applied, (f"helm ended well, but the release could not be checked{unsure}: {after.what}",))
     staying = dict(_staying(set(deletes), before.live, after.live))
-    lost = not_arrived(client, plan.compared, after.live, plan.method)
+    lost = not_arrived(client, plan.readings.compared, after.live, plan.readings.method)
     untouched = {f"applied {it.address}" for it in lost} - {f"applied {it.address}" for it in plan.changes}
     applied = tuple(done for done in applied if done not in untouched)
     deployed = Deployed(
@@ -98,7 +116,7 @@ def _went_through(client: HelmClient, plan: HelmPlan, before: ReleaseState) -> D
         ),
     )
     if after.history.blocks and after.history.last == before.history.last + 1:  # a later one is somebody else's
-        reason = rollback.blocked(client, after.history, release.ask(client))
+        reason = rollback.blocked(client, after.history, release.read_revision(client))
         return Failure(replace(reason, what=f"helm ended well, but {reason.what}"), deployed.notes, deployed.done)
     return deployed
 
@@ -115,13 +133,9 @@ def _staying(deletes: set[str], before: ClusterState, after: ClusterState) -> It
             yield named.address, "is still there: helm did not delete it, and no longer knows it"
 
 
-_COUNTERS = ("deployment.kubernetes.io/revision", "deprecated.daemonset.template.generation")
-"""Annotations that count each rollout, also the one back."""
-
-
 @dataclass(frozen=True, slots=True)
 class Leftovers:
-    """The addresses of what is not as before. One that was made anew is ``deleted`` and ``made``."""
+    """What a failed deploy left changed, by address. One that was made anew is ``deleted`` and ``made``."""
 
     made: set[str] = field(default_factory=set)
     changed: set[str] = field(default_factory=set)
@@ -169,18 +183,10 @@ def _content(live: LiveObject) -> dict[str, Any]:
     return {**live.tree, "metadata": (live.metadata.get("labels"), annotations, live.deletion_time)}
 
 
-_SAID: dict[State | None, str] = {
-    "rolled-back": "helm rolled the release back, as far as it said; hooks and kept objects stay",
-    "uninstalled": "helm uninstalled the release, as far as it said; hooks, kept objects, crds and the namespace stay",
-    "rollback-failed": "the deploy was half done, and so is the rollback",
-    "uninstall-failed": "what this first deploy made may still be there, in part or whole",
-}
-
-
 def by_helms_word(outcome: Outcome) -> str:
     """Say what is left where the cluster can't be read any more: the time is up, or the job is ending."""
     state = state_of(outcome.stderr)
-    what = _SAID.get(state, "how far the deploy came can't be told")
+    what = _ENDINGS.get(state, "how far the deploy came can't be told")
     if state and outcome.ended != "exited":
         what += (
             ". It was interrupted, and then goes on with the deploy for a while beside that: an object may be as this "
@@ -189,11 +195,8 @@ def by_helms_word(outcome: Outcome) -> str:
     return f"{what}. `sluiceway drift` asks the cluster, and names the way out if the release is left pending"
 
 
-_UNKNOWN = re.compile(r'\bunknown field \\?"([A-Za-z0-9_.\[\]/-]{1,200})\\?"')
-
-
 def dropped_fields(stderr: str) -> Iterator[str]:
-    """Name them, from what a deploy that went well wrote. The warnings name no object."""
+    """Name the fields that the cluster dropped. Client-side, helm only warns of them, and names no object."""
     fields = sorted_unique(_UNKNOWN.findall(stderr))
     if fields:
         yield f"the cluster dropped fields that it does not know, although the release has them: {listed(fields)}"

@@ -1,1 +1,1 @@
-"""What helm's diff plugin prints, and what is made of it."""
+"""Reading what helm's diff plugin prints."""

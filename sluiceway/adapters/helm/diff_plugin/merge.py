@@ -1,4 +1,4 @@
-"""Two readings of one upgrade made into one row: the plugin's, and ours."""
+"""Merges the plugin's diff and our own comparison into the changes of one row (decision 0087)."""
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
@@ -7,7 +7,6 @@ from sluiceway.adapters.helm.comparison import ObjectDiff, changed, comparable, 
 from sluiceway.adapters.helm.diff_plugin.names import placed, resolve
 from sluiceway.adapters.helm.diff_plugin.structured import Entry
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import ObjectRef
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.model.changes import Change
 from sluiceway.model.paths import Path
@@ -57,7 +56,7 @@ def merge(
             unseen.append(address)
         elif len(paths) < len(entry.fields):
             unknown.append(address)
-        there = live.get(ObjectRef.of(item.either.object)) if live else None
+        there = live.get(item.either.ref) if live else None
         changes.append(changed(item, [*paths, *missing], shows, there))
     changes.extend(only_printed(entry) for address, entry in printed.items() if address not in ours)
     return Merged(tuple(changes), tuple(unseen), tuple(dict.fromkeys(unknown)))
@@ -83,7 +82,7 @@ def _joined(plain: ObjectDiff, hook: ObjectDiff) -> ObjectDiff:
 
 def printed_paths(entry: Entry, item: ObjectDiff) -> list[Path]:
     """Return the paths that the plugin printed of an object that we have on both sides, and that differ there."""
-    before, after = (comparable(side) if side else {} for side in (item.before, item.after))
+    before, after = comparable(item.before), comparable(item.after)
     paths = [resolve(field.path, field.field, before, after) for field in entry.fields]
     return [path for path in paths if not same(at_path(before, path), at_path(after, path))]
 

@@ -1,22 +1,22 @@
-"""What ``helm diff upgrade --output=structured`` prints, read without its values."""
+"""Reads the plugin's ``--output=structured``: which objects and fields change, without their values."""
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
 from json import JSONDecoder
-from typing import Any, Literal, NoReturn, get_args
+from typing import Any, Literal, NoReturn, TypeVar, cast, get_args
 
 from sluiceway.adapters.helm.diff_plugin.names import from_text, named
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason, unreadable
 
 ChangeType = Literal["ADD", "MODIFY", "REMOVE"]
-FieldChange = Literal["add", "remove", "replace"]
 
 A_NAME = "the name of an object"
 """What is expected where the plugin prints an object without a name."""
 
 _STEP = re.compile(r"[A-Z][A-Z_]{0,39}")
+_SURROGATE = re.compile("[\ud800-\udfff]")
 _NEXT_STEP = "Nothing was concluded from it. Report it, with the versions of helm and of its diff plugin."
 _SECRET_DATA = ("data", "stringData")
 _SECRET_FIELDS = frozenset({"apiVersion", "immutable", "kind", "metadata", "type", *_SECRET_DATA})
@@ -24,29 +24,30 @@ _SECRET_FIELDS = frozenset({"apiVersion", "immutable", "kind", "metadata", "type
 
 @dataclass(frozen=True, slots=True)
 class Field:
-    """A field that changes: ``path`` and ``field`` as they are printed (see ``paths.py``). Its values are not kept."""
+    """A field that changes: ``path`` and ``field`` as printed (see ``names.resolve``), without its values."""
 
     path: str
     field: str
-    change: FieldChange
 
 
 @dataclass(frozen=True, slots=True)
 class Entry:
     """What the plugin says of one object. ``object`` is its name and no more.
 
-    ``readable`` is False where the plugin printed that the object changes and not what of it; ``fields`` is empty then.
+    ``fields`` is empty where the plugin printed that the object changes, and not what of it.
     """
 
     object: LiveObject
     change: ChangeType
     fields: tuple[Field, ...] = ()
-    readable: bool = True
 
     @property
     def address(self) -> str:
         """The object's address, alike under every tool."""
         return self.object.address
+
+
+_Printed = TypeVar("_Printed", bound=Entry)
 
 
 class RefusedOutput(Exception):
@@ -66,7 +67,7 @@ def read_structured(stdout: bytes, namespace: str) -> list[Entry] | Reason:
     try:
         printed = _parsed(stdout)
         entries = [entry for number, node in enumerate(printed, 1) for entry in _entries(node, number, namespace)]
-        return list(_one_each(entries))
+        return one_each(entries, lambda _first, second: Entry(second.object, "MODIFY"))
     except RefusedOutput as refused:
         return refused.reason
 
@@ -117,7 +118,7 @@ def _entries(node: Any, number: int, namespace: str) -> Iterator[Entry]:
     found = _object(node, place, namespace)
     entry = Entry(found, _change_type(node, place, found))
     if "kind" not in node:
-        yield replace(entry, readable=False)
+        yield entry
         return
     fields = list(_fields(node, place))
     if entry.change != "MODIFY":
@@ -144,13 +145,12 @@ def _object(node: dict[str, Any], place: str, namespace: str) -> LiveObject:
 
 
 def _change_type(node: dict[str, Any], place: str, found: LiveObject) -> ChangeType:
-    word: Any = _text(node, "changeType", place)
+    word = _text(node, "changeType", place)
     if word not in get_args(ChangeType):
         raise unknown_step(word, found.address)
     if node.get("changesSuppressed", False) is not False:
         raise refused(place, "changes that are not suppressed")
-    known: ChangeType = word
-    return known
+    return cast("ChangeType", word)
 
 
 def _fields(node: dict[str, Any], place: str) -> Iterator[Field]:
@@ -161,26 +161,17 @@ def _fields(node: dict[str, Any], place: str) -> Iterator[Field]:
         there = f"{place}, change {number}"
         if not isinstance(change, dict):
             raise refused(there, "a change of a field")
-        word: Any = _text(change, "change", there)
-        if word not in get_args(FieldChange):
+        if _text(change, "change", there) not in ("add", "remove", "replace"):
             raise refused(there, "add, remove or replace")
-        yield Field(_text(change, "path", there), _text(change, "field", there), word)
+        yield Field(_text(change, "path", there), _text(change, "field", there))
 
 
 def _text(node: dict[str, Any], key: str, place: str) -> str:
     """Return a text, empty where there is none: the plugin leaves out what is empty."""
     text = node.get(key, "")
-    if not isinstance(text, str) or (not text.isascii() and not _is_unicode(text)):
+    if not isinstance(text, str) or _SURROGATE.search(text):
         raise refused(place, f"{key} to be text")
     return text
-
-
-def _is_unicode(text: str) -> bool:
-    try:
-        text.encode("utf-8")
-    except UnicodeEncodeError:
-        return False
-    return True
 
 
 def _renamed(node: dict[str, Any], found: LiveObject) -> LiveObject | None:
@@ -198,20 +189,20 @@ def _of_a_secret(entry: Entry, fields: Iterable[Field]) -> Entry:
     for field in fields:
         first = re.split(r"[.\[]", field.path, maxsplit=1)[0] or field.field
         if first not in _SECRET_FIELDS:
-            return replace(entry, readable=False)
-        cut[Field("", "data", "replace") if first in _SECRET_DATA else field] = None
+            return entry
+        cut[Field("", "data") if first in _SECRET_DATA else field] = None
     return replace(entry, fields=tuple(cut))
 
 
-def _one_each(entries: Iterable[Entry]) -> Iterable[Entry]:
-    """Return one entry for each address. The plugin tells apart what is one object to the cluster.
+def one_each(printed: Iterable[_Printed], both: Callable[[_Printed, _Printed], _Printed]) -> list[_Printed]:
+    """Return one entry for each address; ``both`` joins a removal and an addition of what is one object to the cluster.
 
-    An object of the cluster under two namespaces is one, and so is one that takes or loses a ``helm-diff/base-name``.
+    A cluster-scoped object under two namespaces is one, and so is one that takes or loses a ``helm-diff/base-name``.
     """
-    met: dict[str, Entry] = {}
-    for entry in entries:
+    met: dict[str, _Printed] = {}
+    for entry in list(printed):
         first = met.get(entry.address)
         if first is not None and {first.change, entry.change} != {"ADD", "REMOVE"}:
             raise refused("the diff", "each object once")
-        met[entry.address] = entry if first is None else Entry(entry.object, "MODIFY", readable=False)
-    return met.values()
+        met[entry.address] = entry if first is None else both(first, entry)
+    return list(met.values())

@@ -1,4 +1,4 @@
-"""What ``helm diff upgrade --three-way-merge --output=diff`` prints, read back into whole objects.
+"""Reads the text form of the plugin's three-way diff (``--output=diff``) back into whole objects.
 
 The plugin prints an object whole: each line behind ``+ ``, ``- `` or two spaces, and an empty one that both sides have
 as it is. So no line of an object looks like the line that names the next one. Of a Secret it prints stand-ins. In the
@@ -6,26 +6,33 @@ three-way diff it has written the objects itself, without an anchor or a tag; in
 """
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from typing import Any, Final
 
 from sluiceway.adapters.helm.diff_plugin.names import from_text, named
-from sluiceway.adapters.helm.diff_plugin.structured import ChangeType, RefusedOutput, refused, unknown_step
+from sluiceway.adapters.helm.diff_plugin.structured import (
+    ChangeType,
+    Entry,
+    RefusedOutput,
+    one_each,
+    refused,
+    unknown_step,
+)
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
-from sluiceway.model.reasons import Reason
+from sluiceway.model.reasons import Reason, unreadable
 
-_SAID: Final[dict[str, ChangeType]] = {
+_STEPS: Final[dict[str, ChangeType]] = {
     "has been added:": "ADD",
     "has changed:": "MODIFY",
     "has been removed:": "REMOVE",
 }
-_SAID_TOO = {
+_OTHER_STEPS = {
     "changed ownership:": "OWNERSHIP",
     "has changed, but diff is empty after suppression.": "MODIFY_SUPPRESSED",
 }
-_HEADER = re.compile(rf"(.+) ({'|'.join(re.escape(said) for said in (*_SAID, *_SAID_TOO))})")
+_HEADER = re.compile(rf"(.+) ({'|'.join(re.escape(said) for said in (*_STEPS, *_OTHER_STEPS))})")
 _MASK = re.compile(r"(REDACTED|-{8}|\+{8}) # \(([0-9]{1,12}) bytes\)")
 _STAND_INS = {"REDACTED": "as on the other side", "-" * 8: "the value before", "+" * 8: "the value after"}
 """What a stand-in becomes: it tells whether both sides have one value, and of its length only whether it is empty."""
@@ -34,23 +41,15 @@ _SECRET = "Secret"  # noqa: S105  # the name of a kind
 
 
 @dataclass(frozen=True, slots=True)
-class ObjectSides:
-    """One object on both sides; None for a side that has none. ``object`` is its name and no more.
+class ObjectSides(Entry):
+    """An entry with the whole object on both sides, in place of ``fields``; None for a side that has none.
 
-    ``readable`` is False for a Secret that the plugin could not read; both sides are None then. The data of a Secret
-    are words that are equal where the values are.
+    Both are None for a Secret that the plugin could not read. The data of a Secret are words that are equal where the
+    values are.
     """
 
-    object: LiveObject
-    change: ChangeType
-    before: dict[str, Any] | None = field(repr=False)
-    after: dict[str, Any] | None = field(repr=False)
-    readable: bool = True
-
-    @property
-    def address(self) -> str:
-        """The object's address, as the structured output's entry of the object has it."""
-        return self.object.address
+    before: dict[str, Any] | None = field(default=None, repr=False)
+    after: dict[str, Any] | None = field(default=None, repr=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,37 +69,26 @@ def read_diff_output(stdout: bytes, namespace: str) -> list[ObjectSides] | Reaso
     found.
     """
     try:
-        content = stdout.decode("utf-8")
+        return one_each((sides for block in _blocks(stdout.decode()) for sides in _sides(block, namespace)), _both)
     except UnicodeDecodeError:
-        return refused("the diff", "UTF-8").reason
-    try:
-        found = [sides for block in _blocks(content) for sides in _sides(block, namespace)]
-        return list(_one_each(found))
+        return unreadable("the diff", "UTF-8")
     except RefusedOutput as error:
         return error.reason
 
 
-def _blocks(content: str) -> Iterator[_Block]:
-    block: _Block | None = None
-    lines = content.split("\n")
-    for number, line in enumerate(lines[:-1] if not lines[-1] else lines, 1):
+def _blocks(content: str) -> list[_Block]:
+    blocks: list[_Block] = []
+    for number, line in enumerate(content.removesuffix("\n").split("\n"), 1):
         if line and line[:2] not in ("  ", "+ ", "- "):
-            if block is not None:
-                yield block
-            block = _Block(line, f"line {number} of the diff")
-        elif block is not None:
-            _add(block, line)
+            blocks.append(_Block(line, f"line {number} of the diff"))
+        elif blocks:
+            if line[:1] != "+":
+                blocks[-1].before.append(line[2:])
+            if line[:1] != "-":
+                blocks[-1].after.append(line[2:])
         elif line:
             raise refused(f"line {number} of the diff", "the name of an object")
-    if block is not None:
-        yield block
-
-
-def _add(block: _Block, line: str) -> None:
-    if line[:1] != "+":
-        block.before.append(line[2:])
-    if line[:1] != "-":
-        block.after.append(line[2:])
+    return blocks
 
 
 def _sides(block: _Block, namespace: str) -> Iterator[ObjectSides]:
@@ -108,16 +96,16 @@ def _sides(block: _Block, namespace: str) -> Iterator[ObjectSides]:
     found = from_text(header[1], namespace) if header is not None else None
     if header is None or found is None:
         raise refused(block.place, "the name of an object, and what happens to it")
-    change = _SAID.get(header[2])
+    change = _STEPS.get(header[2])
     if change is None:
-        raise unknown_step(_SAID_TOO[header[2]], found.address)
+        raise unknown_step(_OTHER_STEPS[header[2]], found.address)
     if found.kind == _SECRET and _is_error(block):
-        yield ObjectSides(found, change, None, None, readable=False)
+        yield ObjectSides(found, change)
         return
     before, after = (_tree(lines, block.place) for lines in (block.before, block.after))
     if (before is None, after is None) != (change == "ADD", change == "REMOVE"):
         raise refused(block.place, "the sides that such a change has")
-    yield from _named(ObjectSides(found, change, before, after))
+    yield from _named(ObjectSides(found, change, before=before, after=after))
 
 
 def _is_error(block: _Block) -> bool:
@@ -158,8 +146,8 @@ def _named(sides: ObjectSides) -> Iterator[ObjectSides]:
     if len(names) == 1 or names[0].address == names[1].address:
         yield replace(sides, object=names[0])
         return
-    yield ObjectSides(names[0], "REMOVE", sides.before, None)
-    yield ObjectSides(names[1], "ADD", None, sides.after)
+    yield ObjectSides(names[0], "REMOVE", before=sides.before)
+    yield ObjectSides(names[1], "ADD", after=sides.after)
 
 
 def _own_name(found: LiveObject, tree: dict[str, Any]) -> LiveObject:
@@ -170,17 +158,6 @@ def _own_name(found: LiveObject, tree: dict[str, Any]) -> LiveObject:
     return own
 
 
-def _one_each(found: Iterable[ObjectSides]) -> Iterable[ObjectSides]:
-    """Return one for each address, as the structured output is read."""
-    met: dict[str, ObjectSides] = {}
-    for sides in found:
-        first = met.get(sides.address)
-        if first is not None and {first.change, sides.change} != {"ADD", "REMOVE"}:
-            raise refused("the diff", "each object once")
-        met[sides.address] = sides if first is None else _both(first, sides)
-    return met.values()
-
-
 def _both(first: ObjectSides, second: ObjectSides) -> ObjectSides:
     removed, added = (first, second) if first.change == "REMOVE" else (second, first)
-    return ObjectSides(added.object, "MODIFY", removed.before, added.after, removed.readable and added.readable)
+    return ObjectSides(added.object, "MODIFY", before=removed.before, after=added.after)

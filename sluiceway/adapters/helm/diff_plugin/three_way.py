@@ -1,15 +1,15 @@
-"""What the three-way diff finds beyond the plain one."""
+"""Finds drift: what the plugin's three-way diff shows and neither its plain diff nor the row explains."""
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any
+from typing import Any, NamedTuple, TypeVar
 
 from sluiceway.adapters.helm.comparison import comparable, covers, stated
 from sluiceway.adapters.helm.diff_plugin.names import placed, resolve
 from sluiceway.adapters.helm.diff_plugin.structured import Entry
 from sluiceway.adapters.helm.diff_plugin.text import ObjectSides
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import HOOK, Manifest, ObjectRef
+from sluiceway.adapters.helm.manifests import HOOK, Manifest
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoreRules
@@ -24,46 +24,60 @@ from sluiceway.model.trees import MISSING, at_path, changed_paths
 
 _OF_A_HOOK = {"metadata.annotations", f'metadata.annotations["{HOOK}"]'}
 
+_Printed = TypeVar("_Printed", bound=Entry)
+
 
 @dataclass(frozen=True, slots=True)
 class Diffs:
-    """What one drift check read: both diffs, and the objects of the three-way one as they are and would be."""
+    """What one drift check read: the plain diff, and the three-way one as entries (``live``) and as whole objects."""
 
-    plain: Mapping[str, Entry]
-    live: Mapping[str, Entry]
-    sides: Mapping[str, ObjectSides]
+    plain: Sequence[Entry]
+    live: Sequence[Entry]
+    sides: Sequence[ObjectSides]
     stored: Sequence[Manifest] = field(repr=False)
-    left: IgnoreRules = NO_IGNORE_RULES
+    ignored: IgnoreRules = NO_IGNORE_RULES
     cluster: ClusterState = field(default_factory=ClusterState, repr=False)
 
 
-def drift_in(checked: Diffs, changes: Sequence[Change]) -> DriftFound | Failure:
+class _Shown(NamedTuple):
+    """What each of the diffs, and the row, shows of one object."""
+
+    plain: Entry | None
+    live: Entry | None
+    sides: ObjectSides | None
+    of_the_code: Change | None
+
+
+def drift_in(diffs: Diffs, changes: Sequence[Change]) -> DriftFound | Failure:
     """Return what of the three-way diff is drift: what neither the plain diff nor the row's ``changes`` explain."""
-    of_the_code = {change.address: change for change in changes}
-    checked = _placed(checked, {*of_the_code, *(item.address for item in checked.stored)})
-    removed = [address for address, entry in checked.live.items() if entry.change == "REMOVE"]
-    odd = next((address for address in removed if not _goes(checked, address, of_the_code.get(address))), None)
+    row = {change.address: change for change in changes}
+    known = {*row, *(item.address for item in diffs.stored)}
+    plain, live, sides = (
+        _by_address(diffs.plain, known),
+        _by_address(diffs.live, known),
+        _by_address(diffs.sides, known),
+    )
+    shown = {it: _Shown(plain.get(it), live.get(it), sides.get(it), row.get(it)) for it in (*live, *sides)}
+    odd = next((address for address, it in live.items() if it.change == "REMOVE" and not _goes(shown[address])), None)
     if odd is not None:
         return Failure(unreadable(f"the three-way diff: {odd}", "a removal that the plain diff shows too"))
-    moving = [address for address, change in of_the_code.items() if "apiVersion" in change.changed_keys]
-    told = [address for address in _addresses(checked) if address not in moving]
-    found = (_drifted(checked, address, of_the_code.get(address)) for address in told)
-    return DriftFound(sort_changes([change for change in found if change]), tuple(_notes(moving)))
-
-
-def _placed(checked: Diffs, known: Collection[str]) -> Diffs:
-    """Return what was read, under the addresses that the row and the release have."""
-    plain, live = (
-        {entry.address: entry for entry in (replace(it, object=placed(it.object, known)) for it in side.values())}
-        for side in (checked.plain, checked.live)
+    moving = [address for address, change in row.items() if "apiVersion" in change.changed_keys]
+    found = (_drifted(diffs, address, it) for address, it in shown.items() if address not in moving)
+    note = (
+        "what changed outside the code can't be told where the code changes the apiVersion: helm's diff plugin "
+        f"does not look at the object as it is in the cluster ({', '.join(by_code_unit(moving))})"
     )
-    sides = (replace(it, object=placed(it.object, known)) for it in checked.sides.values())
-    return replace(checked, plain=plain, live=live, sides={it.address: it for it in sides})
+    return DriftFound(sort_changes([change for change in found if change]), (note,) if moving else ())
 
 
-def _goes(checked: Diffs, address: str, of_the_code: Change | None) -> bool:
+def _by_address(printed: Iterable[_Printed], known: Collection[str]) -> dict[str, _Printed]:
+    """Return what the plugin printed, under the addresses that the row and the release have."""
+    return {it.address: it for it in (replace(it, object=placed(it.object, known)) for it in printed)}
+
+
+def _goes(shown: _Shown) -> bool:
     """Tell whether the code takes an object out of what helm merges: removes it, or makes it a hook."""
-    plain = checked.plain.get(address)
+    plain, _, _, of_the_code = shown
     if plain is None or plain.change == "ADD":
         return False
     keys = {write_path(resolve(it.path, it.field, {}, {})) for it in plain.fields}
@@ -71,49 +85,38 @@ def _goes(checked: Diffs, address: str, of_the_code: Change | None) -> bool:
     return plain.change == "REMOVE" or not _OF_A_HOOK.isdisjoint(keys)
 
 
-def _addresses(checked: Diffs) -> Sequence[str]:
-    return by_code_unit({**checked.live, **checked.sides})
-
-
-def _drifted(checked: Diffs, address: str, of_the_code: Change | None) -> Change | None:
+def _drifted(diffs: Diffs, address: str, shown: _Shown) -> Change | None:
     """Return the drift of one object, or None."""
-    plain, live, sides = checked.plain.get(address), checked.live.get(address), checked.sides.get(address)
-    if (plain is not None and plain.change == "ADD") or (of_the_code is not None and of_the_code.op != "update"):
+    plain, live, sides, of_the_code = shown
+    if (plain and plain.change == "ADD") or (of_the_code and of_the_code.op != "update"):
         return None  # what the code makes or takes away has no drift
-    stored = [item for item in checked.stored if item.address == address]
+    stored = [item for item in diffs.stored if item.address == address]
     if stored and all(item.hook for item in stored):
         return None  # a hook is made anew by every deploy, and may be gone in between
-    if live is not None and live.change == "ADD":
+    if live and live.change == "ADD":
         return object_changes.delete(live.object) if stored else None  # else its name is one that this render drew
-    if live is not None and live.change == "REMOVE":
+    seen = sides or live
+    if seen is None or (live and live.change == "REMOVE"):
         return None
-    seen = sides.object if sides is not None else live.object if live is not None else None
-    if seen is None:
-        return None
-    tree = comparable(stored[-1]) if stored else {}
-    left = checked.left.of(seen)
-    if left and of_the_code is None:
-        plain = None  # it shows only what is left to others, and explains nothing
+    tree, ignored = comparable(stored[-1] if stored else None), diffs.ignored.of(seen.object)
+    if ignored and of_the_code is None:
+        plain = None  # it shows only ignored fields, and explains nothing
     paths = [
         path
         for path in _paths(live, sides, tree)
-        if not left.cover(path)
+        if not ignored.cover(path)
         and not _follows(path, sides, tree)
-        and not _explained(path, seen, plain, sides, of_the_code)
+        and not _explained(path, seen.object, plain, sides, of_the_code)
     ]
-    there = checked.cluster.get(ObjectRef.of(stored[-1].object)) if stored else None
-    return (
-        _with_lines(object_changes.update(seen, {}, paths, lambda _path: False), there or seen, sides)
-        if paths
-        else None
-    )
-
-
-def _with_lines(change: Change, live: LiveObject, sides: ObjectSides | None) -> Change:
-    """Return drift with the edits that a deploy makes at its keys."""
+    if not paths:
+        return None
+    change = object_changes.update(seen.object, {}, paths, lambda _path: False)
     if sides is None or sides.before is None or sides.after is None:
         return change
-    return replace(change, edits=Edits(live, stated(sides.before), stated(sides.after)).at(change.changed_keys, "both"))
+    there = (diffs.cluster.get(stored[-1].ref) if stored else None) or seen.object
+    return replace(
+        change, edits=Edits(there, stated(sides.before), stated(sides.after)).at(change.changed_keys, "both")
+    )
 
 
 def _paths(live: Entry | None, sides: ObjectSides | None, stored: Mapping[str, Any]) -> list[Path]:
@@ -162,11 +165,3 @@ def _explained(
     if of_the_code is None or (live.is_secret and plain is not None):
         return False
     return is_within(write_path(path), of_the_code.changed_keys)
-
-
-def _notes(moving: Sequence[str]) -> Iterator[str]:
-    if moving:
-        yield (
-            "what changed outside the code can't be told where the code changes the apiVersion: helm's diff plugin "
-            f"does not look at the object as it is in the cluster ({', '.join(by_code_unit(moving))})"
-        )

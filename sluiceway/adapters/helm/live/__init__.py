@@ -1,1 +1,1 @@
-"""The objects in the cluster, and what a deploy does to them."""
+"""The live objects of a release, and what a deploy does to them (decision 0124)."""

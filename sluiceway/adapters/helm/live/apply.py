@@ -1,6 +1,7 @@
-"""What somebody put in place of something that the chart states: a ``value`` for a ``valueFrom``, another port number.
+"""What helm does to the fields of one live object, following its ``kube/client.go``.
 
-Neither a patch nor an apply takes it out, so a deploy would leave the object with both.
+Server-side it applies the manifest, and fails on a field that another manager holds. Client-side it patches: one of
+Kubernetes' own kinds with what differs from the live object, a custom one only with what the chart changed.
 """
 
 from collections import defaultdict
@@ -34,6 +35,9 @@ _MERGE_KEYS = {
     "topologySpreadConstraints": ("topologyKey",),
 }
 """Lists that may hold the key twice by which a client-side patch tells their items apart."""
+
+_HELMS_OWN = frozenset({*MARKS, *(path[:-1] for path in MARKS)})
+"""Helm writes its marks there, whatever the chart says."""
 
 
 @dataclass(frozen=True)
@@ -283,10 +287,6 @@ class ObjectApply:
                     yield path
 
 
-_HELMS_OWN = frozenset({*MARKS, *(path[:-1] for path in MARKS)})
-"""Helm writes its marks there, whatever the chart says."""
-
-
 def others(holders: Iterable[Entry]) -> list[Entry]:
     """Return the holders that are not helm."""
     return [entry for entry in holders if entry.manager != MANAGER]
@@ -381,7 +381,10 @@ def _with(tree: Any, nodes: Mapping[Path, Any]) -> Any:
 
 
 def stand_ins(one: ObjectApply) -> list[Field]:
-    """Return them as fields that the chart lacks, each with its holders."""
+    """Return what somebody put in place of a field of the chart: a ``value`` for a ``valueFrom``, another port number.
+
+    Neither a patch nor an apply takes it out, so a deploy would leave the object with both.
+    """
     tree = one.live.tree
     lost = (it for it in one.outside if it.live is MISSING and not it.in_whole_list)
     places = dict.fromkeys(path for it in lost for path in _next_to(it, tree) if path not in one.stated)

@@ -1,4 +1,4 @@
-"""What a deploy does to the live objects, where that is not what the chart and the stored release suggest."""
+"""Forecasts what a deploy does to the live objects, and refuses one that would touch another release's."""
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -7,10 +7,9 @@ from dataclasses import dataclass, replace
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.comparison import ObjectDiff, changed
 from sluiceway.adapters.helm.errors import ERRORS
-from sluiceway.adapters.helm.live import lookup
 from sluiceway.adapters.helm.live.apply import REPLICAS, ObjectApply, setting, stand_ins, taken_over
-from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import MARK, POLICY, ObjectRef
+from sluiceway.adapters.helm.live.lookup import ClusterState, deleted_claims
+from sluiceway.adapters.helm.manifests import MARK, POLICY
 from sluiceway.adapters.helm.release import ApplyMethod
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes import object_changes
@@ -25,79 +24,6 @@ from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.text import number
 from sluiceway.model.trees import MISSING, at_path
-
-
-def ownership_refusal(
-    compared: Sequence[ObjectDiff], live: ClusterState, target: Target, hooks: Sequence[LiveObject] = ()
-) -> Reason | None:
-    """Return why helm must not start: an object is another release's, or the chart adds some that are nobody's.
-
-    The objects of ``hooks`` are handed over along with those.
-    """
-    unmarked = []
-    for one in compared:
-        there = live.get(ObjectRef.of(one.either.object))
-        if there is None or one.either.hook:
-            continue
-        owner = _other_release(there, target)
-        if owner and one.after is not None:
-            return _of_another(there, owner, installed=any(it.before for it in compared))
-        if owner and not _is_kept(one, there):
-            return _would_go(there, owner)
-        marked = release_of(there) == (target.release, target.namespace) and at_path(there.tree, LABEL) == "Helm"
-        if one.op == "create" and not marked:
-            unmarked.append(there)
-    return _unmarked([*unmarked, *hooks], target) if unmarked else None
-
-
-def _settled(one: ObjectDiff, live: ClusterState) -> ObjectDiff:
-    """Return a comparison as the cluster decides it: what the chart drops is kept or deleted as the live one says."""
-    there = live.get(ObjectRef.of(one.either.object))
-    return replace(one, op="forget" if _is_kept(one, there) else "delete") if there and one.after is None else one
-
-
-def _is_kept(one: ObjectDiff, there: LiveObject) -> bool:
-    return at_path(there.tree, ("metadata", "annotations", POLICY)) == "keep" and not one.for_a_hook
-
-
-def _other_release(there: LiveObject, target: Target) -> str:
-    release, namespace = release_of(there)
-    ours = (release, namespace) == (target.release, target.namespace)
-    return f"{namespace}/{release}" if not ours and all(re.fullmatch(NAME, it) for it in (release, namespace)) else ""
-
-
-def _of_another(there: LiveObject, owner: str, *, installed: bool) -> Reason:
-    return Reason(
-        "tool-error",
-        f"{there.kind} {there.name} is there already, and is not this release's: it belongs to the release {owner}",
-        ERRORS["not-owned"].next if installed else name_the_release(*release_of(there)),
-        names=_names(there, owner),
-    )
-
-
-def _unmarked(objects: Sequence[LiveObject], target: Target) -> Reason:
-    first, *rest = objects
-    more = f". The same goes for {number(len(rest), 'other object')} of the chart" if rest else ""
-    return Reason(
-        "tool-error",
-        f"{first.kind} {first.name} is there already, and is not this release's: it is not marked as helm's{more}",
-        hand_over(objects, target.release, target.namespace),
-        names=_names(first, ""),
-    )
-
-
-def _would_go(there: LiveObject, owner: str) -> Reason:
-    return Reason(
-        "preparation-failed",
-        f"the chart drops {there.address}, which belongs to the release {owner} now: helm would delete it all the same",
-        f"Let it stay: {by_hand('annotate', [there], '--overwrite', f'{POLICY}=keep')}.",
-        names=_names(there, owner),
-    )
-
-
-def _names(there: LiveObject, owner: str) -> dict[str, str]:
-    names = {"kind": there.kind, "object": there.name, "namespace": there.namespace, "owner": owner.partition("/")[2]}
-    return {key: name for key, name in names.items() if name}
 
 
 @dataclass(frozen=True, slots=True)
@@ -171,7 +97,7 @@ def forecast(
             gone=tuple(
                 object_changes.create(it.after.object)
                 for it in plain
-                if it.before and it.after and live.lacks(ObjectRef.of(it.after.object))
+                if it.before and it.after and live.lacks(it.after.ref)
             ),
             taken=_each(objects, lambda it: it.taken),
             conflicts=_each(own, lambda it: it.conflicts, shows),
@@ -208,8 +134,8 @@ def _objects(
         return method.ask(client) is True
 
     for one in compared:
-        if one.after and (there := live.get(ObjectRef.of(one.after.object))):
-            yield ObjectApply(one.before, one.after, there, server_side, client.target.left.of(there).cover)
+        if one.after and (there := live.get(one.after.ref)):
+            yield ObjectApply(one.before, one.after, there, server_side, client.target.ignored.of(there).cover)
 
 
 def _change(one: ObjectApply, shows: Callable[[str], bool]) -> Change | None:
@@ -232,10 +158,10 @@ def _of_objects(settled: Sequence[ObjectDiff], live: ClusterState) -> Iterator[s
     for one in (it for it in settled if it.op == "forget"):
         yield f"{one.address} is no longer in the chart and stays in the cluster: its annotation {POLICY} says so"
     stored = [it.before for it in settled if it.before and it.op != "forget"]
-    going = lookup.deleted_claims(stored, [it.after for it in settled if it.after])
+    going = deleted_claims(stored, [it.after for it in settled if it.after])
     if lost := [named.address for named in going if not live.lacks(named)]:
         yield f"DATA IS LOST: the persistentVolumeClaimRetentionPolicy of a StatefulSet deletes {', '.join(lost)}"
-    if unread := [it.address for it in settled if ObjectRef.of(it.either.object) in live.denied]:
+    if unread := [it.address for it in settled if it.either.ref in live.denied]:
         yield f"compared with what helm stored alone, since this account may not get it: {listed(unread)}"
 
 
@@ -272,3 +198,76 @@ def _of_fields(one: ObjectApply) -> Iterator[str]:
         and "data" in object_changes.keys_of(one.live, [*(it.path for it in one.written), *one.removed])
     ):
         yield f"{address} is there already and holds other values than the chart: the deploy writes over them"
+
+
+def ownership_refusal(
+    compared: Sequence[ObjectDiff], live: ClusterState, target: Target, hooks: Sequence[LiveObject] = ()
+) -> Reason | None:
+    """Return why helm must not start: an object is another release's, or the chart adds some that are nobody's.
+
+    The objects of ``hooks`` are handed over along with those.
+    """
+    unmarked = []
+    for one in compared:
+        there = live.get(one.either.ref)
+        if there is None or one.either.hook:
+            continue
+        owner = _other_release(there, target)
+        if owner and one.after is not None:
+            return _of_another(there, owner, installed=any(it.before for it in compared))
+        if owner and not _is_kept(one, there):
+            return _would_go(there, owner)
+        marked = release_of(there) == (target.release, target.namespace) and at_path(there.tree, LABEL) == "Helm"
+        if one.op == "create" and not marked:
+            unmarked.append(there)
+    return _unmarked([*unmarked, *hooks], target) if unmarked else None
+
+
+def _settled(one: ObjectDiff, live: ClusterState) -> ObjectDiff:
+    """Return a comparison as the cluster decides it: what the chart drops is kept or deleted as the live one says."""
+    there = live.get(one.either.ref)
+    return replace(one, op="forget" if _is_kept(one, there) else "delete") if there and one.after is None else one
+
+
+def _is_kept(one: ObjectDiff, there: LiveObject) -> bool:
+    return at_path(there.tree, ("metadata", "annotations", POLICY)) == "keep" and not one.for_a_hook
+
+
+def _other_release(there: LiveObject, target: Target) -> str:
+    release, namespace = release_of(there)
+    ours = (release, namespace) == (target.release, target.namespace)
+    return f"{namespace}/{release}" if not ours and all(re.fullmatch(NAME, it) for it in (release, namespace)) else ""
+
+
+def _of_another(there: LiveObject, owner: str, *, installed: bool) -> Reason:
+    return Reason(
+        "tool-error",
+        f"{there.kind} {there.name} is there already, and is not this release's: it belongs to the release {owner}",
+        ERRORS["not-owned"].next if installed else name_the_release(*release_of(there)),
+        names=_names(there, owner),
+    )
+
+
+def _unmarked(objects: Sequence[LiveObject], target: Target) -> Reason:
+    first, *rest = objects
+    more = f". The same goes for {number(len(rest), 'other object')} of the chart" if rest else ""
+    return Reason(
+        "tool-error",
+        f"{first.kind} {first.name} is there already, and is not this release's: it is not marked as helm's{more}",
+        hand_over(objects, target.release, target.namespace),
+        names=_names(first, ""),
+    )
+
+
+def _would_go(there: LiveObject, owner: str) -> Reason:
+    return Reason(
+        "preparation-failed",
+        f"the chart drops {there.address}, which belongs to the release {owner} now: helm would delete it all the same",
+        f"Let it stay: {by_hand('annotate', [there], '--overwrite', f'{POLICY}=keep')}.",
+        names=_names(there, owner),
+    )
+
+
+def _names(there: LiveObject, owner: str) -> dict[str, str]:
+    names = {"kind": there.kind, "object": there.name, "namespace": there.namespace, "owner": owner.partition("/")[2]}
+    return {key: name for key, name in names.items() if name}

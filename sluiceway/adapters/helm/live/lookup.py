@@ -1,4 +1,4 @@
-"""Whether the namespace of a release is there. Many accounts may not get namespaces, but what is in theirs."""
+"""Reads live objects through a small chart that calls ``lookup``, so a job that deploys with helm needs no kubectl."""
 
 import json
 import re
@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from sluiceway.adapters.helm.client import HelmClient, write_chart
+from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.manifests import Manifest, ObjectRef
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes.digests import KEY_OBJECT
@@ -57,6 +57,8 @@ _LINE = re.compile(r"live/templates/live\.yaml:([0-9]{1,9}):")
 _FORBIDDEN = re.compile(r'error calling lookup: \S{1,320} "[^\n]{1,253}" is forbidden: ')
 _DOING = "helm template of the chart that reads live objects"
 
+_MOST_REPLICAS = 100
+
 
 @dataclass(frozen=True, slots=True)
 class ClusterState:
@@ -92,12 +94,13 @@ def read(client: HelmClient, wanted: Iterable[ObjectRef]) -> ClusterState | Reas
     left = [named for named in dict.fromkeys(wanted) if _can_be(named)]
     denied: dict[ObjectRef, Reason] = {}
     while left:
-        _write_chart(client, left)
-        command = client.commands.live()
-        outcome = client.place.runner.run(replace(command, tried=True))
+        template = _HEAD + "".join(_ONE % number for number in range(len(left)))
+        chart = client.write_chart("live", {"templates/live.yaml": template, "wanted.json": json.dumps(left)})
+        command = client.commands.lookup(chart)
+        outcome = client.run(replace(command, tried=True))
         refused = _refused(outcome, left)
         if outcome.ended == "exited" and not succeeded(outcome) and not refused:
-            outcome = client.place.runner.run(command)  # this time helm's words reach the job log
+            outcome = client.run(command)  # this time helm's words reach the job log
         if succeeded(outcome):
             return _found(client, outcome.stdout, denied)
         if not refused:
@@ -120,11 +123,6 @@ def _denied(named: ObjectRef) -> Reason:
 def _can_be(named: ObjectRef) -> bool:
     """Tell whether an object can have that name: ``lookup`` lists all for an empty one, and fails for the others."""
     return named.name not in ("", ".", "..") and not any(sign in named.namespace + named.name for sign in "/%")
-
-
-def _write_chart(client: HelmClient, wanted: Sequence[ObjectRef]) -> None:
-    template = _HEAD + "".join(_ONE % number for number in range(len(wanted)))
-    write_chart(client.commands.live_chart, {"templates/live.yaml": template, "wanted.json": json.dumps(wanted)})
 
 
 def _refused(outcome: Outcome, wanted: Sequence[ObjectRef]) -> list[ObjectRef]:
@@ -154,11 +152,8 @@ def _found(client: HelmClient, printed: bytes, denied: Mapping[ObjectRef, Reason
     return ClusterState(objects, frozenset(named for named, tree in trees.items() if tree is None), denied)
 
 
-_MOST_REPLICAS = 100
-
-
 def claims_of(rendered: Iterable[Manifest]) -> Iterator[ObjectRef]:
-    """Yield the claims of the StatefulSets among some objects."""
+    """Yield the volume claims that the StatefulSets among some objects create. They are in no release."""
     for live in (item.object for item in _stateful_sets(rendered).values()):
         spec = mapping(live.tree.get("spec"))
         first, count = _number(mapping(spec.get("ordinals")).get("start"), 0), _number(spec.get("replicas"), 1)
@@ -193,29 +188,16 @@ def namespace_ref(target: Target) -> ObjectRef:
 
 
 def key_ref(target: Target) -> ObjectRef:
-    """Return the name of an object that the cluster puts into every namespace."""
+    """Return the ConfigMap that the cluster puts into every namespace. Its uid is the default key of approvals."""
     return ObjectRef("v1", "ConfigMap", target.namespace, KEY_OBJECT)
 
 
 def has_namespace(target: Target, live: ClusterState) -> bool:
-    """Tell whether the namespace was found, or anything in it."""
+    """Tell whether the namespace was found, or anything in it: many accounts may not get namespaces."""
     found = (it for it in live.objects.values() if it)
     return bool(live.get(namespace_ref(target))) or any(it.namespace == target.namespace for it in found)
 
 
-def missing_namespace(client: HelmClient, live: ClusterState) -> Iterator[str]:
-    """Say that a first deploy lacks its namespace. That fails no preview: an earlier stack may make it."""
-    target = client.target
-    if target.create_namespace or not live.knows(key_ref(target)) or has_namespace(target, live):
-        return
-    asked = read(client, [namespace_ref(target)])
-    if isinstance(asked, ClusterState) and not has_namespace(target, asked):
-        yield (
-            f"the namespace {target.namespace} {'seems not to be' if asked.denied else 'is not'} there: the deploy "
-            "fails, unless an earlier stack makes it or this one has createNamespace: true"
-        )
-
-
-def record(target: Target, revision: int) -> ObjectRef:
+def revision_ref(target: Target, revision: int) -> ObjectRef:
     """Return the Secret in which helm stores a revision."""
     return ObjectRef("v1", "Secret", target.namespace, f"sh.helm.release.v1.{target.release}.v{revision}")

@@ -1,4 +1,4 @@
-"""Values that a release was given and the stack lacks. Every deploy resets the values, so the next one drops them."""
+"""The notes of a row: what a deploy starts from, what it leaves undone, and what happens if it fails."""
 
 from collections.abc import Iterator
 from itertools import islice, takewhile
@@ -9,10 +9,13 @@ from sluiceway.adapters.helm.chart.charts import Unread, text_of
 from sluiceway.adapters.helm.chart.values import documents
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.comparison import comparable
+from sluiceway.adapters.helm.diff_plugin.merge import Merged
+from sluiceway.adapters.helm.hooks import skipped
 from sluiceway.adapters.helm.live import lookup
 from sluiceway.adapters.helm.live.forecast import Forecast
-from sluiceway.adapters.helm.manifests import ObjectRef, decoded_secret
-from sluiceway.adapters.helm.preview.plan import plan_of
+from sluiceway.adapters.helm.live.lookup import ClusterState, has_namespace, key_ref, namespace_ref
+from sluiceway.adapters.helm.manifests import decoded_secret
+from sluiceway.adapters.helm.preview.plan import rollback_objection
 from sluiceway.adapters.helm.preview.readings import Readings
 from sluiceway.adapters.helm.release import DEPLOYED, SUPERSEDED, Release
 from sluiceway.adapters.kubernetes.helm_ownership import is_applied
@@ -22,16 +25,16 @@ from sluiceway.model.paths import write_path
 from sluiceway.model.trees import MISSING, at_path, leaves
 
 
-def deploy_notes(client: HelmClient, readings: Readings, ahead: Forecast) -> Iterator[str]:
+def deploy_notes(client: HelmClient, readings: Readings, expected: Forecast) -> Iterator[str]:
     """Yield the notes of a row that has something to deploy."""
     if readings.release is None:
-        yield from lookup.missing_namespace(client, readings.live)
+        yield from _missing_namespace(client, readings.live)
     elif not readings.same_start:
         yield _state(client, readings.release, readings.start)
         yield from _loose_ends(readings, readings.release)
     if readings.start is not None:
-        yield from dropped_values(client, readings.start, helm_3=readings.mode.validate)
-    yield from rollback.notes(client.target, plan_of(readings, ahead).objection(client.target.left))
+        yield from dropped_values(client, readings.start, helm_3=readings.helm_3)
+    yield from rollback.notes(client.target, rollback_objection(client, readings, expected))
 
 
 def _state(client: HelmClient, last: Release, start: Release | None) -> str:
@@ -52,7 +55,7 @@ def _state(client: HelmClient, last: Release, start: Release | None) -> str:
 def _loose_ends(readings: Readings, last: Release) -> Iterator[str]:
     """Say what of a revision that is not deployed the next one neither finishes nor takes away."""
     known = {it.address for it in readings.compared}
-    there = (item.address for item in last.items if not item.hook and readings.live.get(ObjectRef.of(item.object)))
+    there = (item.address for item in last.items if not item.hook and readings.live.get(item.ref))
     if left := [address for address in there if address not in known]:
         yield f"left by revision {last.revision} and not in the chart, so no deploy deletes it: {', '.join(left)}"
     if fields := list(_added_fields(readings, last)):
@@ -70,7 +73,7 @@ def _added_fields(readings: Readings, last: Release) -> Iterator[str]:
     failed = {item.key: item for item in last.items if not item.hook}
     for it in readings.compared:
         item = failed.get(it.after.key) if it.after else None
-        live = readings.live.get(ObjectRef.of(item.object)) if item else None
+        live = readings.live.get(item.ref) if item else None
         if not item or not live or is_applied(live):
             continue
         known = [comparable(side) for side in (it.before, it.after) if side]
@@ -81,7 +84,7 @@ def _added_fields(readings: Readings, last: Release) -> Iterator[str]:
 
 
 def dropped_values(client: HelmClient, start: Release, *, helm_3: bool) -> Iterator[str]:
-    """Name the values of revision ``start`` that no values file of the stack sets."""
+    """Name the values of revision ``start`` that no values file sets: every deploy resets the values."""
     given = [path for path in leaves(start.given) if at_path(start.given, path) != {}]
     files = list(_values_documents(client, helm_3=helm_3)) if given else []
     lost = [path for path in given if all(at_path(file, path) is MISSING for file in files)]
@@ -102,3 +105,48 @@ def _values_documents(client: HelmClient, *, helm_3: bool) -> Iterator[Any]:
         text = text_of(client.place.directory / file, client.place.root)
         if not isinstance(text, Unread):
             yield from islice(filter(None, documents(text)), 1 if helm_3 else None)
+
+
+def _missing_namespace(client: HelmClient, live: ClusterState) -> Iterator[str]:
+    """Say that a first deploy lacks its namespace. That fails no preview: an earlier stack may make it."""
+    target = client.target
+    if target.create_namespace or not live.knows(key_ref(target)) or has_namespace(target, live):
+        return
+    asked = lookup.read(client, [namespace_ref(target)])
+    if isinstance(asked, ClusterState) and not has_namespace(target, asked):
+        yield (
+            f"the namespace {target.namespace} {'seems not to be' if asked.denied else 'is not'} there: the deploy "
+            "fails, unless an earlier stack makes it or this one has createNamespace: true"
+        )
+
+
+def row_notes(client: HelmClient, readings: Readings, merged: Merged) -> Iterator[str]:
+    """Yield the notes that any row may have, also one in sync."""
+    yield from skipped(readings.render.stderr)
+    yield from client.target.ignored.unmatched(
+        it.after.object for it in readings.compared if it.after and not it.after.hook
+    )
+    if merged.unseen:
+        yield f"not shown by helm's diff plugin, or not whole: {', '.join(sorted(merged.unseen))}"
+    yield from _hook_notes(readings)
+    if not readings.crds.items and all(item.only_a_test for item in readings.items):
+        yield "the chart renders no object with these values" + ("" if readings.start else ": no release is installed")
+
+
+def _hook_notes(readings: Readings) -> Iterator[str]:
+    """Say of which hooks a deploy does something else than the row suggests."""
+    for dropped in (it.address for it in readings.compared if it.op == "forget" and it.either.hook):
+        why = "a hook, which helm never deletes for that"
+        yield f"{dropped} is no longer in the chart, and stays in the cluster if it is there: {why}"
+    hooks = {item.address for item in readings.items if item.hook}
+    turned = [it.address for it in readings.compared if it.op == "delete" and it.address in hooks]
+    if turned:
+        yield f"becomes a hook, and an upgrade deletes the object that the release had: {', '.join(turned)}"
+    if idle := only_stored_hooks(readings):
+        yield f"a hook that no {readings.event} runs: this deploy only stores it with the release ({', '.join(idle)})"
+
+
+def only_stored_hooks(readings: Readings) -> list[str]:
+    """Return the addresses of the new and changed hooks that this deploy does not run."""
+    changed = (it.after for it in readings.compared if it.op in ("create", "update"))
+    return [item.address for item in changed if item is not None and not item.made_by(readings.event)]

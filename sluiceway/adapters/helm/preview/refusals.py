@@ -1,4 +1,4 @@
-"""A stored release with an apiVersion that the cluster no longer serves: helm can't upgrade it, whatever the chart."""
+"""Reasons for which a preview fails, where helm would fail only in the deploy, or would say less."""
 
 import base64
 import os
@@ -8,16 +8,17 @@ from dataclasses import replace
 from fnmatch import fnmatchcase
 from pathlib import Path
 
-from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import Capabilities, RenderMode
-from sluiceway.adapters.helm.comparison import ObjectDiff, compare
+from sluiceway.adapters.helm.comparison import ObjectDiff, compare, duplicates
 from sluiceway.adapters.helm.crds import unserved
+from sluiceway.adapters.helm.diff_plugin import structured
 from sluiceway.adapters.helm.errors import ERRORS
 from sluiceway.adapters.helm.hooks import foreign_objects
-from sluiceway.adapters.helm.live import forecast, lookup
+from sluiceway.adapters.helm.live import lookup
+from sluiceway.adapters.helm.live.forecast import ownership_refusal
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import Manifest, ObjectRef
+from sluiceway.adapters.helm.manifests import Manifest
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.errors.exits import succeeded
@@ -26,38 +27,65 @@ from sluiceway.adapters.kubernetes.objects import is_built_in, mapping, text
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Running
 
+_LONGEST_VERSION = 128
+_ROOM = 1024 * 1024 * 3 // 4
+"""What fits when it is packed: helm stores that as base64."""
+_SURELY = _ROOM * 11 // 10
+"""Helm's packer is another one than ours."""
+_NOT_AS_FILES = ("/charts", "/Chart.*", "/values.yaml", "/requirements.*", "templates/.?*")
+
+
+def rendered_twice(items: Iterable[Manifest]) -> Reason | None:
+    """Return the reason for a chart that renders one object twice: helm's diff shows the first, a deploy makes both."""
+    first, second = next(duplicates(items), (None, None))
+    if first is None or second is None:
+        return None
+    places = " and ".join(dict.fromkeys(item.source for item in (first, second) if item.source))
+    return Reason(
+        "preparation-failed",
+        f"the chart renders {second.address} twice" + (f" ({places})" if places else ""),
+        "Give one of them another name, or take it out: helm's diff shows only the first of them.",
+        names={"object": second.address, **({"file": second.source} if second.source else {})},
+    )
+
+
+def unnamed_object(reason: Reason, items: Sequence[Manifest]) -> Reason:
+    """Return the reason for a diff that can't be read; a better one where the chart leaves a name to the cluster."""
+    item = next((item for item in items if "generateName" in item.object.metadata and not item.only_a_test), None)
+    if item is None or reason.names.get("expected") != structured.A_NAME:
+        return reason
+    return Reason(
+        "preparation-failed",
+        f"the chart renders a {item.object.kind} with generateName" + (f" ({item.source})" if item.source else ""),
+        "Give it a name: helm's diff plugin prints none for it, so that what a deploy changes can't be told.",
+        names={"file": item.source} if item.source else {},
+    )
+
 
 def failed_install(client: HelmClient, reason: Reason, mode: RenderMode) -> Reason:
-    """Return why a render failed. Where such an object is why, render without the cluster to find the others."""
+    """Return why a render failed. Helm names one object that lacks the release's marks; a person needs them all."""
     if reason.next_step == ERRORS["not-owned"].next:
         namespace = reason.names.get("owner_namespace", client.target.namespace)
         return replace(reason, next_step=name_the_release(reason.names["owner"], namespace))
     told = unserved.capabilities(client, mode) if reason.next_step.startswith(HAND_OVER) else None
     if not isinstance(told, Capabilities):
         return reason
-    outcome = client.place.runner.run(client.commands.unchecked(mode, told=told))
-    if not succeeded(outcome):
-        return reason
-    client.conceal_secrets(outcome.stdout)
-    try:
-        rendered = manifests.read(manifests.decoded(outcome.stdout), client.target.namespace)
-    except manifests.UnreadableManifest:
+    rendered = client.read_render(client.run(client.commands.trial_render(mode, told=told)))
+    if isinstance(rendered, Reason):
         return reason
     items = [item for item in rendered if item.made_by("install")]
     client.spare_names(items)
-    live = lookup.read(client, (ObjectRef.of(item.object) for item in items))
+    live = lookup.read(client, (item.ref for item in items))
     if isinstance(live, Reason):
         return reason
     hooks = foreign_objects(client, (item for item in items if item.hook), live, None)
     free = [found for found in hooks if not any(release_of(found))]
-    return _in_place_of(reason, forecast.ownership_refusal(compare((), items), live, client.target, free))
+    return _in_place_of(reason, ownership_refusal(compare((), items), live, client.target, free))
 
 
 def failed_upgrade(client: HelmClient, reason: Reason, compared: Sequence[ObjectDiff], live: ClusterState) -> Reason:
-    """Return why the plugin's diff failed. Where such an object is why, the others have been read already."""
-    whole = (
-        forecast.ownership_refusal(compared, live, client.target) if reason.next_step.startswith(HAND_OVER) else None
-    )
+    """Return why the plugin's diff failed, likewise with every object that lacks the marks."""
+    whole = ownership_refusal(compared, live, client.target) if reason.next_step.startswith(HAND_OVER) else None
     return _in_place_of(reason, whole)
 
 
@@ -65,16 +93,8 @@ def _in_place_of(reason: Reason, whole: Reason | None) -> Reason:
     return replace(whole, exit_code=reason.exit_code) if whole else reason
 
 
-_LONGEST = 128
-
-
-def ask_chart(client: HelmClient) -> Running | None:
-    """Ask which chart helm takes for a reference; None for a local chart, which is the one that is there."""
-    return None if client.target.is_local else client.place.runner.start(client.commands.chart())
-
-
 def other_version(client: HelmClient, asked: Running | None) -> Reason | None:
-    """Return the reason where helm takes another version than ``options.version``, or None.
+    """Return the reason where helm takes another version than ``options.version``, or None (decision 0095).
 
     Helm takes the nearest one of a repository whose index has it only without its build metadata, and whatever a
     digest names. Where helm can't tell, nothing is concluded: the render tells of a chart that is not there.
@@ -89,7 +109,7 @@ def other_version(client: HelmClient, asked: Running | None) -> Reason | None:
     found, stated = text(mapping(chart).get("version")), client.target.version or ""
     if not found or found.removeprefix("v") == stated.removeprefix("v"):
         return None
-    named = found if len(found) <= _LONGEST and found.isprintable() else "another one"
+    named = found if len(found) <= _LONGEST_VERSION and found.isprintable() else "another one"
     return Reason(
         "preparation-failed",
         f"the version {stated} of {client.target.chart} is not there: helm takes {named} in its place",
@@ -98,25 +118,18 @@ def other_version(client: HelmClient, asked: Running | None) -> Reason | None:
     )
 
 
-_ROOM = 1024 * 1024 * 3 // 4
-"""What fits when it is packed: helm stores that as base64."""
-_SURELY = _ROOM * 11 // 10
-"""Helm's packer is another one than ours."""
-_NOT_AS_FILES = ("/charts", "/Chart.*", "/values.yaml", "/requirements.*", "templates/.?*")
-
-
 def too_large(client: HelmClient) -> Reason | None:
-    """Return the reason where the chart's own files alone are too much. In doubt it is left to the deploy."""
+    """Return the reason where a chart's files surely exceed the 1 MiB of the Secret in which helm stores them."""
     if not client.target.is_local:
         return None
-    chart = client.place.directory / client.target.chart
+    chart = client.chart_directory
     try:
         files = dict(_stored_files(chart, "", _ignore_rules(chart)))
         if sum(files.values()) < _ROOM or not _too_much([chart / name for name in files]):
             return None
     except (OSError, UnicodeError):
         return None
-    outcome = client.place.runner.run(client.commands.unless_sql())
+    outcome = client.run(client.commands.unless_sql())
     if not succeeded(outcome) or not outcome.stdout:
         return None
     known, largest = ERRORS["release-too-large"], max(files, key=files.__getitem__)
@@ -157,8 +170,8 @@ def _packed(files: Sequence[Path], level: int) -> int:
 def unserved_version(
     target: Target, stored: Iterable[Manifest], rendered: Iterable[Manifest], live: ClusterState
 ) -> Reason | None:
-    """Return why helm can't read the revision that an upgrade starts from, or None. It does not read its hooks."""
-    old = next((item for item in stored if not item.hook and ObjectRef.of(item.object) in live.unserved), None)
+    """Return the reason where the stored revision has an apiVersion that is no longer served. Hooks don't count."""
+    old = next((item for item in stored if not item.hook and item.ref in live.unserved), None)
     if old is None:
         return None
     kind, version = old.object.kind, old.object.api_version

@@ -1,1 +1,1 @@
-"""The render of a chart as a deploy will make it, and what it draws."""
+"""Rendering a chart as a deploy will, and finding the values that it draws at random."""

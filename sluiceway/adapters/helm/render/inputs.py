@@ -1,4 +1,4 @@
-"""What a render is made of: the files of the chart and of its subcharts, and the values files."""
+"""The files that a render is made of: those of the chart and of its subcharts, and the values files."""
 
 import hashlib
 import re

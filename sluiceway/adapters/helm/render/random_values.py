@@ -1,6 +1,6 @@
-"""What a chart draws anew in each render: a password, a certificate, the time, a checksum of one of these.
+"""Values that a chart draws anew in each render: a password, a certificate, the time, a checksum of one of these.
 
-Nobody can approve such a value, since helm renders once more when it deploys. A mark stands in its place.
+Nobody can approve such a value, since helm renders once more when it deploys. A mark takes its place (decision 0126).
 """
 
 import re
@@ -13,7 +13,7 @@ from typing import Any
 from sluiceway.adapters.helm.diff_plugin.names import placed
 from sluiceway.adapters.helm.diff_plugin.structured import Entry
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import ANY, MARK, Event, Key, Manifest, ObjectRef
+from sluiceway.adapters.helm.manifests import ANY, MARK, Event, Key, Manifest
 from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoreRules
 from sluiceway.adapters.kubernetes.objects import SECRET_PARTS
 from sluiceway.adapters.kubernetes.wording import listed
@@ -71,16 +71,16 @@ class DrawnValues:
         return {address for (address, _), paths in self.paths.items() if NAME in paths}
 
     def notes(
-        self, event: Event, release: Sequence[Manifest], live: ClusterState, left: IgnoreRules = NO_IGNORE_RULES
+        self, event: Event, release: Sequence[Manifest], live: ClusterState, ignored: IgnoreRules = NO_IGNORE_RULES
     ) -> Iterator[str]:
         """Say what a deploy draws, and what of it takes the place of a value that is in use."""
         stored = {item.key: item for item in release if not item.hook}
         new, anew = list[str](), list[str]()
         for item in (item for item in self.items if item.key in self.paths and item.made_by(event)):
-            paths, named = self.paths[item.key], ObjectRef.of(item.object)
+            paths, named = self.paths[item.key], item.ref
             there = live.get(named) or stored.get(item.key)  # a database still wants the password of a lost Secret
             if there and not item.hook:
-                paths = tuple(filterfalse(left.of(item.object).cover, paths))
+                paths = tuple(filterfalse(ignored.of(item.object).cover, paths))
             held = [path for path in paths if there and _holds(item, there.tree, path)]
             new += _told(item, {*paths} - {*held} - (set() if ANY in named.name else {NAME}))
             anew += _told(item, held)

@@ -1,4 +1,8 @@
-"""The second render of a preview, which tells what the chart draws. Only a chart that may draw pays for it."""
+"""Runs ``helm template`` as a deploy renders, and a second time where the chart may draw random values.
+
+Helm 3's ``helm template`` checks a chart's ``kubeVersion`` against a built-in version, not the cluster's. A plain
+render that fails on that is repeated with the cluster's, so that only a real failure reaches the job log.
+"""
 
 import json
 import re
@@ -8,63 +12,14 @@ from dataclasses import dataclass, field, replace
 from sluiceway.adapters.helm import manifests, versions
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import OTHER_KUBERNETES, PLAIN, RenderMode
-from sluiceway.adapters.helm.crds import directory, unserved
-from sluiceway.adapters.helm.crds.directory import Crds
+from sluiceway.adapters.helm.crds import unserved
+from sluiceway.adapters.helm.crds.directory import Crds, ask_crds, read_crds
 from sluiceway.adapters.helm.manifests import Manifest
 from sluiceway.adapters.helm.render import inputs, random_values
 from sluiceway.adapters.helm.render.random_values import DrawnValues
 from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.processes import Outcome, Running
-
-OWN_CAPABILITIES = 3
-"""The major version of helm that renders a template without the cluster's ``.Capabilities``."""
-
-
-def as_deployed(client: HelmClient, version: Outcome, *, upgrade: bool) -> tuple[Outcome, RenderMode, Crds] | Reason:
-    """Render the chart as a deploy by the helm of that ``version`` does, and return how that is.
-
-    A chart may ask ``.Release.IsUpgrade`` and ``.Capabilities``: the values of another render are not what goes out.
-    For a first install its ``crds`` are read too: helm renders when it has made them.
-    """
-    if succeeded(version) and not version.stdout:  # an older recording, which holds the plain render
-        return *finish(client, start(client)), Crds()
-    if warning := versions.warning(version):
-        client.place.warn(warning)
-    mode = RenderMode(upgrade, versions.major_of(version) == OWN_CAPABILITIES, schemas=False)
-    unfit = versions.unfit(version)
-    if unfit is not None:
-        return unfit
-    asked = None if upgrade else directory.start(client)
-    running = client.place.runner.start(client.commands.render(mode))
-    brought = directory.finish(client, asked, mode)
-    if isinstance(brought, Reason):
-        return brought
-    mode = brought.ahead(mode)
-    return run(client, mode) if mode.ahead else running.wait(), mode, brought
-
-
-def run(client: HelmClient, mode: RenderMode) -> Outcome:
-    """Render the chart in that way."""
-    if mode.ahead:
-        return unserved.render(client, mode, *mode.ahead)
-    return client.place.runner.run(client.commands.render(mode))
-
-
-def start(client: HelmClient) -> Running:
-    """Start to render the chart plainly."""
-    return client.place.runner.start(client.commands.first_render())
-
-
-def finish(client: HelmClient, running: Running) -> tuple[Outcome, RenderMode]:
-    """Return the plain render, and whether it had to be told the cluster's version."""
-    outcome = running.wait()
-    if succeeded(outcome) or OTHER_KUBERNETES not in outcome.stderr:
-        return outcome, PLAIN
-    runner, commands = client.place.runner, client.commands
-    mode = RenderMode(validate=versions.major_of(runner.run(commands.version())) == OWN_CAPABILITIES)
-    return runner.run(commands.render(mode)), mode
-
 
 _CLOCK = frozenset({"now", "ago"})
 _DRAWING = re.compile(
@@ -76,9 +31,47 @@ _A_TIME = re.compile(r"\d:\d\d:\d\d|(?<![0-9a-f])(?:20\d\d(?:\D?\d\d){5}|(?:1[7-
 _FIRST_REVISION = re.compile(r"[-.](?:r|v|rev)?1(?:-|\Z)")
 
 
+def as_deployed(client: HelmClient, version: Outcome, *, upgrade: bool) -> tuple[Outcome, RenderMode, Crds] | Reason:
+    """Render the chart as a deploy by the helm of that ``version`` does, and return how that is.
+
+    A chart may ask ``.Release.IsUpgrade`` and ``.Capabilities``: the values of another render are not what goes out.
+    For a first install its ``crds`` are read too: helm renders when it has made them.
+    """
+    if succeeded(version) and not version.stdout:  # an older recording, which holds the plain render
+        return *plainly(client, client.start(client.commands.first_render())), Crds()
+    if warning := versions.warning(version):
+        client.place.warn(warning)
+    if unfit := versions.unfit(version):
+        return unfit
+    mode = RenderMode(upgrade, versions.is_helm_3(version), schemas=False)
+    asked = None if upgrade else ask_crds(client)
+    running = client.start(client.commands.render(mode))
+    brought = read_crds(client, asked, mode)
+    if isinstance(brought, Reason):
+        return brought
+    mode = brought.first_install(mode)
+    return run(client, mode) if mode.new_kinds else running.wait(), mode, brought
+
+
+def run(client: HelmClient, mode: RenderMode) -> Outcome:
+    """Render the chart in that way."""
+    if mode.new_kinds:
+        return unserved.render(client, mode, *mode.new_kinds)
+    return client.run(client.commands.render(mode))
+
+
+def plainly(client: HelmClient, running: Running) -> tuple[Outcome, RenderMode]:
+    """Wait for the plain render; return it, and whether it had to be told the cluster's version."""
+    outcome = running.wait()
+    if succeeded(outcome) or OTHER_KUBERNETES not in outcome.stderr:
+        return outcome, PLAIN
+    mode = RenderMode(validate=versions.is_helm_3(client.run(client.commands.version())))
+    return run(client, mode), mode
+
+
 @dataclass(frozen=True, slots=True)
 class SecondRender:
-    """The render, which runs; there is nothing to ``wait`` for where none is needed.
+    """A second render, whose differences from the first are what the chart draws. ``wait`` is None if it draws nothing.
 
     ``helm template`` takes every revision for 1. Where a hook is ``numbered`` by it, this is a dry run of the upgrade.
     """
@@ -102,10 +95,10 @@ class SecondRender:
             return cls(client, first, mode)
         if _holds_a_time(first) if words is None else words & _CLOCK:
             client.place.next_second()  # two renders within one second would tell the same time
-        if mode.ahead:
+        if mode.new_kinds:
             return cls(client, first, mode, lambda: run(client, mode))
         command = client.commands.dry_upgrade() if numbered else client.commands.second_render(mode)
-        return cls(client, first, mode, client.place.runner.start(command).wait, numbered)
+        return cls(client, first, mode, client.start(command).wait, numbered)
 
     def finish(self) -> DrawnValues | Reason:
         """Return what the chart draws."""
@@ -121,9 +114,7 @@ class SecondRender:
             second = manifests.read(manifests.decoded(render), self.client.target.namespace)
         except (manifests.UnreadableManifest, ValueError, TypeError, KeyError, RecursionError):
             return unreadable(doing, "the objects of the chart")
-        found = random_values.between(
-            self.first, [manifests.placed(it, self.mode.cluster_kinds) for it in second], revision
-        )
+        found = random_values.between(self.first, manifests.placed(second, self.mode.cluster_kinds), revision)
         return (
             replace(found, inputs=inputs.digest(self.client))
             if isinstance(found, DrawnValues) and found.paths
