@@ -4,7 +4,7 @@ description: Someone scales a Deployment whose replicas the stack leaves to othe
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:6dbfde03ef9fec7b9cbfa97edb4330b280e464f2cae1f815ff7dfc5ad0c1ca7b
+digest: sha256:23778f5c0b830747ce364853cd96c037fa91d476fe56235fefd717c53564cc25
 steps:
 - deploy: deploy
   files:
@@ -562,26 +562,6 @@ steps:
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: *version
-  - run: helm install sluiceway-live <tmp>/live --namespace=shop --dry-run=server --disable-openapi-validation
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: |+
-      NAME: sluiceway-live
-      LAST DEPLOYED: <time-step-4>
-      NAMESPACE: shop
-      STATUS: pending-install
-      REVISION: 1
-      HOOKS:
-      ---
-      # Source: live/templates/live.yaml
-      apiVersion: v1
-      kind: ConfigMap
-      metadata: {name: live, annotations: {helm.sh/hook: test}}
-      data:
-        found: |
-          {"name":["apps/v1","Deployment","shop","web"],"object":{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"annotations":{"deployment.kubernetes.io/revision":"1","meta.helm.sh/release-name":"web","meta.helm.sh/release-namespace":"shop"},"creationTimestamp":"<time-step-1>","labels":{"app.kubernetes.io/instance":"web","app.kubernetes.io/managed-by":"Helm","app.kubernetes.io/name":"web"},"managedFields":[{"apiVersion":"apps/v1","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{"f:replicas":{}}},"manager":"kubectl","operation":"Update","subresource":"scale"},{"apiVersion":"apps/v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{}},"f:labels":{".":{},"f:app.kubernetes.io/instance":{},"f:app.kubernetes.io/managed-by":{},"f:app.kubernetes.io/name":{}}},"f:spec":{"f:progressDeadlineSeconds":{},"f:revisionHistoryLimit":{},"f:selector":{},"f:strategy":{"f:rollingUpdate":{".":{},"f:maxSurge":{},"f:maxUnavailable":{}},"f:type":{}},"f:template":{"f:metadata":{"f:labels":{".":{},"f:app.kubernetes.io/instance":{},"f:app.kubernetes.io/name":{}}},"f:spec":{"f:containers":{"k:{\"name\":\"web\"}":{".":{},"f:env":{".":{},"k:{\"name\":\"BANNER\"}":{".":{},"f:name":{},"f:value":{}},"k:{\"name\":\"GREETING\"}":{".":{},"f:name":{},"f:valueFrom":{".":{},"f:configMapKeyRef":{}}},"k:{\"name\":\"PASSWORD\"}":{".":{},"f:name":{},"f:valueFrom":{".":{},"f:secretKeyRef":{}}}},"f:image":{},"f:imagePullPolicy":{},"f:name":{},"f:ports":{".":{},"k:{\"containerPort\":80,\"protocol\":\"TCP\"}":{".":{},"f:containerPort":{},"f:name":{},"f:protocol":{}}},"f:resources":{".":{},"f:requests":{".":{},"f:cpu":{},"f:memory":{}}},"f:terminationMessagePath":{},"f:terminationMessagePolicy":{}}},"f:dnsPolicy":{},"f:restartPolicy":{},"f:schedulerName":{},"f:securityContext":{},"f:terminationGracePeriodSeconds":{}}}}},"manager":"helm","operation":"Update","time":"<time-step-1>"}],"name":"web","namespace":"shop","uid":"<uid-4>"},"spec":{"progressDeadlineSeconds":600,"replicas":5,"revisionHistoryLimit":10,"selector":{"matchLabels":{"app.kubernetes.io/instance":"web","app.kubernetes.io/name":"web"}},"strategy":{"rollingUpdate":{"maxSurge":"25%","maxUnavailable":"25%"},"type":"RollingUpdate"},"template":{"metadata":{"labels":{"app.kubernetes.io/instance":"web","app.kubernetes.io/name":"web"}},"spec":{"containers":[{"env":[{"name":"GREETING","valueFrom":{"configMapKeyRef":{"key":"greeting","name":"web-settings"}}},{"name":"BANNER","value":"CANARY-web-banner"},{"name":"PASSWORD","valueFrom":{"secretKeyRef":{"key":"password","name":"web-credentials"}}}],"image":"docker.io/library/nginx:1.29.1","imagePullPolicy":"IfNotPresent","name":"web","ports":[{"containerPort":80,"name":"http","protocol":"TCP"}],"resources":{"requests":{"cpu":"50m","memory":"64Mi"}},"terminationMessagePath":"/dev/termination-log","terminationMessagePolicy":"File"}],"dnsPolicy":"ClusterFirst","restartPolicy":"Always","schedulerName":"default-scheduler","securityContext":{},"terminationGracePeriodSeconds":30}}}}}
-      MANIFEST:
-
   - run: helm upgrade web ./ --namespace=shop --install --reset-values --wait --hide-notes --values=values-shop.yaml --skip-crds --post-renderer=/bin/sh --post-renderer-args=<tmp>/plugins/sluiceway-leave/run.sh
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
