@@ -112,8 +112,9 @@ class Job:
         """Make ``stack`` ready, and return why its tool can't be asked now, or None."""
         self.make_ready((stack,))
         if self.interrupted():
-            what = "The run was interrupted before this stack was looked at"
-            return Failure(Reason("preparation-failed", what, "Run it again."))
+            return Failure(
+                Reason("preparation-failed", "The run was interrupted before this stack was looked at", "Run it again.")
+            )
         return self._failures[stack.id]
 
     def prepare(self, stacks: Sequence[Stack], runner: Runner) -> dict[str, Failure]:

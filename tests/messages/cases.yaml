@@ -33,6 +33,13 @@ problems:
           - just text
           - {path: c, tool: kubectl, options: {context: 7}}
           - {path: apps/*, tool: kubectl}
+  - says: "Names and titles:"
+    files:
+      sluiceway.yaml: |
+        dashboard: {title: "a\nb"}
+        stacks:
+          - {path: a, id: "a b", tool: kubectl, environment: "a\nb"}
+          - {path: b, tool: helm, options: {release: Web, namespace: shop, chart: ./}}
   - says: "Who may tick, and when:"
     files:
       sluiceway.yaml: |

@@ -1,7 +1,7 @@
-"""Every message that a person may meet, with an example: what the code can say, and what it says of real cases.
+"""Builds ``catalog.md``: every message in the code, each with an example.
 
-``cases.yaml`` holds the cases. What the code can say is read from it: the words of each problem, reason and refusal.
-One that no case makes it say is an error, so a new message needs a case.
+The messages are read from the source. The examples come from snapshots, captured errors of tools, and ``cases.yaml``.
+A message without an example is an error, and so is an example of a message that is gone.
 """
 
 import ast
@@ -32,22 +32,15 @@ CASES = Path(__file__).with_name("cases.yaml")
 
 PROBLEMS = (
     "adapters/helm/chart/check.py",
-    "adapters/helm/rules.py",
     "adapters/helm/chart/charts.py",
+    "adapters/helm/options.py",
     "adapters/kubectl/manifests/paths.py",
     "adapters/options.py",
-    "config/checking.py",
-    "config/complaints.py",
-    "config/document.py",
-    "config/entries.py",
-    "config/file.py",
-    "config/rules.py",
-    "config/discovery.py",
+    "config/*.py",
+    "workflows/*.py",
     "yaml_errors.py",
-    "workflows/__init__.py",
-    "workflows/rules.py",
 )
-"""The modules that say what is wrong with ``sluiceway.yaml``, the files that it names, and the workflows."""
+"""Globs of the modules that report problems in ``sluiceway.yaml``, the files that it names, and the workflows."""
 
 REASONS = ("adapters", "commands", "model", "runs")
 ELSEWHERE = ("commands/github_run.py", "commands/init")
@@ -86,7 +79,9 @@ def _expression(words: str) -> str:
 
 def problem_messages() -> list[Message]:
     """Return the sentences of the modules that say what is wrong with the config."""
-    return [message for name in PROBLEMS for message in _sentences(CODE / name)]
+    # A glob without a match is read as a path, so that a renamed module is an error and not a gap.
+    paths = [path for glob in PROBLEMS for path in sorted(CODE.glob(glob)) or [CODE / glob]]
+    return [message for path in paths for message in _sentences(path)]
 
 
 def _sentences(path: Path) -> Iterator[Message]:
