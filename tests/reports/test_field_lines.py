@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from sluiceway.adapters.kubernetes.errors.conflicts import told
+from sluiceway.adapters.kubernetes.wording import fields_and_holders
 from sluiceway.dashboard.body import draw
 from sluiceway.job_log.masking import Concealed, Setting
 from sluiceway.model.changes import Change, Diff, Edit, Holder, ShownValue
@@ -63,7 +63,7 @@ def test_that_an_object_is_unchecked_is_hashed_and_its_lines_are_not() -> None:
 
 
 def test_a_sentence_names_fields_as_the_lines_do() -> None:
-    assert told([CHANGE]) == "env[LOG_LEVEL] of Pod/shop/postgres (kubectl-edit)"
+    assert fields_and_holders([CHANGE]) == "env[LOG_LEVEL] of Pod/shop/postgres (kubectl-edit)"
 
 
 def test_a_long_start_is_said_once() -> None:

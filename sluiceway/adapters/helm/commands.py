@@ -5,7 +5,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from sluiceway.adapters.helm.target import Target
-from sluiceway.adapters.kubernetes.errors.quoted_values import Quoted
+from sluiceway.adapters.kubernetes.errors.quoted_values import QuotedValues
 from sluiceway.adapters.kubernetes.secrets import QUOTES
 from sluiceway.processes import Command
 
@@ -107,7 +107,7 @@ def plugin_version(root: Path) -> Command:
 def build_dependencies(copy: Path, originals: Mapping[str, str]) -> Command:
     """Package what the private ``copy`` of a chart lists into its ``charts`` directory."""
     argv = ("helm", "dependency", "build", ".")
-    return Command(argv, copy, cut=QUOTES, sieve=Quoted, originals=originals, chatter=_FOLLOWS_A_LINK)
+    return Command(argv, copy, cut=QUOTES, sieve=QuotedValues, originals=originals, chatter=_FOLLOWS_A_LINK)
 
 
 @dataclass(frozen=True, slots=True)
@@ -262,7 +262,7 @@ class Commands:
             env={"TMPDIR": str(self.private)},
             without=without,
             cut=QUOTES,
-            sieve=Quoted,
+            sieve=QuotedValues,
             tuning=_LESS_COLLECTING,
             cut_all=_WHOLE_DOCUMENT,
             originals=self.originals,

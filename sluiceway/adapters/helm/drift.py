@@ -16,11 +16,10 @@ from sluiceway.adapters.helm.preview.notes import deploy_notes
 from sluiceway.adapters.helm.preview.plan import seals
 from sluiceway.adapters.helm.preview.readings import Readings, with_live
 from sluiceway.adapters.helm.preview.row import HelmPreview
-from sluiceway.adapters.kubernetes.errors.conflicts import told
 from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.helm_ownership import MANAGER
 from sluiceway.adapters.kubernetes.object_changes import as_drift
-from sluiceway.adapters.kubernetes.wording import listed
+from sluiceway.adapters.kubernetes.wording import fields_and_holders, listed
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure
@@ -120,7 +119,7 @@ def _not_repaired(client: HelmClient, readings: Readings, lasting: Sequence[Chan
     if elsewhere or client.target.ignored:  # kubectl would refuse the one, and reset the other
         way_out = "Set it by hand, with `kubectl patch --type=json`"
     if lasting:
-        yield f"no deploy puts back {told(lasting)}: helm patches this release client-side. {way_out}"
+        yield f"no deploy puts back {fields_and_holders(lasting)}: helm patches this release client-side. {way_out}"
 
 
 def _despite_refusal(failure: Failure, ours: Forecast) -> DriftFound | Failure:
@@ -131,7 +130,8 @@ def _despite_refusal(failure: Failure, ours: Forecast) -> DriftFound | Failure:
         return failure
     refused = next((it for it in changed if _is_refused(it, failure.reason)), None)
     if refused is None:
-        note = f"changed outside the code; if the cluster refuses the chart for that, undo it by hand: {told(changed)}"
+        fields = fields_and_holders(changed)
+        note = f"changed outside the code; if the cluster refuses the chart for that, undo it by hand: {fields}"
         return replace(failure, notes=(note,))
     field = failure.reason.names.get("field", "a field that can't be changed in place")
     note = (

@@ -239,16 +239,17 @@ def _conflict_names(text: str) -> dict[str, str]:
     at = 0
     while conflict := re.compile(_CONFLICT).match(text, at):
         lines, at = _conflict_lines(text, conflict.end())
-        found.append(conflicts.read(lines, secret=conflict["kind"] == "Secret"))
+        found.append((conflict["kind"], lines))
         if conflict["object"]:
             objects.append(f"{conflict['kind']} {conflict['object']}")
-    return {**conflicts.joined(found).names(), **({"object": listed(list(dict.fromkeys(objects)))} if objects else {})}
+    names = conflicts.managers_and_fields(found)
+    return {**names, "object": listed(list(dict.fromkeys(objects)))} if objects else names
 
 
 def _conflict_lines(text: str, at: int) -> tuple[list[str], int]:
     """Return the lines of one object's conflicts, and where the next object's begin."""
     lines: list[str] = []
-    while (line := re.compile(_CONFLICT_LINE).match(text, at)) and conflicts.tells(line["text"]):
+    while (line := re.compile(_CONFLICT_LINE).match(text, at)) and conflicts.conflict_line(line["text"]):
         lines.append(line["text"])
         at = line.end()
         if line["end"] != "\n":

@@ -12,7 +12,12 @@ from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import Document, Manifest
 from sluiceway.adapters.kubernetes import gojson
 from sluiceway.adapters.kubernetes.helm_ownership import MANAGER
-from sluiceway.adapters.kubernetes.ignore_differences import IgnoreRules, by_apply, by_patch, keep_ignored
+from sluiceway.adapters.kubernetes.ignore_differences import (
+    IgnoreRules,
+    at_risk_in_apply,
+    at_risk_in_patch,
+    keep_ignored,
+)
 from sluiceway.adapters.kubernetes.objects import mapping, text
 from sluiceway.model.trees import at_path, same
 
@@ -37,7 +42,7 @@ class IgnoredFields:
             return item.tree
         fields, before = self.rules.of(live), self.before.get(item.address) or self.before.get(live.address)
         was = before.tree if before else {}
-        at_risk = by_apply(live, MANAGER) if self.server_side else by_patch(was, item.tree, fields)
+        at_risk = at_risk_in_apply(live, MANAGER) if self.server_side else at_risk_in_patch(was, item.tree, fields)
         return keep_ignored(item.tree, live.tree, fields, at_risk)
 
     def changes(self, item: Manifest) -> bool:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from sluiceway.adapters.kubectl.target import Target
 from sluiceway.adapters.kubernetes.digests import KEY_OBJECT
-from sluiceway.adapters.kubernetes.errors.quoted_values import Quoted
+from sluiceway.adapters.kubernetes.errors.quoted_values import QuotedValues
 from sluiceway.adapters.kubernetes.secrets import QUOTES
 from sluiceway.processes import Command
 
@@ -133,7 +133,7 @@ class Commands:
             answers=_CONFLICT,
             chatter=(*_RETRIED, *self.expected),
             cut=QUOTES,
-            sieve=Quoted,
+            sieve=QuotedValues,
         )
 
     def live_set(self, *, key: bool = False) -> Command:
@@ -284,7 +284,7 @@ class Commands:
             tuning=_LESS_COLLECTING,
             chatter=self.expected,
             cut=QUOTES,
-            sieve=Quoted,
+            sieve=QuotedValues,
         )
 
     def _placeholders(self) -> dict[str, str]:

@@ -12,7 +12,7 @@ from sluiceway.adapters.kubectl.pairing import Pair, pair
 from sluiceway.adapters.kubectl.stages.lacking import Lacking
 from sluiceway.adapters.kubectl.stages.needs import expecting
 from sluiceway.adapters.kubernetes import gojson
-from sluiceway.adapters.kubernetes.ignore_differences import by_apply, keep_ignored
+from sluiceway.adapters.kubernetes.ignore_differences import at_risk_in_apply, keep_ignored
 from sluiceway.model.results import Failure
 from sluiceway.model.trees import same
 
@@ -57,5 +57,5 @@ def _restated(session: Session, both: Pair) -> Manifest | None:
     manifest, live, target = both.manifest, both.live, session.target
     if live is None:
         return None
-    tree = keep_ignored(manifest.tree, live.tree, target.left.of(live), by_apply(live, target.manager))
+    tree = keep_ignored(manifest.tree, live.tree, target.left.of(live), at_risk_in_apply(live, target.manager))
     return None if same(tree, manifest.tree) else replace(manifest, tree=tree)

@@ -1,1 +1,1 @@
-"""What adapters of Kubernetes tools share: objects, the YAML that Go reads, and the fold of two sides to a change."""
+"""What the kubectl and Helm adapters share: Kubernetes objects, their YAML, their comparison and their errors."""

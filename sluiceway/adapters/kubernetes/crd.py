@@ -1,4 +1,4 @@
-"""What a CustomResourceDefinition says: which kind it serves, and which fields an object of that may have."""
+"""CustomResourceDefinitions: the kind and versions that one serves, and whether an object fits its schema."""
 
 from collections.abc import Iterable, Iterator
 from typing import Any

@@ -1,7 +1,7 @@
-"""What the API server fills in of its own kinds where a manifest says nothing.
+"""The defaults that the API server fills in for built-in kinds.
 
-Whoever created an object holds these as if they had stated them, and no note needs to tell of them. A default that is
-missing here is told although nobody stated it.
+Whoever created an object holds these in the managed fields as if they had stated them, so no note should list them. A
+default that is missing here only makes a note longer.
 """
 
 from typing import Any

@@ -1,7 +1,7 @@
-"""Seals for Kubernetes objects: what the code states of each, as a digest that nobody outside can test a guess on.
+"""Digests of Kubernetes objects for a row's hash, keyed so that a reader of the dashboard can't test a guessed value.
 
 The key is the uid of the ConfigMap that Kubernetes keeps in every namespace with the certificate of its own API. It is
-random, whoever previews or deploys there can read it, and who sees a hash on a dashboard can't.
+random, and whoever previews or deploys there can read it.
 """
 
 import hashlib
@@ -15,14 +15,6 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.sealing import Seals
 from sluiceway.model.trees import with_numbers
-
-
-def cluster_of(place: Workplace, context: str | None, server: str | None = None) -> str:
-    """Return what is equal for two stacks that surely go to one cluster. No ``context`` is the current one."""
-    files = place.environment.get("KUBECONFIG") or f"{place.environment.get('HOME', '')}/.kube/config"
-    told = [context or "", server or "", *(str(place.directory / file) for file in files.split(":") if file)]
-    return hashlib.sha256(ascii(told).encode()).hexdigest()  # the file of a shard must not hold them
-
 
 KEY_OBJECT = "kube-root-ca.crt"
 """The name of that ConfigMap."""
@@ -78,3 +70,13 @@ def seal(key: str, objects: Sequence[Stated]) -> Seals:
 def canonical(tree: Any) -> bytes:
     """Return a tree as JSON that is the same for the same values, however they were written."""
     return json.dumps(with_numbers(tree), sort_keys=True, separators=(",", ":")).encode()
+
+
+def cluster_of(place: Workplace, context: str | None, server: str | None = None) -> str:
+    """Return a digest that is equal for two stacks that surely go to one cluster.
+
+    No kubeconfig is read. No ``context`` means the current one.
+    """
+    files = place.environment.get("KUBECONFIG") or f"{place.environment.get('HOME', '')}/.kube/config"
+    parts = [context or "", server or "", *(str(place.directory / file) for file in files.split(":") if file)]
+    return hashlib.sha256(ascii(parts).encode()).hexdigest()  # a shard's result file must not hold the paths

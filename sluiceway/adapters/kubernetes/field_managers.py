@@ -1,4 +1,4 @@
-"""Which field managers a deploy takes fields from unasked: the tools with which people deployed before."""
+"""Tells field managers apart: a tool with which people deployed before, a change by hand, or a controller."""
 
 import re
 

@@ -1,4 +1,4 @@
-"""What a manifest states, held against what one entry of the managed fields holds."""
+"""Compares the fields that a manifest states with those that one field manager holds."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field

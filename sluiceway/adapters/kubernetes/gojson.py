@@ -1,4 +1,4 @@
-"""JSON read as Go reads it, and a tree written so that kubectl reads the same from it as YAML (decision 0119)."""
+"""Reads JSON as Go does, and writes JSON that kubectl reads the same way as YAML (decision 0119)."""
 
 import json
 import re

@@ -15,45 +15,11 @@ from sluiceway.adapters.kubernetes import goscalars
 from sluiceway.adapters.kubernetes.goscalars import LETTERS, WORDS, Resolved
 from sluiceway.yaml_errors import Cause, cause_of
 
-_BACKSLASH, _NOTHING = "\ufdd0", "\ufdd1"
-"""Unicode keeps these for a program's own use."""
-
-_TAKEN = re.compile(r"[\ufdd0\ufdd1]|\\(?:u|U0000)(?i:fdd[01])")
-_PLACES = re.compile(r"\\[\\']|:(?=[,\]}])")
-_MASKS = {"\\\\": "\\\\", "\\'": f"{_BACKSLASH}'", ":": f":{_NOTHING}"}
-_REFUSALS = frozenset({"found unknown escape character", "found unexpected ':'"})
-
-
-def may_help(text: str, error: yaml.MarkedYAMLError) -> bool:
-    """Tell whether ``error`` may come of one of the two, in a text whose masks can be taken off again."""
-    return error.problem in _REFUSALS and not _TAKEN.search(text)
-
-
-def _masked(text: str) -> str:
-    """Return ``text`` with those places masked, line for line."""
-    return _PLACES.sub(lambda found: _MASKS[found[0]], text)
-
-
-def unmask(root: yaml.Node) -> None:
-    """Give each scalar of a masked text the value that Go reads."""
-    waiting, met = [root], set[int]()
-    while waiting:
-        node = waiting.pop()
-        if id(node) in met:
-            continue
-        met.add(id(node))
-        if isinstance(node, yaml.ScalarNode):
-            node.value = node.value.replace(_NOTHING, "").replace(_BACKSLASH, "" if node.style == '"' else "\\")
-        elif isinstance(node, yaml.MappingNode):
-            waiting.extend(child for pair in node.value for child in pair)
-        else:
-            waiting.extend(node.value)
-
-
 try:
     from yaml import CSafeLoader as _Loader
 except ImportError:  # pragma: no cover - a PyYAML built without libyaml reads the same, ten times slower
     from yaml import SafeLoader as _Loader  # type: ignore[assignment]
+
 
 DEPTH_LIMIT = 200
 """Deeper nesting than this is refused: no object of Kubernetes comes near it, a hostile file does."""
@@ -71,6 +37,15 @@ _HAS_BARE_TAG = re.compile(r"(?:&[A-Za-z0-9_-]+\s+)?!\s")
 """How a node begins that has one, an anchor before it or not."""
 _LOOK_AT_TAGS = re.compile(r"(?:^|[\s\[{,])!\s|![^\s,\[\]{}]*,", re.MULTILINE)
 """Where a text may hold a bare tag, or one right before a comma: what the parser says of these is not enough."""
+
+
+_BACKSLASH, _NOTHING = "\ufdd0", "\ufdd1"
+"""The masks of :func:`_in_gos_syntax`. Unicode keeps these characters for a program's own use."""
+
+_TAKEN = re.compile(r"[\ufdd0\ufdd1]|\\(?:u|U0000)(?i:fdd[01])")
+_PLACES = re.compile(r"\\[\\']|:(?=[,\]}])")
+_MASKS = {"\\\\": "\\\\", "\\'": f"{_BACKSLASH}'", ":": f":{_NOTHING}"}
+_REFUSALS = frozenset({"found unknown escape character", "found unexpected ':'"})
 
 
 class UnreadableYAML(Exception):
@@ -150,17 +125,43 @@ def _composed(text: str, *, alone: bool) -> tuple[str, yaml.Node | None]:
 
 
 def _in_gos_syntax(text: str, *, alone: bool) -> tuple[str, yaml.Node | None]:
-    """Return the text that the places of the nodes count in, and the first node."""
+    r"""Return the text that the places of the nodes count in, and the first node.
+
+    Go takes two spellings that libyaml refuses: ``"it\'s"`` and ``[fd00::, a]``. Only a parser knows whether such a
+    place is in quotes, in brackets or in a block text. So each is masked, libyaml reads that, and every scalar is put
+    right by its style: one more pass, however many places there are.
+    """
     try:
         return text, _root(text, alone=alone)
     except yaml.scanner.ScannerError as error:
-        if not may_help(text, error):
+        if error.problem not in _REFUSALS or _TAKEN.search(text):
             raise
     masked = _masked(text)
     node = _root(masked, alone=alone)
     if node is not None:
-        unmask(node)
+        _unmask(node)
     return masked, node
+
+
+def _masked(text: str) -> str:
+    """Return ``text`` with the places masked that only Go may read, line for line."""
+    return _PLACES.sub(lambda found: _MASKS[found[0]], text)
+
+
+def _unmask(root: yaml.Node) -> None:
+    """Give each scalar of a masked text the value that Go reads."""
+    waiting, met = [root], set[int]()
+    while waiting:
+        node = waiting.pop()
+        if id(node) in met:
+            continue
+        met.add(id(node))
+        if isinstance(node, yaml.ScalarNode):
+            node.value = node.value.replace(_NOTHING, "").replace(_BACKSLASH, "" if node.style == '"' else "\\")
+        elif isinstance(node, yaml.MappingNode):
+            waiting.extend(child for pair in node.value for child in pair)
+        else:
+            waiting.extend(node.value)
 
 
 def _root(text: str, *, alone: bool) -> yaml.Node | None:

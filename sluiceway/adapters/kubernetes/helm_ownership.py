@@ -1,4 +1,4 @@
-"""The marks by which helm knows the objects of a release, and the commands with which a person sets them."""
+"""The label and annotations by which helm knows its objects, and the commands that set them by hand."""
 
 import shlex
 from collections.abc import Iterable, Sequence

@@ -1,7 +1,7 @@
-"""An object as a deploy has to state it, so that the fields which are left to others stay as they are.
+"""The option ``ignoreDifferences``: which fields it covers, and how a deploy leaves them as they are.
 
 Leaving a field out is best: whatever is written to it meanwhile stays too. But an apply removes what its manager stated
-before and states no more, and puts an atomic list in place as a whole. There the live value is stated.
+before and states no more, and replaces an atomic list as a whole. There the live value is stated (decision 0128).
 """
 
 import re
@@ -18,6 +18,16 @@ from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, mapping
 from sluiceway.adapters.kubernetes.tree_diff import ITEM_KEYS
 from sluiceway.model.paths import Path, Segment
 from sluiceway.model.trees import MISSING, at_path
+
+OPTION = "ignoreDifferences"
+
+_OF_THE_TOOLS = (LAST_APPLIED, "helm.sh/", "meta.helm.sh/", "postrenderer.helm.sh/", "sluiceway.dev/")
+"""How the annotations begin that steer a deploy. They stay the code's even where all annotations are ignored."""
+
+
+AtRisk = Callable[[Path], bool]
+"""Tells whether the live node at a path would be lost if the deploy did not state it."""
+
 
 _STEP = re.compile(r'\.(?P<plain>[\w*-]+)|\[(?P<index>[0-9]{1,9}|\*)\]|\["(?P<quoted>(?:\\"|[^"])*+)"\]')
 
@@ -56,7 +66,7 @@ class PathGlob:
         return all(map(_step_matches, self.steps, path))
 
 
-def name_matches(glob: str, name: str) -> bool:
+def _name_matches(glob: str, name: str) -> bool:
     """Tell whether ``glob``, in which only ``*`` is special, matches the whole of ``name``."""
     return fnmatchcase(name, glob.replace("[", "[[]").replace("?", "[?]"))
 
@@ -70,18 +80,12 @@ def _step(found: re.Match[str]) -> Segment | None:
 def _step_matches(step: Segment | None, segment: Segment) -> bool:
     if isinstance(segment, int):
         return step in (None, "*", segment)
-    return isinstance(step, str) and name_matches(step, segment)
-
-
-OPTION = "ignoreDifferences"
-
-_OF_THE_TOOLS = (LAST_APPLIED, "helm.sh/", "meta.helm.sh/", "postrenderer.helm.sh/", "sluiceway.dev/")
-"""How the annotations begin that steer a deploy. They stay the code's where all annotations are left."""
+    return isinstance(step, str) and _name_matches(step, segment)
 
 
 @dataclass(frozen=True, slots=True)
 class IgnoredPaths:
-    """The fields that are left of one object; false where there are none."""
+    """The ignored fields of one object; false where there are none."""
 
     globs: tuple[PathGlob, ...]
     secret: bool = False
@@ -115,21 +119,21 @@ class IgnoreRules:
         return bool(self.entries)
 
     def of(self, live: LiveObject) -> IgnoredPaths:
-        """Return the fields that are left of an object, which has the namespace that it is in."""
+        """Return the ignored fields of an object, whose namespace must be filled in."""
         paths = (path for entry in self.entries if _matches(entry, live) for path in entry["paths"])
         return IgnoredPaths(tuple(map(PathGlob.read, paths)), live.is_secret)
 
     def may_name(self, kind: str, name: str) -> bool:
         """Tell whether any entry may be about an object whose namespace is not known yet."""
-        return any(entry["kind"] == kind and name_matches(entry.get("name", "*"), name) for entry in self.entries)
+        return any(entry["kind"] == kind and _name_matches(entry.get("name", "*"), name) for entry in self.entries)
 
     def unmatched(self, objects: Iterable[LiveObject]) -> Iterator[str]:
         """Yield a note for each entry that is about none of a stack's ``objects``: it protects nothing."""
         objects = list(objects) if self else []
         for number, entry in enumerate(self.entries):
             if not any(_matches(entry, live) for live in objects):
-                said = ", ".join(f"{key} {entry[key] or '(core)'}" for key in entry if key != "paths")
-                yield f"{OPTION}[{number}] ({said}) matches no object of the stack, and leaves nothing to others"
+                keys = ", ".join(f"{key} {entry[key] or '(core)'}" for key in entry if key != "paths")
+                yield f"{OPTION}[{number}] ({keys}) matches no object of the stack, and leaves nothing to others"
 
 
 NO_IGNORE_RULES = IgnoreRules()
@@ -140,12 +144,8 @@ def _matches(entry: Mapping[str, Any], live: LiveObject) -> bool:
         entry["kind"] == live.kind
         and entry.get("group", live.group) == live.group
         and entry.get("namespace", live.namespace) == live.namespace
-        and name_matches(entry.get("name", "*"), live.name)
+        and _name_matches(entry.get("name", "*"), live.name)
     )
-
-
-AtRisk = Callable[[Path], bool]
-"""Tells whether the live node at a path would be lost if the deploy did not state it."""
 
 
 def keep_ignored(code: Tree, live: Tree, fields: IgnoredPaths, at_risk: AtRisk = lambda _path: True) -> dict[str, Any]:
@@ -154,11 +154,11 @@ def keep_ignored(code: Tree, live: Tree, fields: IgnoredPaths, at_risk: AtRisk =
     An item that the code adds to a list is the code's as a whole, like an object that is created.
     """
     if fields.secret:
-        code, live = as_data(code, fields), as_data(live, fields)
-    return dict(_Leaving(fields, at_risk).node(code, live, (), ()))
+        code, live = _as_data(code, fields), _as_data(live, fields)
+    return dict(_Keeper(fields, at_risk).node(code, live, (), ()))
 
 
-def by_apply(live: LiveObject, manager: str) -> AtRisk:
+def at_risk_in_apply(live: LiveObject, manager: str) -> AtRisk:
     """Return what a server-side apply of ``manager`` puts at risk; all, where the managed fields don't tell."""
     ours: set[Path] = set()
     held: set[Path] = set()
@@ -177,10 +177,10 @@ def by_apply(live: LiveObject, manager: str) -> AtRisk:
     return lambda path: not held or path in ours or (path not in held and not whole.isdisjoint(_above(path)))
 
 
-def by_patch(before: Tree, code: Tree, fields: IgnoredPaths) -> AtRisk:
+def at_risk_in_patch(before: Tree, code: Tree, fields: IgnoredPaths) -> AtRisk:
     """Return what a client-side patch puts at risk: what was stated ``before``, all in a map that goes, and lists."""
     if fields.secret:
-        before, code = as_data(before, fields), as_data(code, fields)
+        before, code = _as_data(before, fields), _as_data(code, fields)
 
     def goes(path: Path) -> bool:
         now = at_path(code, path)
@@ -193,8 +193,8 @@ def by_patch(before: Tree, code: Tree, fields: IgnoredPaths) -> AtRisk:
     return at_risk
 
 
-def as_data(secret: Tree, fields: IgnoredPaths) -> Tree:
-    """Return a Secret with the keys of ``stringData`` that are left under ``data``, where the cluster has them."""
+def _as_data(secret: Tree, fields: IgnoredPaths) -> Tree:
+    """Return a Secret with its ignored ``stringData`` keys moved to ``data``, where the cluster has them."""
     texts = mapping(secret.get("stringData"))
     left = (key for key in texts if fields.cover(("data", key)))
     moved = {key: b64encode(str(texts[key] or "").encode(errors="replace")).decode() for key in left}
@@ -210,7 +210,7 @@ def _above(path: Path) -> Iterator[Path]:
 
 
 @dataclass(frozen=True, slots=True)
-class _Leaving:
+class _Keeper:
     """A walk through both objects: ``at`` is the path in the code's, ``there`` the one in the live object."""
 
     fields: IgnoredPaths

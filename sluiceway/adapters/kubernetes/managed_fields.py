@@ -1,4 +1,4 @@
-"""Managed fields: who holds which part of a live object."""
+"""Reads ``metadata.managedFields``: which field manager holds which part of a live object."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field

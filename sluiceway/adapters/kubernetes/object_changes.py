@@ -1,4 +1,4 @@
-"""The fold: both sides of one object become a change."""
+"""Turns the two sides of one object into a ``Change``, with an edit for each field that differs."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -7,141 +7,16 @@ from itertools import islice, product
 from typing import Any, Literal
 
 from sluiceway.adapters.kubernetes.objects import SECRET_PARTS, LiveObject, is_built_in, mapping
-from sluiceway.adapters.kubernetes.tree_diff import Difference, Side, Walk
+from sluiceway.adapters.kubernetes.tree_diff import Difference, Side, TreeDiff
 from sluiceway.model.changes import Change, Edit, EditOp, ShownValue
 from sluiceway.model.order import by_code_unit, naturally, sorted_unique
 from sluiceway.model.paths import Path, ancestors, is_within, write_path
 from sluiceway.model.show_values import readable_value, shown_value
 from sluiceway.model.trees import MISSING, at_path, changed_paths
 
-Of = Literal["before", "both"]
-"""The tree whose lists the indexes in some keys count; ``both`` where the two were compared index by index."""
-
-_MOST_SPELLINGS = 16
-_UNDONE: dict[EditOp, EditOp] = {"add": "remove", "remove": "add"}
-
-
-class Edits:
-    """All that differs between the trees ``before`` and ``after`` a deploy of the object ``live``.
-
-    ``live`` tells whether it is a Secret and, where it has managed fields, the keys of its lists.
-    """
-
-    def __init__(
-        self, live: LiveObject, before: Any, after: Any, shows: Callable[[str], bool] = lambda _path: False
-    ) -> None:
-        self._walk, self._secret, self._shows = Walk(live), live.is_secret, shows
-        found = self._walk.differences(Side(before), Side(after))
-        self._found = sorted(found, key=lambda one: (naturally(write_path(one.either.named)), one.op != "remove"))
-
-    def all(self, keys: Iterable[str]) -> tuple[Edit, ...]:
-        """Return every edit; the changed ``keys`` are shared out among them."""
-        shared = self._shared(keys, "both")
-        return tuple(self._edit(one, shared.get(number, ())) for number, one in enumerate(self._found))
-
-    def at(self, keys: Iterable[str], of: Of) -> tuple[Edit, ...]:
-        """Return only the edits at ``keys``: for trees that differ in more than what is to be told."""
-        wanted = set(keys)
-        shared = self._shared(wanted, of)
-        whole = {it.new.path for it in self._walk.whole_lists if wanted.issuperset(_keys(it, of))}
-        edits = []
-        for number, one in enumerate(self._found):
-            if any(one.new.path[: length + 1] in whole for length in range(len(one.new.path))):
-                edits.append(self._edit(one, shared.get(number, ())))
-            elif number in shared:
-                edit = self._edit(one, shared[number])
-                # Who wrote one field of an item that the code drops did not add the item.
-                partly = (
-                    of == "before" and one.op == "remove" and not all(is_within(it, wanted) for it in _keys(one, of))
-                )
-                edits.append(replace(edit, op="change", parts=()) if partly else edit)
-        return tuple(edits)
-
-    def held(self, change: Change, of: Of) -> Change:
-        """Return ``change`` with the edits that each of its holders holds."""
-        return replace(change, holders=tuple(replace(it, edits=self.at(it.keys, of)) for it in change.holders))
-
-    def drift(self, change: Change, of: Of) -> Change:
-        """Return drift with the edits that were made outside the code."""
-        return as_drift(self.held(replace(change, edits=self.at(change.changed_keys, of)), of))
-
-    def shown_by_name(self) -> Iterator[ShownValue]:
-        """Yield the values that only a glob with the name of an item lets out, at their paths by index."""
-        for one in self._found:
-            for side, value in self._values(one):
-                if not self._shows(path := write_path(side.path)):
-                    yield replace(value, path=path)
-
-    def _shared(self, keys: Iterable[str], of: Of) -> dict[int, list[str]]:
-        """Return the keys of each difference: those at, in or around it; else those that it shifts in its list."""
-        at: dict[str, set[int]] = defaultdict(set)
-        around: dict[str, set[int]] = defaultdict(set)
-        shifts: dict[str, int] = {}
-        for number, one in enumerate(self._found):
-            is_item = one.op != "change" and isinstance(one.either.path[-1], int)
-            for side in [one.old] if of == "before" else [one.old, one.new]:
-                places = list(ancestors(write_path(side.path)))
-                for place in places:
-                    around[place].add(number)
-                if one.op == "reorder" or (is_item and side.node is MISSING):
-                    shifts.setdefault(places[0], number)
-                else:
-                    at[places[0]].add(number)
-        shared: dict[int, list[str]] = defaultdict(list)
-        for key in keys:
-            own = around[key].union(*(at.get(place, ()) for place in ancestors(key)))
-            for number in own or [shifts[place] for place in ancestors(key) if place in shifts][:1]:
-                shared[number].append(key)
-        return shared
-
-    def _edit(self, one: Difference, keys: Iterable[str]) -> Edit:
-        side = one.either
-        has_parts = one.op != "change" and isinstance(side.path[-1], str) and not self._secret
-        parts = sorted_unique(mapping(side.node) if has_parts else ())
-        values = tuple(value for _, value in self._values(one))
-        return Edit(one.op, write_path(side.named), sorted_unique(keys), values, parts)
-
-    def _values(self, one: Difference) -> Iterator[tuple[Side, ShownValue]]:
-        """Each side must be let out at its own place: an index names another item once the list has shifted."""
-        if self._secret or one.op == "reorder":
-            return
-        old, new = ({it.path[len(side.path) :]: it for it in self._walk.leaves(side)} for side in (one.old, one.new))
-        for below, leaf in {**old, **new}.items():
-            sides = [
-                whole if not below else it.get(below, Side(MISSING)) for whole, it in ((one.old, old), (one.new, new))
-            ]
-            allowed = all(side.node is MISSING or any(map(self._shows, _spellings(side))) for side in sides)
-            if allowed and (value := readable_value(write_path(leaf.named), sides[0].node, sides[1].node)):
-                yield leaf, value
-
-
-def _keys(one: Difference, of: Of) -> Iterator[str]:
-    return map(write_path, changed_paths(one.old.node, one.new.node, (one.old if of == "before" else one.new).path))
-
-
-def as_drift(change: Change) -> Change:
-    """Return what was done outside the code: the opposite of what the deploy does, without values."""
-
-    def undone(edits: Sequence[Edit]) -> tuple[Edit, ...]:
-        return tuple(replace(it, op=_UNDONE.get(it.op, it.op), values=()) for it in edits)
-
-    holders = tuple(replace(it, edits=undone(it.edits)) for it in change.holders)
-    return replace(change, values=(), edits=undone(change.edits), holders=holders)
-
-
-def _spellings(side: Side) -> Iterator[str]:
-    """Return the ways to write a path: each item by its index or by its name."""
-    mixed: Iterable[Path] = product(*map(dict.fromkeys, zip(side.path, side.named, strict=True)))
-    return map(write_path, {side.named, *islice(mixed, _MOST_SPELLINGS)})
-
-
-SERVER_FIELDS = frozenset(
-    {"generation", "resourceVersion", "uid", "creationTimestamp", "managedFields", "selfLink"}
-)  # fmt: skip
+SERVER_FIELDS = frozenset({"generation", "resourceVersion", "uid", "creationTimestamp", "managedFields", "selfLink"})
 """Fields of ``metadata`` that the server keeps for itself; ``status`` is left out too."""
 
-STATUS: Path = ("status",)
-"""What a controller writes, where the kind has a subresource for it."""
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 """The annotation in which a client-side apply keeps the whole object, a Secret's data included."""
@@ -153,6 +28,13 @@ TEMPLATE_COUNT_PATH: Path = ("metadata", "annotations", "deprecated.daemonset.te
 
 FOLLOWERS = (LAST_APPLIED_PATH, TEMPLATE_COUNT_PATH)
 """The annotations that the server changes along with another change."""
+
+
+Of = Literal["before", "both"]
+"""The tree whose lists the indexes in some keys count; ``both`` where the two were compared index by index."""
+
+_MOST_SPELLINGS = 16
+_UNDONE: dict[EditOp, EditOp] = {"add": "remove", "remove": "add"}
 
 
 def was_applied(live: LiveObject) -> bool:
@@ -168,10 +50,10 @@ def differing(live: LiveObject, merged_tree: Any) -> list[Path]:
 def _sides(live: LiveObject, merged_tree: Any) -> tuple[dict[str, Any], dict[str, Any]]:
     """Return what is compared, with the status of a custom object that an apply changes (decision 0117).
 
-    Where its kind has a status subresource that is the same. A write in between shows a controller's status.
+    With a status subresource both sides have the same status, unless a controller wrote it between the two readings.
     """
     merged = LiveObject(mapping(merged_tree))
-    kept = STATUS if not is_built_in(live.group) and live.resource_version == merged.resource_version else ()
+    kept = ("status",) if not is_built_in(live.group) and live.resource_version == merged.resource_version else ()
     before, after = (
         comparable(tree) | {key: node for key, node in tree.items() if key in kept} for tree in (live.tree, merged.tree)
     )
@@ -224,7 +106,7 @@ def update(live: LiveObject, merged_tree: Any, paths: Iterable[Path], shows: Cal
     return replace(change, values=(*values, *edits.shown_by_name()), edits=_without_followers(edits.all(keys)))
 
 
-def edits_of(live: LiveObject, merged_tree: Any, shows: Callable[[str], bool] = lambda _path: False) -> Edits:
+def edits_of(live: LiveObject, merged_tree: Any, shows: Callable[[str], bool] = lambda _path: False) -> "Edits":
     """Return what differs between two sides, as the lines of a row."""
     copy = write_path(LAST_APPLIED_PATH)
     return Edits(live, *_sides(live, merged_tree), lambda path: path != copy and shows(path))
@@ -249,3 +131,117 @@ def _values(before: Any, after: Any, paths: list[Path], shows: Callable[[str], b
             if value is not None:
                 values[written] = value
     return tuple(by_code_unit(values.values(), key=lambda value: value.path))
+
+
+class Edits:
+    """All that differs between the trees ``before`` and ``after`` a deploy of the object ``live``.
+
+    ``live`` tells whether it is a Secret and, where it has managed fields, the keys of its lists.
+    """
+
+    def __init__(
+        self, live: LiveObject, before: Any, after: Any, shows: Callable[[str], bool] = lambda _path: False
+    ) -> None:
+        self._walk, self._secret, self._shows = TreeDiff(live), live.is_secret, shows
+        found = self._walk.differences(Side(before), Side(after))
+        self._found = sorted(found, key=lambda one: (naturally(write_path(one.either.named)), one.op != "remove"))
+
+    def all(self, keys: Iterable[str]) -> tuple[Edit, ...]:
+        """Return every edit, each with those of the changed ``keys`` that it stands for."""
+        shared = self._shared(keys, "both")
+        return tuple(self._edit(one, shared.get(number, ())) for number, one in enumerate(self._found))
+
+    def at(self, keys: Iterable[str], of: Of) -> tuple[Edit, ...]:
+        """Return only the edits at ``keys``: for trees that differ in more than the row is about."""
+        wanted = set(keys)
+        shared = self._shared(wanted, of)
+        whole = {it.new.path for it in self._walk.whole_lists if wanted.issuperset(_keys(it, of))}
+        edits = []
+        for number, one in enumerate(self._found):
+            if any(one.new.path[: length + 1] in whole for length in range(len(one.new.path))):
+                edits.append(self._edit(one, shared.get(number, ())))
+            elif number in shared:
+                edit = self._edit(one, shared[number])
+                # Who wrote one field of an item that the code drops did not add the item.
+                partly = (
+                    of == "before" and one.op == "remove" and not all(is_within(it, wanted) for it in _keys(one, of))
+                )
+                edits.append(replace(edit, op="change", parts=()) if partly else edit)
+        return tuple(edits)
+
+    def held(self, change: Change, of: Of) -> Change:
+        """Return ``change`` with the edits that each of its holders holds."""
+        return replace(change, holders=tuple(replace(it, edits=self.at(it.keys, of)) for it in change.holders))
+
+    def drift(self, change: Change, of: Of) -> Change:
+        """Return drift with the edits that were made outside the code."""
+        return as_drift(self.held(replace(change, edits=self.at(change.changed_keys, of)), of))
+
+    def shown_by_name(self) -> Iterator[ShownValue]:
+        """Yield the values that ``showValues`` allows only by the name of a list item, at their paths by index."""
+        for one in self._found:
+            for side, value in self._values(one):
+                if not self._shows(path := write_path(side.path)):
+                    yield replace(value, path=path)
+
+    def _shared(self, keys: Iterable[str], of: Of) -> dict[int, list[str]]:
+        """Return the keys of each difference: those at, in or around it; else those that it shifts in its list."""
+        at: dict[str, set[int]] = defaultdict(set)
+        around: dict[str, set[int]] = defaultdict(set)
+        shifts: dict[str, int] = {}
+        for number, one in enumerate(self._found):
+            is_item = one.op != "change" and isinstance(one.either.path[-1], int)
+            for side in [one.old] if of == "before" else [one.old, one.new]:
+                places = list(ancestors(write_path(side.path)))
+                for place in places:
+                    around[place].add(number)
+                if one.op == "reorder" or (is_item and side.node is MISSING):
+                    shifts.setdefault(places[0], number)
+                else:
+                    at[places[0]].add(number)
+        shared: dict[int, list[str]] = defaultdict(list)
+        for key in keys:
+            own = around[key].union(*(at.get(place, ()) for place in ancestors(key)))
+            for number in own or [shifts[place] for place in ancestors(key) if place in shifts][:1]:
+                shared[number].append(key)
+        return shared
+
+    def _edit(self, one: Difference, keys: Iterable[str]) -> Edit:
+        side = one.either
+        has_parts = one.op != "change" and isinstance(side.path[-1], str) and not self._secret
+        parts = sorted_unique(mapping(side.node) if has_parts else ())
+        values = tuple(value for _, value in self._values(one))
+        return Edit(one.op, write_path(side.named), sorted_unique(keys), values, parts)
+
+    def _values(self, one: Difference) -> Iterator[tuple[Side, ShownValue]]:
+        """Each side must be allowed at its own path: an index names another item once the list has shifted."""
+        if self._secret or one.op == "reorder":
+            return
+        old, new = ({it.path[len(side.path) :]: it for it in self._walk.leaves(side)} for side in (one.old, one.new))
+        for below, leaf in {**old, **new}.items():
+            sides = [
+                whole if not below else it.get(below, Side(MISSING)) for whole, it in ((one.old, old), (one.new, new))
+            ]
+            allowed = all(side.node is MISSING or any(map(self._shows, _spellings(side))) for side in sides)
+            if allowed and (value := readable_value(write_path(leaf.named), sides[0].node, sides[1].node)):
+                yield leaf, value
+
+
+def _keys(one: Difference, of: Of) -> Iterator[str]:
+    return map(write_path, changed_paths(one.old.node, one.new.node, (one.old if of == "before" else one.new).path))
+
+
+def as_drift(change: Change) -> Change:
+    """Turn a change into drift, which is the opposite of what the deploy does, and has no values."""
+
+    def undone(edits: Sequence[Edit]) -> tuple[Edit, ...]:
+        return tuple(replace(it, op=_UNDONE.get(it.op, it.op), values=()) for it in edits)
+
+    holders = tuple(replace(it, edits=undone(it.edits)) for it in change.holders)
+    return replace(change, values=(), edits=undone(change.edits), holders=holders)
+
+
+def _spellings(side: Side) -> Iterator[str]:
+    """Return the ways to write a path: each item by its index or by its name."""
+    mixed: Iterable[Path] = product(*map(dict.fromkeys, zip(side.path, side.named, strict=True)))
+    return map(write_path, {side.named, *islice(mixed, _MOST_SPELLINGS)})

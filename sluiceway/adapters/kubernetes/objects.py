@@ -1,8 +1,17 @@
-"""Kubernetes objects: who they are, and how they are written in a row."""
+"""Kubernetes objects: their identity and address, and which built-in kinds have no namespace."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
+
+Tree = Mapping[str, Any]
+
+TEXT_MAPS = frozenset({"annotations", "binaryData", "data", "labels", "matchLabels", "nodeSelector", "stringData"})
+"""Maps whose keys a person chooses: a field of digits is a key there, and an index in a list elsewhere."""
+
+SECRET_PARTS = frozenset({"data", "stringData"})
+"""Where the paths of a v1 Secret stop."""
+
 
 _CLUSTER = {
     "": "Namespace Node PersistentVolume",
@@ -21,15 +30,19 @@ _CLUSTER = {
     "storage.k8s.io": "CSIDriver CSINode StorageClass VolumeAttachment VolumeAttributesClass",
     "storagemigration.k8s.io": "StorageVersionMigration",
 }
-CLUSTER_KINDS = frozenset((group, kind) for group, kinds in _CLUSTER.items() for kind in kinds.split())
-"""Group and kind of each."""
+"""The built-in kinds without a namespace, by group, as API servers 1.34 and 1.37 list them (decision 0093)."""
 
-_SHORT_GROUPS = frozenset({"", "apps", "autoscaling", "batch", "events.k8s.io", "extensions", "policy"})
+
+_OTHER_GROUPS = frozenset(
+    {"apps", "autoscaling", "batch", "events.k8s.io", "extensions", "policy", "internal.apiserver.k8s.io"}
+    | {"authentication.k8s.io", "authorization.k8s.io", "coordination.k8s.io", "discovery.k8s.io"}
+)
+"""The other built-in groups."""
 
 
 def is_of_the_cluster(group: str, kind: str) -> bool:
     """Tell whether objects of a built-in kind have no namespace; False for every kind that is not built in."""
-    return (group, kind) in CLUSTER_KINDS
+    return kind in _CLUSTER.get(group, "").split()
 
 
 def is_built_in(group: str) -> bool:
@@ -38,25 +51,7 @@ def is_built_in(group: str) -> bool:
     Groups that end in ``.k8s.io`` are reserved for Kubernetes; a few of its add-ons use them for custom resources
     too, so only the groups that API servers serve by themselves count.
     """
-    return group in _SHORT_GROUPS or group in _CLUSTER or group in _OWN_GROUPS
-
-
-_OWN_GROUPS = frozenset(
-    {"authentication.k8s.io", "authorization.k8s.io", "coordination.k8s.io", "discovery.k8s.io"}
-    | {"internal.apiserver.k8s.io"}
-)
-
-
-Tree = Mapping[str, Any]
-
-TEXT_MAPS = frozenset(
-    {"annotations", "binaryData", "data", "labels", "matchLabels", "nodeSelector", "stringData"}
-)  # fmt: skip
-"""Maps whose keys a person chooses: a field of digits is a key there, and an index in a list elsewhere."""
-
-
-SECRET_PARTS = frozenset({"data", "stringData"})
-"""Where the paths of a v1 Secret stop."""
+    return group in _CLUSTER or group in _OTHER_GROUPS
 
 
 def group_of(api_version: str) -> str:

@@ -1,4 +1,4 @@
-"""What a Secret holds, in the spellings in which a tool may print it, so that it can be concealed."""
+"""The values of a Secret in every spelling in which a tool may print them, so that the job log can mask them."""
 
 import re
 from base64 import b64decode

@@ -1,4 +1,4 @@
-"""The directories of a repo, without those that hold no code of its own."""
+"""Walks a repository in search of stacks, past the directories that hold other people's code."""
 
 import os
 from collections.abc import Iterator

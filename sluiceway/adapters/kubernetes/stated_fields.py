@@ -1,4 +1,4 @@
-"""The fields that a manifest states, each beside the live object's, and who holds it there."""
+"""Pairs each field of a manifest with its live value and with the field managers that hold it."""
 
 import re
 from collections import defaultdict, deque
@@ -47,7 +47,7 @@ class Field:
         return _equal(self.stated, self.live)
 
 
-def beside(stated: Tree, live: LiveObject) -> list[Field]:
+def stated_fields(stated: Tree, live: LiveObject) -> list[Field]:
     """Return the fields of a manifest. Raises :class:`~.managed_fields.UnreadableFields`."""
     held = [(entry, entry.fields_in(live)) for entry in entries_of(live)]
     return list(_Walk(live, is_built_in(live.group)).node(stated, live.tree, _Place((), (), held)))

@@ -1,4 +1,4 @@
-"""Versions of tools, as they print them: ``v1.35.2-eks-1234567``, ``3.15.11``, ``v4.0.0-rc.1+g0123456``."""
+"""Reads and compares the versions that tools print: ``v1.35.2-eks-1234567``, ``3.15.11``, ``v4.0.0-rc.1+g012``."""
 
 import re
 from dataclasses import dataclass

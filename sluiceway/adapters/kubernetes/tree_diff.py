@@ -1,4 +1,4 @@
-"""Both sides of an object compared as a person does it: item with item, and what comes or goes as a whole, once."""
+"""Compares two trees of an object as a person would: list items by name, and an added or removed subtree once."""
 
 import json
 import re
@@ -18,72 +18,6 @@ ITEM_KEYS = ("name", "mountPath", "containerPort", "port")
 
 _PLAIN = re.compile(r"(?![0-9]+\Z)[A-Za-z0-9_./:@-]+")
 """A name that needs no quotes, and can't be taken for an index."""
-
-
-def merge_keys(live: LiveObject, at: Path) -> list[str]:
-    """Return the keys by which the API server merges the list at a path, as far as the managed fields tell."""
-    nodes: list[Tree] = [entry.fields for entry in entries_of(live) if entry.api_version == live.api_version]
-    for step in at:
-        if isinstance(step, int):
-            nodes = [mapping(item) for node in nodes for item in node.values()]
-        else:
-            nodes = [mapping(node.get(f"f:{step}")) for node in nodes]
-    try:
-        return sorted({key for node in nodes for name in node if name[:2] == "k:" for key in read_element(name).value})
-    except UnreadableFields:
-        return []
-
-
-def names_of(listed: Sequence[Any], at: Path, keys: Sequence[str]) -> list[str]:
-    """Return the name of each item, by the merge ``keys`` or else the usual ones; nothing unless each has one."""
-    for tried in [keys] if keys else _usual_keys(at):
-        names = [_name(mapping(item), tried) for item in listed]
-        if all(names):
-            return names
-    return []
-
-
-def _usual_keys(at: Path) -> Iterator[tuple[str, ...]]:
-    name, mount, container_port, port = ITEM_KEYS
-    if at[-1] == "ports":
-        yield (port if at == ("spec", "ports") else container_port, *KEY_DEFAULTS)
-    if at[-1] == "volumeMounts":
-        yield (mount,)
-    yield (name,)
-
-
-def _name(item: Tree, keys: Sequence[str]) -> str:
-    given = {key: item[key] for key in keys if isinstance(item.get(key), str | int)}
-    if not given or (len(keys) > 1 and given.keys() <= KEY_DEFAULTS.keys()):
-        return ""
-    parts = {key: part for key in keys if (part := given.get(key, KEY_DEFAULTS.get(key))) is not None}
-    name = "/".join(map(str, parts.values()))
-    if _PLAIN.fullmatch(name):
-        return name
-    return ",".join(f"{key}={json.dumps(part, ensure_ascii=False)}" for key, part in parts.items())
-
-
-def numbered(names: Sequence[str]) -> Iterator[str]:
-    """Yield the names, with ``#2`` behind the second of its kind."""
-    seen: Counter[str] = Counter()
-    for name in names:
-        seen[name] += 1
-        yield name if seen[name] == 1 else f"{name}#{seen[name]}"
-
-
-def paired(old: Sequence[Any], new: Sequence[Any], names: Sequence[str]) -> dict[int, int]:
-    """Return the new index by the old one. ``names`` are those of the old items and then the new ones, or none."""
-    if not names:
-        return aligned(old, new)
-    namesakes: dict[str, tuple[list[int], list[int]]] = defaultdict(lambda: ([], []))
-    for side, called in enumerate((names[: len(old)], names[len(old) :])):
-        for at, name in enumerate(called):
-            namesakes[name][side].append(at)
-    pairs: dict[int, int] = {}
-    for was, now in namesakes.values():
-        found = {0: 0} if len(was) == len(now) == 1 else aligned([old[at] for at in was], [new[at] for at in now])
-        pairs.update((was[at], now[to]) for at, to in found.items())
-    return pairs
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,8 +47,8 @@ class Difference:
         return self.old if self.op == "remove" else self.new
 
 
-class Walk:
-    """A walk through two trees of the object ``live``, whose managed fields tell the keys of its lists."""
+class TreeDiff:
+    """Compares trees of the object ``live``, whose managed fields tell the keys of its lists."""
 
     def __init__(self, live: LiveObject) -> None:
         self._live = live
@@ -123,11 +57,11 @@ class Walk:
         """The lists that differ and have no merge key: whoever writes one, writes all of it."""
 
     def differences(self, old: Side, new: Side) -> Iterator[Difference]:
-        """Yield what differs. Of a Secret no key of its data is told, and no name of an item."""
+        """Yield what differs. Of a Secret neither the keys of its data nor the names of list items are given."""
         if same(old.node, new.node):
             return
         whole = Difference("add" if old.node is MISSING else "remove" if new.node is MISSING else "change", old, new)
-        if not self._is_told_in_parts(whole):
+        if not self._is_split(whole):
             yield whole
         elif isinstance(whole.either.node, list):
             yield from self._list(old, new)
@@ -157,8 +91,8 @@ class Walk:
                 side = lists.get(side.path, {}).get(step) or side.below(step)
             yield side.named
 
-    def _is_told_in_parts(self, whole: Difference) -> bool:
-        """Follow what comes or goes as long as there is one way only, and up to the items that have names."""
+    def _is_split(self, whole: Difference) -> bool:
+        """Tell whether to go deeper: into what is added or removed only while it has one child, or named items."""
         node, path = whole.either.node, whole.either.path
         if not isinstance(node, dict | list) or (self._live.is_secret and not SECRET_PARTS.isdisjoint(path[:1])):
             return False
@@ -173,7 +107,7 @@ class Walk:
         names = self._names([*before, *after], new.path)
         if not self._merge_keys(new.path):
             self.whole_lists.append(Difference("change", old, new))
-        pairs = paired(before, after, names)
+        pairs = _paired(before, after, names)
         was, now = _items(old, names[: len(before)]), _items(new, names[len(before) :])
         for at, item in enumerate(was):
             if at in pairs:
@@ -187,15 +121,81 @@ class Walk:
             yield Difference("reorder", old, new)
 
     def _names(self, listed: list[Any], at: Path) -> list[str]:
-        return [] if self._live.is_secret else names_of(listed, at, self._merge_keys(at))
+        return [] if self._live.is_secret else _names_of(listed, at, self._merge_keys(at))
 
     def _merge_keys(self, at: Path) -> list[str]:
         anywhere = tuple(0 if isinstance(step, int) else step for step in at)
         if anywhere not in self._keys:
-            self._keys[anywhere] = merge_keys(self._live, anywhere)
+            self._keys[anywhere] = _merge_keys(self._live, anywhere)
         return self._keys[anywhere]
 
 
 def _items(side: Side, names: list[str]) -> list[Side]:
-    called = numbered(names)
+    called = _numbered(names)
     return [side.below(at, next(called, "")) for at in range(len(items(side.node)))]
+
+
+def _merge_keys(live: LiveObject, at: Path) -> list[str]:
+    """Return the keys by which the API server merges the list at a path, as far as the managed fields tell."""
+    nodes: list[Tree] = [entry.fields for entry in entries_of(live) if entry.api_version == live.api_version]
+    for step in at:
+        if isinstance(step, int):
+            nodes = [mapping(item) for node in nodes for item in node.values()]
+        else:
+            nodes = [mapping(node.get(f"f:{step}")) for node in nodes]
+    try:
+        return sorted({key for node in nodes for name in node if name[:2] == "k:" for key in read_element(name).value})
+    except UnreadableFields:
+        return []
+
+
+def _names_of(listed: Sequence[Any], at: Path, keys: Sequence[str]) -> list[str]:
+    """Return the name of each item, by the merge ``keys`` or else the usual ones; nothing unless each has one."""
+    for tried in [keys] if keys else _usual_keys(at):
+        names = [_name(mapping(item), tried) for item in listed]
+        if all(names):
+            return names
+    return []
+
+
+def _usual_keys(at: Path) -> Iterator[tuple[str, ...]]:
+    name, mount, container_port, port = ITEM_KEYS
+    if at[-1] == "ports":
+        yield (port if at == ("spec", "ports") else container_port, *KEY_DEFAULTS)
+    if at[-1] == "volumeMounts":
+        yield (mount,)
+    yield (name,)
+
+
+def _name(item: Tree, keys: Sequence[str]) -> str:
+    given = {key: item[key] for key in keys if isinstance(item.get(key), str | int)}
+    if not given or (len(keys) > 1 and given.keys() <= KEY_DEFAULTS.keys()):
+        return ""
+    parts = {key: part for key in keys if (part := given.get(key, KEY_DEFAULTS.get(key))) is not None}
+    name = "/".join(map(str, parts.values()))
+    if _PLAIN.fullmatch(name):
+        return name
+    return ",".join(f"{key}={json.dumps(part, ensure_ascii=False)}" for key, part in parts.items())
+
+
+def _numbered(names: Sequence[str]) -> Iterator[str]:
+    """Yield the names, with ``#2`` behind the second of its kind."""
+    seen: Counter[str] = Counter()
+    for name in names:
+        seen[name] += 1
+        yield name if seen[name] == 1 else f"{name}#{seen[name]}"
+
+
+def _paired(old: Sequence[Any], new: Sequence[Any], names: Sequence[str]) -> dict[int, int]:
+    """Return the new index by the old one. ``names`` are those of the old items and then the new ones, or none."""
+    if not names:
+        return aligned(old, new)
+    namesakes: dict[str, tuple[list[int], list[int]]] = defaultdict(lambda: ([], []))
+    for side, called in enumerate((names[: len(old)], names[len(old) :])):
+        for at, name in enumerate(called):
+            namesakes[name][side].append(at)
+    pairs: dict[int, int] = {}
+    for was, now in namesakes.values():
+        found = {0: 0} if len(was) == len(now) == 1 else aligned([old[at] for at in was], [new[at] for at in now])
+        pairs.update((was[at], now[to]) for at, to in found.items())
+    return pairs

@@ -1,11 +1,35 @@
-"""Words that several reasons and notes share: a failure that a preview foresees reads like one that a tool reports."""
+"""How reasons and notes list names, fields and the managers that hold them."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Mapping, Sequence
+
+from sluiceway.model.changes import Change
+from sluiceway.model.order import sorted_unique
+from sluiceway.model.rows import field_paths
 
 UNUSUAL = "with an unusual name"
+"""Stands in a reason for a name that is not safe to show, like the phrase ``object`` of ``errors/cluster.yaml``."""
 
 
 def listed(names: Sequence[str], most: int = 5) -> str:
     """Write names one after the other: at most ``most``, and how many more there are."""
     more = f" and {len(names) - most} more" if len(names) > most else ""
     return ", ".join(names[:most]) + more
+
+
+def fields_and_holders(changes: Iterable[Change]) -> str:
+    """List the changed fields of some objects, and who holds them."""
+    return listed([f"{listed(field_paths(it.changed_keys, it.edits))} of {it.address}{_by_whom(it)}" for it in changes])
+
+
+def _by_whom(change: Change) -> str:
+    """Name the holders of a change in brackets; nothing where it has none."""
+    return f" ({listed(sorted_unique(it.manager for it in change.holders))})" if change.holders else ""
+
+
+def conflict_names(changes: Sequence[Change]) -> Mapping[str, str]:
+    """Return the names for the reason of conflicts that a preview foresees."""
+    return {
+        "manager": ", ".join(sorted_unique(holder.manager for it in changes for holder in it.holders)),
+        "field": listed([key for it in changes for key in it.changed_keys]),
+        "object": listed([f"{it.type} {it.name.rpartition('/')[2]}" for it in changes]),
+    }

@@ -24,9 +24,9 @@ from sluiceway.adapters.helm.preview import refusals
 from sluiceway.adapters.helm.preview.plan import HelmPlan, rollback_objection
 from sluiceway.adapters.helm.preview.readings import Readings
 from sluiceway.adapters.helm.release import ApplyMethod, History
-from sluiceway.adapters.kubernetes.errors.conflicts import told
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.stated_fields import beside
+from sluiceway.adapters.kubernetes.stated_fields import stated_fields
+from sluiceway.adapters.kubernetes.wording import fields_and_holders
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure
@@ -168,7 +168,9 @@ def test_a_field_that_somebody_holds_is_a_conflict_or_written_over(
     found = seen(session, config(a="old"), config(a=code), there(config(a="hand"), hand="data.a"), server_side)
     assert ("has made this change there already" in str(found.on_fields)) == (code == "hand")
     said = "" if code == "hand" else f"data.a of ConfigMap/shop/a ({HAND})"
-    assert (told(found.conflicts), told(found.outside)) == ((said, "") if server_side else ("", said))
+    assert (fields_and_holders(found.conflicts), fields_and_holders(found.outside)) == (
+        (said, "") if server_side else ("", said)
+    )
 
 
 @BOTH
@@ -268,14 +270,14 @@ def test_any_tree_is_like_itself_and_can_be_held_against_any_other(
 ) -> None:
     code = made("Service", spec=one)
     assert not isinstance(seen(session, code, code, there(made("Service", spec=other), hand=hand)), Reason)
-    assert all(it.equal for it in beside(code, LiveObject(code)))
+    assert all(it.equal for it in stated_fields(code, LiveObject(code)))
 
 
 @given(st.integers(1, 10**6), st.sampled_from([("", 1000, "m"), ("Gi", 1024, "Mi"), ("e3", 1, "k")]), st.integers(0, 1))
 def test_a_quantity_is_alike_in_any_unit(number: int, units: tuple[str, int, str], off: int) -> None:
     large, factor, small = units
     code, live = ({"limits": {"cpu": it}} for it in (f"{number}{large}", f"{number * factor + off}{small}"))
-    assert [it.alike for it in beside(code, LiveObject(live))] == [not off]
+    assert [it.alike for it in stated_fields(code, LiveObject(live))] == [not off]
 
 
 @given(st.text(), st.none() | TREES)

@@ -11,8 +11,8 @@ from sluiceway.adapters.kubernetes.ignore_differences import (
     IgnoredPaths,
     IgnoreRules,
     PathGlob,
-    by_apply,
-    by_patch,
+    at_risk_in_apply,
+    at_risk_in_patch,
     keep_ignored,
 )
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
@@ -128,7 +128,7 @@ def test_a_key_of_a_secret_is_left_however_it_is_written(path: str) -> None:
 )
 def test_an_apply_states_only_what_it_would_lose(entry: dict[str, Any], at_risk: bool) -> None:
     live = LiveObject({"metadata": {"managedFields": [entry]}, "s": {"r": 9}})
-    stated = keep_ignored(tree("s: {r: 3, x: 1}"), live.tree, fields("s.r"), by_apply(live, "kubectl"))
+    stated = keep_ignored(tree("s: {r: 3, x: 1}"), live.tree, fields("s.r"), at_risk_in_apply(live, "kubectl"))
     assert stated == tree("s: {r: 9, x: 1}" if at_risk else "s: {x: 1}")
 
 
@@ -142,4 +142,6 @@ def test_an_apply_states_only_what_it_would_lose(entry: dict[str, Any], at_risk:
 )
 def test_a_patch_states_only_what_it_would_lose(before: str, code: str, stated: str) -> None:
     left = fields("s.r")
-    assert keep_ignored(tree(code), tree("s: {r: 9}"), left, by_patch(tree(before), tree(code), left)) == tree(stated)
+    assert keep_ignored(tree(code), tree("s: {r: 9}"), left, at_risk_in_patch(tree(before), tree(code), left)) == tree(
+        stated
+    )

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubernetes.errors.quoted_values import Quoted
+from sluiceway.adapters.kubernetes.errors.quoted_values import QuotedValues
 from sluiceway.job_log.masking import ALL, REST, Concealed
 from sluiceway.processes import Command
 from sluiceway.processes.streams import StderrFilter
@@ -22,7 +22,7 @@ TEXTS = {path.stem: path.read_text(encoding="utf-8") for path in sorted((Path(__
 def logged(stderr: str, *known: str) -> str:
     concealed = Concealed()
     concealed.add(known)
-    lines = map(StderrFilter(Command(("tool",), Path(), sieve=Quoted)), stderr.split("\n"))
+    lines = map(StderrFilter(Command(("tool",), Path(), sieve=QuotedValues)), stderr.split("\n"))
     return "\n".join(concealed.clean(line) for line in lines if line is not None)
 
 

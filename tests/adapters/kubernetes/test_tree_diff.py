@@ -9,7 +9,7 @@ import pytest
 
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.tree_diff import Side, Walk
+from sluiceway.adapters.kubernetes.tree_diff import Side, TreeDiff
 from sluiceway.model.changes import Change, Holder, ShownValue
 from sluiceway.model.show_values import USUAL, ShowValues
 from sluiceway.model.trees import at_path, same
@@ -195,7 +195,7 @@ def test_who_changed_a_field_of_an_item_that_the_code_drops_did_not_add_it() -> 
 
 
 def test_a_path_of_the_live_object_gets_its_names() -> None:
-    walk = Walk(LiveObject(HEAD | env("A", "B")))
+    walk = TreeDiff(LiveObject(HEAD | env("A", "B")))
     assert list(walk.named([("env", 1, "value"), ("env", 2)])) == [("env", "B", "value"), ("env", 2)]
 
 
@@ -238,7 +238,7 @@ def test_the_lines_make_the_new_side_of_the_old_one(seed: int) -> None:
 
 def _patched(before: Any, after: Any) -> Any:
     """Deep ones first, so that the old paths hold; a list in another order must have the right items by then."""
-    found = list(Walk(LiveObject(HEAD)).differences(Side(before), Side(after)))
+    found = list(TreeDiff(LiveObject(HEAD)).differences(Side(before), Side(after)))
     tree = json.loads(json.dumps(before))
 
     def turn(one: Any) -> tuple[int, ...]:

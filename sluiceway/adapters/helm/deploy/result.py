@@ -23,10 +23,9 @@ from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.preview.readings import Readings
 from sluiceway.adapters.helm.release import History, read_history
 from sluiceway.adapters.helm.target import Target
-from sluiceway.adapters.kubernetes.errors.conflicts import told
 from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
-from sluiceway.adapters.kubernetes.wording import listed
+from sluiceway.adapters.kubernetes.wording import fields_and_holders, listed
 from sluiceway.model.order import by_code_unit, sorted_unique
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
@@ -112,7 +111,7 @@ def _went_through(client: HelmClient, plan: HelmPlan, before: ReleaseState) -> D
         (*applied, *(f"deleted {address}" for address in deletes if address not in staying)),
         (
             *(f"{address} should go, and {why}" for address, why in staying.items()),
-            *([f"in the release, and not so in the cluster: {told(lost)}"] if lost else ()),
+            *([f"in the release, and not so in the cluster: {fields_and_holders(lost)}"] if lost else ()),
         ),
     )
     if after.history.blocks and after.history.last == before.history.last + 1:  # a later one is somebody else's
@@ -174,8 +173,8 @@ class Leftovers:
             "being deleted": self.going,
             "may not be read, so what became of it can't be told": self.unread,
         }
-        told = [f"{what}: {', '.join(by_code_unit(found))}" for what, found in lists.items() if found]
-        return told or ["no object of the chart differs from before this deploy"]
+        fields_and_holders = [f"{what}: {', '.join(by_code_unit(found))}" for what, found in lists.items() if found]
+        return fields_and_holders or ["no object of the chart differs from before this deploy"]
 
 
 def _content(live: LiveObject) -> dict[str, Any]:

@@ -18,7 +18,7 @@ from sluiceway.adapters.kubernetes.field_managers import deploys
 from sluiceway.adapters.kubernetes.helm_ownership import MANAGER, MARKS
 from sluiceway.adapters.kubernetes.managed_fields import Entry, Held, entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, is_built_in, items, mapping
-from sluiceway.adapters.kubernetes.stated_fields import Field, beside
+from sluiceway.adapters.kubernetes.stated_fields import Field, stated_fields
 from sluiceway.model.changes import Change, Holder
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path, Segment
@@ -266,7 +266,7 @@ class ObjectApply:
         if live.is_secret:
             stated = {**({"data": stated["data"]} if "data" in stated else {}), **decoded_secret(stated)}
             live = LiveObject(decoded_secret(dict(live.tree)))
-        return [it for it in beside(stated, live) if it.path not in _HELMS_OWN and not self.leaves(it.path)]
+        return [it for it in stated_fields(stated, live) if it.path not in _HELMS_OWN and not self.leaves(it.path)]
 
     def _as_string_data(self, item: Manifest | None, one: Field) -> bool:
         """Tell whether a Secret's key is written so: the server copies it into ``data``, and never takes it out."""

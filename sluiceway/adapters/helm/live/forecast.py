@@ -13,13 +13,12 @@ from sluiceway.adapters.helm.manifests import MARK, POLICY
 from sluiceway.adapters.helm.release import ApplyMethod
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes import object_changes
-from sluiceway.adapters.kubernetes.errors.conflicts import names_of, told
 from sluiceway.adapters.kubernetes.errors.table import NAME
 from sluiceway.adapters.kubernetes.helm_ownership import LABEL, by_hand, hand_over, name_the_release, release_of
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.stated_fields import Field
-from sluiceway.adapters.kubernetes.wording import listed
+from sluiceway.adapters.kubernetes.wording import conflict_names, fields_and_holders, listed
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.text import number
@@ -57,7 +56,7 @@ class Forecast:
         if self.gone:
             yield f"not in the cluster, and made by this deploy: {listed([it.address for it in self.gone])}"
         if self.outside:
-            yield f"this deploy also writes over what was changed outside the code: {told(self.outside)}"
+            yield f"this deploy also writes over what was changed outside the code: {fields_and_holders(self.outside)}"
 
     @property
     def held(self) -> tuple[Change, ...]:
@@ -71,10 +70,10 @@ class Forecast:
             return None
         return Reason(
             "tool-error",
-            f"helm would fail: another field manager holds what the chart sets: {told(self.conflicts)}",
+            f"helm would fail: another field manager holds what the chart sets: {fields_and_holders(self.conflicts)}",
             ERRORS["conflict"].next,
             detail="conflict",
-            names=names_of(self.conflicts),
+            names=conflict_names(self.conflicts),
         )
 
 
@@ -175,7 +174,7 @@ def _of_fields(one: ObjectApply) -> Iterator[str]:
     if one.staying:
         stays = setting(one, one.staying)
         why = "another manager holds it" if stays.holders else "a key of stringData is never taken out"
-        yield f"no longer in the chart, and stays in the cluster, since {why}: {told([stays])}"
+        yield f"no longer in the chart, and stays in the cluster, since {why}: {fields_and_holders([stays])}"
     if one.is_done_by_hand:
         yield f"{address} is in the cluster as the chart has it now: somebody has made this change there already"
     if one.wiped:
@@ -184,14 +183,16 @@ def _of_fields(one: ObjectApply) -> Iterator[str]:
             "the chart drops the map or list around it, or has a null there. An empty one in the chart keeps it"
         )
     if one.before is None and one.shared:
-        yield f"others go on holding {told([setting(one, one.shared)])}: its first change takes --repair-drift"
+        shared = fields_and_holders([setting(one, one.shared)])
+        yield f"others go on holding {shared}: its first change takes --repair-drift"
     if one.mixed_up:
         yield (
             f"two items of {listed(object_changes.keys_of(one.live, one.mixed_up))} of {address} have, or had, "
             "one name or port: helm patches this release client-side, takes them for one, and may lose either"
         )
     if one.before is None and one.differing and one.is_patched_blindly:
-        yield f"helm takes a custom resource over as it is, and does not set {told([setting(one, one.differing)])}"
+        unset = fields_and_holders([setting(one, one.differing)])
+        yield f"helm takes a custom resource over as it is, and does not set {unset}"
     elif (
         one.before is None
         and one.live.is_secret

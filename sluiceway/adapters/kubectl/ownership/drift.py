@@ -4,9 +4,9 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 
 from sluiceway.adapters.kubectl.ownership.claims import Claim, Claims
 from sluiceway.adapters.kubectl.pruning.inventory import Listed
-from sluiceway.adapters.kubernetes.errors.conflicts import told
 from sluiceway.adapters.kubernetes.object_changes import edits_of
 from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.wording import fields_and_holders
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path
@@ -39,7 +39,9 @@ def changed(objects: Sequence[Claims], *, force_conflicts: bool) -> DriftFound:
         return DriftFound(tuple(updates(objects, lambda claim: claim.outside)), tuple(notes))
     sure = (it for it in objects if not it.doubt)
     if shared := updates(sure, lambda claim: set(claim.contested).difference(claim.outside)):
-        notes.append(f"listed only because another manager sets the same value as the last deploy: {told(shared)}")
+        notes.append(
+            f"listed only because another manager sets the same value as the last deploy: {fields_and_holders(shared)}"
+        )
     return DriftFound(tuple(updates(objects, lambda claim: claim.contested or claim.outside)), tuple(notes))
 
 

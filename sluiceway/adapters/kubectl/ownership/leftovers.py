@@ -27,7 +27,7 @@ from sluiceway.adapters.kubernetes.managed_fields import (
 )
 from sluiceway.adapters.kubernetes.object_changes import keys_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in, mapping
-from sluiceway.adapters.kubernetes.tree_diff import Walk
+from sluiceway.adapters.kubernetes.tree_diff import TreeDiff
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path
@@ -158,5 +158,5 @@ def _holder(entry: Entry) -> str:
 
 def _paths(live: LiveObject, paths: list[Path]) -> str:
     """Write paths, those of the metadata last: every tool leaves its labels there."""
-    written = keys_of(live, Walk(live).named(paths))
+    written = keys_of(live, TreeDiff(live).named(paths))
     return listed(sorted(written, key=lambda path: path.startswith("metadata")), most=10)

@@ -13,9 +13,9 @@ from sluiceway.adapters.kubectl.ownership.leftovers import told
 from sluiceway.adapters.kubectl.pairing import Pairing
 from sluiceway.adapters.kubectl.pruning.inventory import is_inventory
 from sluiceway.adapters.kubernetes import field_managers
-from sluiceway.adapters.kubernetes.errors import conflicts
 from sluiceway.adapters.kubernetes.managed_fields import entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.wording import conflict_names, fields_and_holders
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound
@@ -94,11 +94,11 @@ def _sides(live: LiveObject, diff: ObjectDiff | None, hidden: "Hidden | None") -
 def _hindrance(stack: str, contested: list[Change]) -> Reason:
     return Reason(
         "tool-error",
-        f"another field manager holds what the deploy would change: {conflicts.told(contested)}",
+        f"another field manager holds what the deploy would change: {fields_and_holders(contested)}",
         f"To take it back, deploy the hash of `sluiceway drift {shlex.quote(stack)}` with --repair-drift, or set "
         "forceConflicts: true. To leave it to them, list it in ignoreDifferences or take it out of the manifests.",
         detail="conflict",
-        names=conflicts.names_of(contested),
+        names=conflict_names(contested),
     )
 
 

@@ -26,7 +26,7 @@ from sluiceway.adapters.kubernetes.field_managers import came_before, is_a_perso
 from sluiceway.adapters.kubernetes.field_sets import compare
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.stated_fields import Field, beside
+from sluiceway.adapters.kubernetes.stated_fields import Field, stated_fields
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import Path, is_within, write_path
 from sluiceway.model.reasons import Reason
@@ -106,7 +106,7 @@ def as_stated(manifest: Manifest, live: LiveObject, places: set[str], manager: s
     entries = entries_of(live)
     own = next((entry for entry in entries if entry.applied_by(manager)), None)
     people = [it for it in entries if it is not own and is_a_person(it) and not came_before(it, own, live)]
-    differing = [it for it in beside(manifest.tree, live) if not it.alike and it.stated is not None]
+    differing = [it for it in stated_fields(manifest.tree, live) if not it.alike and it.stated is not None]
     changed = [it.there for it in differing if any(holder in people for holder in it.holders)]
     added = [path for it in people for path in compare(manifest.tree, it.fields, live.tree, built_in=False).unstated]
     clashing = {path for path in (*changed, *added) if is_within(write_path(path), places)}

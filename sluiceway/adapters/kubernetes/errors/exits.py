@@ -1,4 +1,4 @@
-"""How a command ended, where the tool's own words are not needed to tell."""
+"""Reasons that follow from how a command ended, without reading what the tool wrote."""
 
 from sluiceway.model.reasons import Reason, timed_out, too_large
 from sluiceway.processes import STDOUT_LIMIT_MIB, Outcome

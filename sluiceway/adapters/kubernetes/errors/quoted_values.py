@@ -1,6 +1,7 @@
-"""Where errors and warnings of kubectl and helm quote values, which the job log must not have (decision 0123).
+"""Finds the values that errors and warnings of kubectl and helm quote, to keep them out of the job log.
 
-They are told by their form, whoever wrote the sentence around them: the API server, a webhook, a chart or a library.
+A value is recognised by its form, whoever wrote the sentence around it: the API server, a webhook, a chart or a
+library (decision 0123).
 """
 
 import re
@@ -57,7 +58,7 @@ _NEAR = 1000
 _SHORTEST = 4
 
 
-class Quoted:
+class QuotedValues:
     """Finds the values in the stderr of one command, line by line (a ``Sieve``)."""
 
     def __init__(self) -> None:

@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.errors.quoted_values import Quoted
+from sluiceway.adapters.kubernetes.errors.quoted_values import QuotedValues
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.job_log.masking import without
 from sluiceway.model.reasons import Detail
@@ -132,7 +132,9 @@ def _invalid_fields(rest: str, *, secret: bool) -> list[str]:
     """
     first, *lines = rest.split("\n")
     if first.startswith(": ["):
-        own = without(first, Quoted()(first) or ()).partition('" is invalid')[0]  # helm goes on with the next object
+        own = without(first, QuotedValues()(first) or ()).partition('" is invalid')[
+            0
+        ]  # helm goes on with the next object
         fields = re.findall(rf"(?:^: \[|, ){_INVALID_FIELD}", own)
     else:
         causes = takewhile(lambda line: line.startswith("* "), lines) if first.strip() == ":" else [first]
