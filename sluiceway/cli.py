@@ -422,7 +422,10 @@ def run(arguments: Sequence[str]) -> int:
     except OSError as error:
         return _lost(error)
     except Exception as error:  # noqa: BLE001 - in typer or in a completion: a command has caught its own
-        return _broken(error, verbose="--verbose" in arguments or "-v" in arguments)
+        from sluiceway.commands.errors import bug_report
+
+        sys.stderr.write(bug_report(error, verbose="--verbose" in arguments or "-v" in arguments) + "\n")
+        return Exit.FAILED
     except BaseException as ended:
         from sluiceway.processes.signals import Interrupted
 
@@ -437,14 +440,6 @@ def run(arguments: Sequence[str]) -> int:
 def _program() -> Callable[..., object]:
     """Return the parser of all commands; typer would build it anew for each call of ``app``."""
     return typer.main.get_command(app)
-
-
-def _broken(error: Exception, *, verbose: bool) -> int:
-    from sluiceway.commands.errors import safe_traceback
-    from sluiceway.model.reasons import internal_error
-
-    sys.stderr.write(f"sluiceway: {internal_error(error).text}\n" + (f"{safe_traceback(error)}\n" if verbose else ""))
-    return Exit.FAILED
 
 
 def _open_closed_streams() -> None:

@@ -77,9 +77,9 @@ def test_version_is_answered_without_loading_anything(root: Path) -> None:
     [
         (["--help"], {"rich.console", "pydantic", "yaml", "concurrent.futures", "sluiceway.runs"}),
         (["check"], {"rich.console", "concurrent.futures", "sluiceway.runs"}),
-        (["stacks", "--format=json"], {"rich.console", "sluiceway.runs", "sluiceway.processes.temp_dirs"}),
+        (["stacks", "--format=json"], {"rich.console", "sluiceway.runs"}),
         (["preview"], {"rich.console", "sluiceway.reports.json", "sluiceway.reports.markdown", "asyncio"}),
-        (["preview", "--format=json"], {"rich.console", "sluiceway.reports.markdown", "sluiceway.recordings"}),
+        (["preview", "--format=json"], {"rich.console", "sluiceway.recordings"}),
     ],
 )
 def test_what_a_command_does_not_use_it_does_not_load(root: Path, arguments: list[str], spared: set[str]) -> None:

@@ -1,1 +1,1 @@
-"""One module a command: each puts config, stacks, runners and a run together, and returns an exit code."""
+"""One module for each command, and what they share: arguments, output, progress, errors."""

@@ -1,4 +1,4 @@
-"""What every command is told by its command line and environment, and how it ends."""
+"""The options that all commands share, and the exit codes."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -7,7 +7,7 @@ from pathlib import Path
 
 
 class Format(StrEnum):
-    """The form of a report."""
+    """The format of a report."""
 
     TEXT = "text"
     JSON = "json"
@@ -50,9 +50,9 @@ class UsageProblem(Exception):
 class Arguments:
     """The options that all commands share. None stands for an option that was not given.
 
-    ``environ`` is the environment of the process. ``output`` holds ``FORMAT=FILE`` as it was typed. ``replay`` is
-    ``DIR`` or ``DIR:STEP``. ``in_demo`` is a tour: other commands are shown as in a repo of one's own.
-    ``by_tick`` says that stacks are deployed by a tick on the dashboard, and no report gives a command for it.
+    ``output`` holds ``FORMAT=FILE`` as it was typed, ``replay`` ``FILE[:STEP]``. With ``in_demo``, commands in reports
+    are written as for a repo of one's own. With ``by_tick``, stacks are deployed from the dashboard, and no report
+    gives a command for that.
     """
 
     root: Path | None = None

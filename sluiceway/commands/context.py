@@ -1,14 +1,13 @@
-"""A context: the tools, files and streams of one command that works on stacks, from its start to its end."""
+"""Sets up what a command needs to run tools: the job log, signals, private files, and each stack's environment."""
 
 import os
 import sys
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import AbstractContextManager, closing, contextmanager, nullcontext
 from dataclasses import dataclass, field
-from functools import partial
 from pathlib import Path
 from threading import Lock
-from typing import TYPE_CHECKING, cast
+from typing import TextIO, cast
 
 from sluiceway import __version__
 from sluiceway.adapters.base import working_directory
@@ -32,11 +31,6 @@ from sluiceway.processes.signals import SignalHandler, handling_signals
 from sluiceway.processes.temp_dirs import keep_no_core, private_directory, sweep
 from sluiceway.runs.job import Job
 
-if TYPE_CHECKING:
-    from typing import TextIO
-
-    from sluiceway.recordings import Replay
-
 _MOST_AT_ONCE = 8
 _SHORTEST_KEY = 32
 
@@ -53,27 +47,27 @@ class CommandContext:
     signals: SignalHandler
     private: Path
     concealed: Concealed = field(default_factory=Concealed)
-    _added: dict[str, Mapping[str, str]] = field(default_factory=dict, repr=False)
+    _env_files: dict[str, Mapping[str, str]] = field(default_factory=dict, repr=False)
     _warned: set[str] = field(default_factory=set, repr=False)
     _warning: Lock = field(default_factory=Lock, repr=False)
-    _read: dict[object, dict[object, str]] = field(default_factory=dict, repr=False)
+    _caches: dict[object, dict[object, str]] = field(default_factory=dict, repr=False)
 
     def job(self) -> Job:
         """Return the job over all stacks of the project."""
         project = self.project
         return Job(
             root=project.root,
-            stacks=self.project.stacks,
+            stacks=project.stacks,
             find_adapter=find_adapter,
             repository=project.repository,
-            shows=ShowValues(self.project.config.dashboard.show_values),
-            open_runner=self._process_runner if project.replay is None else partial(self._replayer, project.replay),
+            shows=ShowValues(project.config.dashboard.show_values),
+            open_runner=self._open_runner,
             open_private=private_directory,
             private=self.private,
             conceal=self.concealed.add,
             concurrency=self.args.concurrency or cores(),
             interrupted=lambda: interrupted_by() is not None,
-            set_up=self._hindrance,
+            set_up=self._read_env_file,
             report_bug=self._report_bug,
             explain=self._explain,
             holds_secret=self.concealed.holds_secret,
@@ -85,7 +79,15 @@ class CommandContext:
             seal_key=_seal_key(self.args.environ) if project.replay is None else "",
         )
 
-    def show(self, line: str) -> None:
+    def _open_runner(self, stack: Stack, minutes: float | None, private: Path) -> AbstractContextManager[Runner]:
+        def relay(text: str) -> None:
+            self.log.tool_line(stack.id, without_logins(self.concealed.clean(text)))
+
+        if self.project.replay is not None:
+            return self.project.replay.runner(stack, private=private, relay=relay, shown=self._show)
+        return ProcessRunner(environment=self._environment(stack), relay=relay, shown=self._show, limit=minutes)
+
+    def _show(self, line: str) -> None:
         """Show a line of a tool's stdout that is meant for a person."""
         clean = self.concealed.clean_coloured(line)
         if self.args.github:
@@ -93,53 +95,38 @@ class CommandContext:
         else:
             self.output.text(f"{clean}\n")
 
-    def _process_runner(self, stack: Stack, minutes: float | None, _private: Path) -> AbstractContextManager[Runner]:
-        return ProcessRunner(
-            environment=self._environment(stack), relay=self._relay(stack), shown=self.show, limit=minutes
-        )
-
     def _environment(self, stack: Stack) -> dict[str, str]:
         root = self.project.root
-        added = self._added.get(stack.id, {})
+        added = self._env_files.get(stack.id, {})
         return tool_environment(self.args.environ, added, root=root, directory=working_directory(stack, root))
 
     def _shared(self, stack: Stack) -> dict[object, str]:
-        """Return what the stacks share that surely reach one cluster as one account. A recording answers for each."""
+        """Return the cache of the stacks that surely reach the same cluster as the same user. A replay has none."""
         environment = self._environment(stack)
         own = any(path and not path.startswith("/") for path in environment.get("KUBECONFIG", "").split(":"))
         if own or self.project.replay is not None:
             return {}
-        return self._read.setdefault(frozenset(environment.items()), {})
+        return self._caches.setdefault(frozenset(environment.items()), {})
 
-    def _replayer(
-        self, replay: "Replay", stack: Stack, _minutes: float | None, private: Path
-    ) -> AbstractContextManager[Runner]:
-        return replay.runner(stack, private=private, relay=self._relay(stack), shown=self.show)
-
-    def _relay(self, stack: Stack) -> Callable[[str], None]:
-        return lambda text: self.log.tool_line(stack.id, without_logins(self.concealed.clean(text)))
-
-    def _hindrance(self, stack: Stack) -> Failure | None:
+    def _read_env_file(self, stack: Stack) -> Failure | None:
         """Read the stack's env file. A recording needs none: it answers for an environment that is not here."""
         if self.project.replay is not None:
             return None
         if stack.env_file is not None:
             found = read_env_file(self.project.root / stack.env_file)
             if isinstance(found, EnvFileProblem):
-                return Failure(unreadable_env_file(stack.env_file, found))
+                what = f"envFile {stack.env_file}: {found.problem}"
+                remedy = "Each line is NAME=value, a comment, or blank."
+                return Failure(Reason("preparation-failed", what, remedy, names={"file": stack.env_file}))
             self.concealed.add(found.values())
-            self._added[stack.id] = found
-        self._warn_of_kubeconfig(stack)
-        return None
-
-    def _warn_of_kubeconfig(self, stack: Stack) -> None:
-        """Say once that there is no kubeconfig where one was named: kubectl and helm go elsewhere without a word."""
-        missing = missing_kubeconfig(self._environment(stack))
-        if missing:
+            self._env_files[stack.id] = found
+        # kubectl and helm go elsewhere without a word.
+        if missing := missing_kubeconfig(self._environment(stack)):
             self._warn(
                 f"KUBECONFIG names no file that is there: {self.concealed.clean(visible(missing))}. "
                 "The tools then ask the cluster whose pod they run in, or localhost."
             )
+        return None
 
     def _warn(self, text: str) -> None:
         with self._warning:
@@ -165,7 +152,7 @@ class CommandContext:
 
 
 def _seal_key(environ: Mapping[str, str]) -> str:
-    """Return somebody's own key for the values that an approval covers; an empty one is none.
+    """Return the user's own key for the digests of values in an approval, or nothing.
 
     Raises :class:`UsageProblem` for one that could be guessed: whoever has it can test a guess of a value.
     """
@@ -176,16 +163,6 @@ def _seal_key(environ: Mapping[str, str]) -> str:
             "the stacks are previewed and deployed"
         )
     return key
-
-
-def unreadable_env_file(name: str, problem: EnvFileProblem) -> Reason:
-    """Return the reason of a stack whose ``envFile`` can't be used; a malformed line is named by its number only."""
-    return Reason(
-        "preparation-failed",
-        f"envFile {name}: {problem.problem}",
-        "Each line is NAME=value, a comment, or blank.",
-        names={"file": name},
-    )
 
 
 def unanswered() -> Reason:
@@ -204,19 +181,20 @@ def cores() -> int:
 
 
 @contextmanager
-def open_context(args: Arguments, output: Output, does: str) -> Iterator[CommandContext]:
+def open_context(args: Arguments, output: Output, command: str) -> Iterator[CommandContext]:
     """Open the project, and give what a command works with; on every way out nothing is left running or on disk.
 
-    ``does`` is the command's step in a recording. Main thread only: it takes the signals. Raises what
+    ``command`` names its step in a recording. Main thread only: it takes the signals. Raises what
     :func:`open_project` raises, and ``PrivateDirectoryError`` where there is no safe place for private files.
     """
     with handling_signals() as signals:
-        project = open_project(args, does)
+        project = open_project(args, command)
         keep_no_core()
         sweep()
-        live = _live(args)
+        plain = args.quiet or args.github or args.environ.get("TERM") == "dumb" or not sys.stderr.isatty()
+        live = None if plain else TerminalProgress(sys.stderr)
         # What a tool wrote must stand in one stream: in a job's log, `diff` itself is a tool's words.
-        stream = sys.stdout if args.github and does == "diff" else sys.stderr
+        stream = sys.stdout if args.github and command == "diff" else sys.stderr
         with (
             closing(project.replay) if project.replay else nullcontext(),
             private_directory() as private,
@@ -227,11 +205,6 @@ def open_context(args: Arguments, output: Output, does: str) -> Iterator[Command
             yield CommandContext(args, project, output, log, progress, signals, private)
 
 
-def _live(args: Arguments) -> TerminalProgress | None:
-    dumb = args.quiet or args.github or args.environ.get("TERM") == "dumb"
-    return None if dumb or not sys.stderr.isatty() else TerminalProgress(sys.stderr)
-
-
 def _begin(args: Arguments, project: Project, log: JobLog) -> None:
     if args.verbose:
         name = project.repository or "a repository without a name"
@@ -239,4 +212,4 @@ def _begin(args: Arguments, project: Project, log: JobLog) -> None:
     if not args.quiet:
         annotate_problems(log, args, "warning", project.warnings)
     if not project.stacks and (project.config.file is None or not args.quiet):
-        log.say(project.nothing())
+        log.say(project.why_no_stacks())

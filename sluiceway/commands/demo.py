@@ -76,8 +76,8 @@ def run(args: Arguments, output: Output, act: DemoCommand | None, recordings: Pa
     for number, stop in enumerate(stops):
         output.lines(_opening(stop, first=not number))
         place = (recordings or _newest(stop)) / stop.scenario
-        staged = replace(args, replay=f"{place}:{stop.step}", in_demo=True, quiet=True)
-        codes.append(_shown(staged, output, stop))
+        its_args = replace(args, replay=f"{place}:{stop.step}", in_demo=True, quiet=True)
+        codes.append(_run_stop(its_args, output, stop))
     output.lines(_closing())
     return Exit.DONE if codes == [stop.code for stop in stops] else Exit.FAILED
 
@@ -89,18 +89,18 @@ def _newest(stop: Stop) -> Path:
     return max(versions, key=lambda version: [int(it) for it in re.findall(r"\d+", version.name)], default=tool)
 
 
-def _shown(args: Arguments, output: Output, stop: Stop) -> int:
+def _run_stop(args: Arguments, output: Output, stop: Stop) -> int:
     if stop.act is DemoCommand.DIFF:
         return diff.run(args, output, stop.stack)
     if stop.act is DemoCommand.DEPLOY:
         with open_context(args, output, stop.act) as context:
             request = deploy.Request((stop.stack,), repair_drift=stop.repair_drift)
-            return deploy.deploy_approved(context, request, Curtain(context, {}))
+            return deploy.deploy_approved(context, request, _ShowAndApprove(context, {}))
     drift = stop.act is DemoCommand.DRIFT
     return preview.run(args, output, [stop.stack], drift=drift, exit_code=False)
 
 
-class Curtain(Approval):
+class _ShowAndApprove(Approval):
     """Approves the row that it shows, as a person would who has looked at it."""
 
     def __call__(self, row: Row) -> Decision:

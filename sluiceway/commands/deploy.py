@@ -1,4 +1,4 @@
-"""``sluiceway deploy``: puts out exactly what was approved."""
+"""``sluiceway deploy``: deploys what was approved, by a hash on the command line or by a yes on the terminal."""
 
 import os
 import re
@@ -19,63 +19,14 @@ from sluiceway.reports.text import row_lines
 from sluiceway.reports.view import deploy_command
 from sluiceway.runs.deploy import INTERRUPTED, Approved, Decision, Declined, DeployOptions, deploy_stacks
 
-_LOOK = 0.1
-"""Seconds between two looks at whether the person has ended the run instead."""
-
-
-def has_terminal() -> bool:
-    """Tell whether someone can type an answer."""
-    return sys.stdin is not None and sys.stdin.isatty()
-
-
-def agrees(question: str, say: Callable[[str], None], interrupted: Callable[[], bool]) -> bool:
-    """Ask ``question`` by ``say`` and return whether the answer is yes. Anything else, the end of input too, is no.
-
-    What was typed before the question stood there answers nothing. An interrupt is a no at once: a read that waits for
-    a line would not notice a signal that is held back.
-    """
-    descriptor = sys.stdin.fileno()
-    termios.tcflush(descriptor, termios.TCIFLUSH)
-    say(f"{question} [y/N] ")
-    while not interrupted():
-        if select.select([descriptor], [], [], _LOOK)[0]:
-            answer = os.read(descriptor, 1024).decode("utf-8", "replace")
-            return answer.strip().lower() in {"y", "yes"}
-    say("\n")
-    return False
-
-
 DECLINED = "Nothing was deployed: the answer was no."
 _HASH = re.compile(r"[0-9a-f]{16}")
-
-
-def hashes(given: Sequence[str], names: Sequence[str], id_of: Callable[[str], str]) -> dict[str, str]:
-    """Return the approved hash of each stack id: ``HASH`` for the one of ``names``, or ``ID=HASH``.
-
-    Split at the last ``=``: an id may hold one. Raises :class:`UsageProblem` for anything else.
-    """
-    names = [id_of(name) for name in names]
-    found: dict[str, str] = {}
-    for text in given:
-        name, equals, digest = text.rpartition("=")
-        if not _HASH.fullmatch(digest):
-            raise UsageProblem("--hash takes the 16 characters 0-9 and a-f that `preview` or `drift` showed")
-        if not equals and len(set(names)) != 1:
-            raise UsageProblem(f"--hash {digest}: several stacks need --hash ID=HASH for each")
-        name = id_of(name) if equals else names[0]
-        if name not in names:
-            raise UsageProblem(
-                f"--hash {visible(text)}: {visible(name)} is not among the stacks to deploy: name it too"
-            )
-        if found.get(name, digest) != digest:
-            raise UsageProblem(f"--hash: two hashes for {visible(name)}: give the one that was approved")
-        found[name] = digest
-    return found
+_POLL_SECONDS = 0.1
 
 
 @dataclass
 class Approval:
-    """Decides about each fresh row of a deploy.
+    """Decides whether a fresh row is approved: by the ``given`` hashes, else by asking.
 
     ``seen`` are the ids of the rows that were shown to the person, ``unasked`` of those that nobody could be asked
     about.
@@ -92,34 +43,26 @@ class Approval:
             return Approved(self.given[row.stack])
         if row.state == "in-sync":
             return Approved(row.hash or "")
-        page = self._page()
-        if page is None:
+        terminal = self._terminal()
+        if terminal is None:
             self.unasked.add(row.stack)
             command = deploy_command(row, options=self.context.args.repeated or ())
             return Declined(f"Nothing was deployed: without a terminal to ask on, a deploy needs the hash: {command}")
-        return self._asked(row, page)
-
-    def _asked(self, row: Row, page: Output) -> Decision:
         self.seen.add(row.stack)
         with self.context.progress.paused():
-            page.lines(row_lines(row))
-            yes = page.lost is None and agrees(
-                f"Deploy {visible(row.stack)}?", page.text, lambda: interrupted_by() is not None
-            )
+            terminal.lines(row_lines(row))
+            yes = terminal.lost is None and _confirm(terminal, f"Deploy {visible(row.stack)}?")
         if interrupted_by() is not None:
             return Declined(INTERRUPTED)
         return Approved(row.hash or "") if yes else Declined(DECLINED)
 
-    def _page(self) -> Output | None:
+    def _terminal(self) -> Output | None:
         """Return where the row is shown and the question asked: never on a stdout that holds JSON or Markdown."""
-        args = self.context.args
-        if not has_terminal():
+        if sys.stdin is None or not sys.stdin.isatty():
             return None
-        if args.format is Format.TEXT and sys.stdout.isatty():
+        if self.context.args.format is Format.TEXT and sys.stdout.isatty():
             return self.context.output
-        if not sys.stderr.isatty():
-            return None
-        return Output.on(sys.stderr, args)
+        return Output.on(sys.stderr, self.context.args) if sys.stderr.isatty() else None
 
 
 @dataclass(frozen=True, slots=True)
@@ -147,11 +90,46 @@ def deploy_approved(context: CommandContext, request: Request, approval: Approva
     with context.signals.deferred():
         deployed = deploy_stacks(context.job(), stacks, options, progress=context.progress)
         rows = report(context, deployed, "deploy", lambda row: row.stack in approval.seen)
-    return _code(rows, approval.unasked)
-
-
-def _code(rows: Sequence[Row], unasked: set[str]) -> int:
     outcomes = {row.outcome for row in rows}
     if outcomes <= {"deployed", "in-sync"}:
         return Exit.DONE
-    return Exit.USAGE if unasked and not outcomes & {"failed", "moved"} else Exit.FAILED
+    return Exit.USAGE if approval.unasked and not outcomes & {"failed", "moved"} else Exit.FAILED
+
+
+def hashes(given: Sequence[str], names: Sequence[str], id_of: Callable[[str], str]) -> dict[str, str]:
+    """Return the approved hash of each stack id: ``HASH`` for the one of ``names``, or ``ID=HASH``.
+
+    Split at the last ``=``: an id may hold one. Raises :class:`UsageProblem` for anything else.
+    """
+    names = [id_of(name) for name in names]
+    found: dict[str, str] = {}
+    for text in given:
+        name, equals, digest = text.rpartition("=")
+        if not _HASH.fullmatch(digest):
+            raise UsageProblem("--hash takes the 16 characters 0-9 and a-f that `preview` or `drift` showed")
+        if not equals and len(set(names)) != 1:
+            raise UsageProblem(f"--hash {digest}: several stacks need --hash ID=HASH for each")
+        name = id_of(name) if equals else names[0]
+        if name not in names:
+            raise UsageProblem(
+                f"--hash {visible(text)}: {visible(name)} is not among the stacks to deploy: name it too"
+            )
+        if found.get(name, digest) != digest:
+            raise UsageProblem(f"--hash: two hashes for {visible(name)}: give the one that was approved")
+        found[name] = digest
+    return found
+
+
+def _confirm(terminal: Output, question: str) -> bool:
+    """Ask ``question`` and return whether the answer is yes. What was typed before it stood there answers nothing.
+
+    It polls, since a read that waits for a line would not notice a signal that is deferred.
+    """
+    descriptor = sys.stdin.fileno()
+    termios.tcflush(descriptor, termios.TCIFLUSH)
+    terminal.text(f"{question} [y/N] ")
+    while interrupted_by() is None:
+        if select.select([descriptor], [], [], _POLL_SECONDS)[0]:
+            return os.read(descriptor, 1024).decode("utf-8", "replace").strip().lower() in {"y", "yes"}
+    terminal.text("\n")
+    return False

@@ -1,4 +1,4 @@
-"""How a command ends: whatever happens, a sentence for a person and an exit code."""
+"""Turns whatever goes wrong in a command into a message and an exit code. An exception's text may hold values."""
 
 import errno
 import os
@@ -8,31 +8,63 @@ from pathlib import Path
 from traceback import walk_tb
 
 from sluiceway.commands.arguments import Arguments, Exit, UsageProblem
-from sluiceway.commands.output import Output, copies
+from sluiceway.commands.output import Output, report_files
 from sluiceway.commands.project import Problems, annotate_problems
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.reasons import Reason, internal_error
+from sluiceway.processes.temp_dirs import PrivateDirectoryError
 
 _OURS = Path(__file__).parents[1]
 
 
-def frames(error: BaseException) -> list[str]:
-    """Return the lines of ours that ``error`` passed through, the innermost last: ``sluiceway/cli.py:12 in run``."""
-    found = []
-    for frame, line in walk_tb(error.__traceback__):
-        file = Path(frame.f_code.co_filename)
-        if file.is_relative_to(_OURS):
-            found.append(f"{file.relative_to(_OURS.parent).as_posix()}:{line} in {frame.f_code.co_name}")
-    return found
+def exit_code_of(args: Arguments, command: Callable[[Output], int]) -> int:
+    """Run ``command`` with an :class:`Output` on stdout, and return its exit code. Only a signal's exception passes."""
+    output = Output.on(sys.stdout, args)
+    with JobLog(sys.stderr, github=args.github) as log:
+        code = _run(args, command, output, log)
+        for problem in output.unwritten:
+            log.say(f"sluiceway: {problem}")
+        # A reader that went away (`| head`) has seen all it wanted.
+        if output.lost is not None and output.lost.errno != errno.EPIPE:
+            log.say(f"sluiceway: stdout can't be written: {os.strerror(output.lost.errno or errno.EIO)}")
+    if output.unwritten and code == Exit.DIFFERENT:
+        return Exit.FAILED
+    return code or (Exit.FAILED if output.unwritten or output.lost else Exit.DONE)
+
+
+def _run(args: Arguments, command: Callable[[Output], int], output: Output, log: JobLog) -> int:
+    try:
+        output.files = report_files(args.output or ())
+        return command(output)
+    except Problems as found:
+        annotate_problems(log, args, "error", found.problems)
+        log.say(f"sluiceway: {found} in what sluiceway.yaml says; nothing was run")
+        return Exit.USAGE
+    except UsageProblem as problem:
+        log.say(f"sluiceway: {problem}")
+        return Exit.USAGE
+    except PrivateDirectoryError as error:
+        log.say(f"sluiceway: {error}")
+    except Exception as error:  # noqa: BLE001 - the last stop: no traceback ever reaches a person
+        log.say(bug_report(error, verbose=args.verbose))
+    return Exit.FAILED
+
+
+def bug_report(error: Exception, *, verbose: bool) -> str:
+    """Return what a person is told of an exception that no code foresaw."""
+    return f"sluiceway: {internal_error(error).text}" + (f"\n{safe_traceback(error)}" if verbose else "")
 
 
 def safe_traceback(error: BaseException) -> str:
-    """Return the type of ``error`` and of what led to it, each with our frames, one a line."""
+    """Return the type of ``error`` and of what led to it, each with our own frames, and without its text."""
     lines: list[str] = []
-    seen: BaseException | None = error
-    while seen is not None:
-        lines += [type(seen).__name__, *(f"  {frame}" for frame in frames(seen))]
-        seen = seen.__cause__ or (None if seen.__suppress_context__ else seen.__context__)
+    link: BaseException | None = error
+    while link is not None:
+        lines.append(type(link).__name__)
+        for frame, line in walk_tb(link.__traceback__):
+            if (file := Path(frame.f_code.co_filename)).is_relative_to(_OURS):
+                lines.append(f"  {file.relative_to(_OURS.parent).as_posix()}:{line} in {frame.f_code.co_name}")
+        link = link.__cause__ or (None if link.__suppress_context__ else link.__context__)
     return "\n".join(lines)
 
 
@@ -46,53 +78,3 @@ def reason_for(error: Exception) -> Reason:
             names={"error": type(error).__name__},
         )
     return internal_error(error)
-
-
-Work = Callable[[Output], int]
-
-
-def exit_code_of(args: Arguments, work: Work) -> int:
-    """Do ``work`` with an :class:`Output` on stdout, and return its exit code. No exception of ours leaves it.
-
-    A signal's exception passes: the outermost caller ends with its exit code.
-    """
-    output = Output.on(sys.stdout, args)
-    with JobLog(sys.stderr, github=args.github) as log:
-        code = _worked(args, work, output, log)
-        for problem in output.unwritten:
-            log.say(f"sluiceway: {problem}")
-        if output.unwritten and code == Exit.DIFFERENT:
-            code = Exit.FAILED
-        if output.lost is None:
-            return code or (Exit.FAILED if output.unwritten else Exit.DONE)
-        # A reader that went away (`| head`) has seen all it wanted.
-        if output.lost.errno != errno.EPIPE:
-            log.say(f"sluiceway: stdout can't be written: {os.strerror(output.lost.errno or errno.EIO)}")
-        return code or Exit.FAILED
-
-
-def _worked(args: Arguments, work: Work, output: Output, log: JobLog) -> int:
-    try:
-        copies(args)
-        return work(output)
-    except Problems as found:
-        annotate_problems(log, args, "error", found.problems)
-        log.say(f"sluiceway: {found} in what sluiceway.yaml says; nothing was run")
-        return Exit.USAGE
-    except UsageProblem as problem:
-        log.say(f"sluiceway: {problem}")
-        return Exit.USAGE
-    except Exception as error:  # noqa: BLE001 - the last stop: no traceback ever reaches a person
-        return _failed(args, error, log)
-
-
-def _failed(args: Arguments, error: Exception, log: JobLog) -> int:
-    from sluiceway.processes.temp_dirs import PrivateDirectoryError  # noqa: PLC0415 - most commands have no private files
-
-    if isinstance(error, PrivateDirectoryError):
-        log.say(f"sluiceway: {error}")
-        return Exit.FAILED
-    log.say(f"sluiceway: {internal_error(error).text}")
-    if args.verbose:
-        log.say(safe_traceback(error))
-    return Exit.FAILED

@@ -1,13 +1,11 @@
-"""stdout: where a report goes, and nothing else."""
+"""Writes reports: to stdout, and to the files that ``--output FORMAT=FILE`` names."""
 
 import errno
 import os
 import stat
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
 from pathlib import Path
-from secrets import token_hex
 from typing import TYPE_CHECKING, TextIO
 
 from sluiceway.commands.arguments import Arguments, Format, UsageProblem
@@ -20,17 +18,17 @@ if TYPE_CHECKING:
 
 
 class Output:
-    """Writes reports. A reader that is gone or a full disk never stops work half-way: ``lost`` remembers it.
+    """Writes reports. A closed pipe or a full disk never stops work half-way: ``lost`` remembers it.
 
-    ``stream`` is what it writes to; ``colours`` lets a terminal show lines in colour. On a terminal, lines that are
-    wider than it are folded; what goes into a file or a pipe is not. ``unwritten`` says which copies in files have
-    failed.
+    On a terminal, lines that are too wide are folded, and with ``colours`` coloured. ``files`` get a copy of the
+    report, each in its own format; ``unwritten`` says which of them have failed.
     """
 
     def __init__(self, stream: TextIO, *, colours: bool = False) -> None:
-        self.lost: OSError | None = None
-        self.unwritten: list[str] = []
         self.stream = stream
+        self.lost: OSError | None = None
+        self.files: Mapping[Path, Format] = {}
+        self.unwritten: list[str] = []
         self._colours = colours
         self._painter: Painter | None = None
 
@@ -41,10 +39,17 @@ class Output:
 
     def lines(self, lines: Iterable[Line]) -> None:
         """Write each line as it comes."""
-        width = columns(self.stream)
+        width = _columns(self.stream)
+        if not width and not self._colours:
+            self.text(as_text(lines))
+            return
+        from sluiceway.reports.terminal import Painter, folded  # noqa: PLC0415 - rich is slow to import
+
+        if self._colours and self._painter is None:
+            self._painter = Painter()
         for one in lines:
-            for part in _folded(one, width) if width else (one,):
-                self.text(self._painted(part) if self._colours else as_text((part,)))
+            for part in folded(one, width) if width else (one,):
+                self.text(self._painter.painted(part) if self._painter else as_text((part,)))
 
     def text(self, text: str) -> None:
         """Write ``text`` at once; what the stream's encoding can't hold is written as ASCII, or as an escape."""
@@ -55,26 +60,30 @@ class Output:
             self.stream.flush()
         except OSError as error:
             self.lost = error
-            _discard(self.stream)
+            # What the stream still holds must go somewhere, or Python complains about it when it ends.
+            with suppress(OSError, ValueError), Path(os.devnull).open("wb") as nowhere:
+                os.dup2(nowhere.fileno(), self.stream.fileno())
 
-    def _painted(self, one: Line) -> str:
-        if self._painter is None:
-            from sluiceway.reports.terminal import Painter  # noqa: PLC0415 - rich is heavy, and only for a terminal
+    def write_files(self, render: Callable[[Format], str]) -> None:
+        """Write into each of ``files`` what ``render`` gives for its format."""
+        for path, form in self.files.items():
+            content = render(form).encode("utf-8", "backslashreplace")
+            try:
+                write_whole(path, content)
+            except OSError as error:
+                self.unwritten.append(f"{visible(str(path))} can't be written: {error.strerror}")
 
-            self._painter = Painter()
-        return self._painter.painted(one)
+    def report(self, form: Format, lines: Sequence[Line], render: Callable[[Format], str]) -> None:
+        """Write a whole report in ``form``, and into the files: ``lines`` as text, else what ``render`` gives."""
+        if form is Format.TEXT:
+            self.lines(lines)
+        else:
+            self.text(render(form))
+        self.write_files(lambda its: as_text(lines) if its is Format.TEXT else render(its))
 
 
-def _folded(one: Line, width: int) -> Iterable[Line]:
-    if one.whole or (one.text.isascii() and len(one.text) <= width):
-        return (one,)
-    from sluiceway.reports.terminal import folded  # noqa: PLC0415 - only for a line that may be too wide
-
-    return folded(one, width)
-
-
-def columns(stream: TextIO) -> int:
-    """Return how wide the terminal is that ``stream`` is; 0 where it is none, or doesn't say."""
+def _columns(stream: TextIO) -> int:
+    """Return the width of the terminal that ``stream`` is; 0 where it is none, or doesn't say."""
     try:
         return os.get_terminal_size(stream.fileno()).columns if stream.isatty() else 0
     except (OSError, ValueError):
@@ -86,75 +95,41 @@ def wants_colours(stream: TextIO, environ: Mapping[str, str], *, no_color: bool 
     return stream.isatty() and not no_color and not environ.get("NO_COLOR") and environ.get("TERM") != "dumb"
 
 
-def _discard(stream: TextIO) -> None:
-    """Send what the stream still holds nowhere, or Python complains about it when it ends."""
-    with suppress(OSError, ValueError):
-        nowhere = os.open(os.devnull, os.O_WRONLY)
-        os.dup2(nowhere, stream.fileno())
-        os.close(nowhere)
+def report_files(given: Iterable[str]) -> dict[Path, Format]:
+    """Return the file and format of each ``FORMAT=FILE``. Raises :class:`UsageProblem` for one that can't be written.
 
-
-@dataclass(frozen=True, slots=True)
-class Copy:
-    """One file that the report goes to. ``path`` is as it was typed, relative to the current directory."""
-
-    form: Format
-    path: Path
-
-
-def copies(args: Arguments) -> tuple[Copy, ...]:
-    """Return the copies that were asked for. Raises :class:`UsageProblem` for those that can't be made.
-
-    Asked before anything is run: a deploy must not find out afterwards that its report has no place.
+    Called before anything is run: a deploy must not find out afterwards that its report has no place.
     """
-    found = tuple(_copy(typed) for typed in args.output or ())
-    places = [os.path.realpath(copy.path) for copy in found]
-    for copy, place in zip(found, places, strict=True):
+    found = []
+    for typed in given:
+        form, _, file = typed.partition("=")
+        if problem := _problem(form, file):
+            raise UsageProblem(f"--output {visible(typed)}: {problem}")
+        found.append((Path(file), Format(form)))
+    places = [os.path.realpath(path) for path, _form in found]
+    for (path, _form), place in zip(found, places, strict=True):
         if places.count(place) > 1:
-            raise UsageProblem(f"--output: two reports for {visible(str(copy.path))}: name another file")
-    return found
+            raise UsageProblem(f"--output: two reports for {visible(str(path))}: name another file")
+    return dict(found)
 
 
-def write_copies(output: Output, asked: Sequence[Copy], made: Callable[[Format], str]) -> None:
-    """Write what ``made`` gives for each form. What can't be written is remembered in ``output.unwritten``."""
-    for copy in asked:
-        text = made(copy.form)
-        try:
-            write_whole(copy.path, text.encode("utf-8", "backslashreplace"))
-        except OSError as error:
-            output.unwritten.append(f"{visible(str(copy.path))} can't be written: {error.strerror}")
-
-
-def _copy(typed: str) -> Copy:
-    form, equals, file = typed.partition("=")
-    forms = [known.value for known in Format]
-    if not equals or form not in forms or not file:
-        raise UsageProblem(f"--output {visible(typed)}: it takes FORMAT=FILE; the formats are {', '.join(forms)}")
-    path = Path(file)
+def _problem(form: str, file: str) -> str | None:
+    if form not in list(Format) or not file:
+        return f"it takes FORMAT=FILE; the formats are {', '.join(Format)}"
     if file == "-":
-        raise UsageProblem(f"--output {visible(typed)}: it takes a file; for stdout there is --format {form}")
+        return f"it takes a file; for stdout there is --format {form}"
+    path, directory = Path(file), Path(os.path.realpath(file)).parent
     try:
-        _check_place(typed, path)
+        mode = _mode(path)
+        if stat.S_ISDIR(mode):
+            return "this is a directory; name a file in it"
+        if not mode and not directory.is_dir():
+            return f"there is no directory {visible(str(path.parent))}: make it first"
     except OSError as error:
-        raise UsageProblem(
-            f"--output {visible(typed)}: this can't be written: {error.strerror}; name another file"
-        ) from error
-    return Copy(Format(form), path)
-
-
-def _check_place(typed: str, path: Path) -> None:
-    """Raise :class:`UsageProblem` or OSError for what is known to keep a report from ``path``."""
-    mode = _mode(path)
-    if stat.S_ISDIR(mode):
-        raise UsageProblem(f"--output {visible(typed)}: this is a directory; name a file in it")
-    directory = Path(os.path.realpath(path)).parent
-    if not mode and not directory.is_dir():
-        raise UsageProblem(
-            f"--output {visible(typed)}: there is no directory {visible(str(path.parent))}: make it first"
-        )
-    written_to = mode and not stat.S_ISREG(mode)
-    if not (os.access(path, os.W_OK) if written_to else os.access(directory, os.W_OK | os.X_OK)):
-        raise PermissionError(errno.EACCES, os.strerror(errno.EACCES))
+        return f"this can't be written: {error.strerror}; name another file"
+    in_place = mode and not stat.S_ISREG(mode)
+    allowed = os.access(path, os.W_OK) if in_place else os.access(directory, os.W_OK | os.X_OK)
+    return None if allowed else f"this can't be written: {os.strerror(errno.EACCES)}; name another file"
 
 
 def _mode(path: Path) -> int:
@@ -174,7 +149,7 @@ def write_whole(path: Path, content: bytes) -> None:
         path.write_bytes(content)
         return
     place = Path(os.path.realpath(path))
-    beside = place.with_name(f".{place.name[:64]}.{token_hex(8)}")
+    beside = place.with_name(f".{place.name[:64]}.{os.urandom(8).hex()}")
     try:
         with beside.open("xb") as stream:
             stream.write(content)

@@ -1,4 +1,4 @@
-"""``sluiceway preview`` and ``sluiceway drift``."""
+"""``sluiceway preview`` and ``sluiceway drift``: what a deploy would change, and what changed outside the code."""
 
 from collections.abc import Sequence
 
@@ -6,7 +6,6 @@ from sluiceway.commands.arguments import Arguments, Exit
 from sluiceway.commands.context import open_context
 from sluiceway.commands.output import Output
 from sluiceway.commands.reporting import report
-from sluiceway.model.rows import Row
 from sluiceway.runs.preview import preview_stacks
 
 
@@ -15,19 +14,15 @@ def run(args: Arguments, output: Output, names: Sequence[str], *, drift: bool, e
 
     With ``exit_code``, a difference where nothing failed ends with :attr:`Exit.DIFFERENT`.
     """
-    act = "drift" if drift else "preview"
-    with open_context(args, output, act) as context:
+    command = "drift" if drift else "preview"
+    with open_context(args, output, command) as context:
         stacks = context.project.chosen(names)
         context.progress.expect(len(stacks))
         with context.signals.deferred():
             previewed = preview_stacks(context.job(), stacks, drift=drift, progress=context.progress)
-            rows = report(context, previewed, act, strict=exit_code)
+            rows = report(context, previewed, command, strict=exit_code)
     if context.project.config.file is None:
         return Exit.USAGE  # most likely the wrong directory: nothing was looked at, so nothing is known to be well
     if any(row.reason or row.drift_reason for row in rows):
         return Exit.FAILED
-    return Exit.DIFFERENT if exit_code and any(map(_differs, rows)) else Exit.DONE
-
-
-def _differs(row: Row) -> bool:
-    return row.state != "in-sync"
+    return Exit.DIFFERENT if exit_code and any(row.state != "in-sync" for row in rows) else Exit.DONE

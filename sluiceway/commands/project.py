@@ -62,13 +62,13 @@ class Project:
         if self.config.ignores(name) and self.config.entry(name):
             return f"stack {visible(name)} is left out by `ignore` in {self.config.file}: take it out of there first"
         if not ids:
-            return f"{said}. {self.nothing()}"
+            return f"{said}. {self.why_no_stacks()}"
         if near := get_close_matches(name, ids, n=3, cutoff=0.5):
             return f"{said}; did you mean {' or '.join(map(visible, near))}?"
         more = "" if len(ids) <= _LISTED else f" and {len(ids) - _LISTED} more (`sluiceway stacks` lists them)"
         return f"{said}; there are: {', '.join(map(visible, ids[:_LISTED]))}{more}"
 
-    def nothing(self) -> str:
+    def why_no_stacks(self) -> str:
         """Return a sentence that says why there are no stacks."""
         if self.config.file is None:
             root = self.root.absolute()

@@ -141,7 +141,7 @@ ENVIRONMENT = "sluiceway"
 def need_file(project: Project) -> None:
     """Raise ``Halt`` where there is no ``sluiceway.yaml``: every row would go, and the job be green."""
     if project.config.file is None:
-        raise Halt(f"{project.nothing()} Where it lies elsewhere, say so by the action's `root`.")
+        raise Halt(f"{project.why_no_stacks()} Where it lies elsewhere, say so by the action's `root`.")
 
 
 @contextmanager

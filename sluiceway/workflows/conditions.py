@@ -48,8 +48,8 @@ def _as_python(word: str, event: str) -> str:
 
 def _value(node: ast.expr) -> object:
     match node:
-        case ast.Constant(value):
-            return value
+        case ast.Constant():
+            return node.value
         case ast.UnaryOp(operand=operand):
             truth = _truth(_value(operand))
             return None if truth is None else not truth

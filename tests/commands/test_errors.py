@@ -1,6 +1,6 @@
 import errno
 
-from sluiceway.commands.errors import frames, reason_for, safe_traceback
+from sluiceway.commands.errors import reason_for, safe_traceback
 from sluiceway.commands.output import Output
 from tests.fakes import CANARY
 
@@ -18,10 +18,10 @@ def broken() -> Exception:
 
 def test_only_our_own_frames_and_no_text() -> None:
     error = broken()
-    (frame,) = frames(error)
-    assert frame.startswith("sluiceway/commands/output.py:")
+    first, frame, cause = safe_traceback(error).splitlines()
+    assert frame.startswith("  sluiceway/commands/output.py:")
     assert frame.endswith(" in text")
-    assert safe_traceback(error).splitlines() == ["AttributeError", f"  {frame}", "ValueError"]
+    assert (first, cause) == ("AttributeError", "ValueError")
 
 
 def test_what_the_machine_refused_is_no_bug() -> None:
