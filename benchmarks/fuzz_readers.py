@@ -161,7 +161,7 @@ def _inventory(data: bytes) -> Iterator[str]:
     written = inventory.objects_text(listed)
     again = inventory.read_inventory(LiveObject({"data": {"objects": written}}))
     assert set(again) == set(listed), "an inventory is read otherwise than it was written"  # noqa: S101
-    inventory.document("sluiceway-0123456789abcdef", "web", written)
+    inventory.inventory_manifest(inventory.Inventory("sluiceway-0"), "web", written, "", {}).text.encode()
     for item in listed:
         for word in (item.resource, item.name, item.namespace or ""):
             assert "\0" not in os.fsencode(word).decode("latin-1"), "no word of a command line"  # noqa: S101
@@ -173,7 +173,7 @@ def _manifests(data: bytes) -> Iterator[str]:
     except documents.RefusedManifest as error:
         yield from _texts(error)
         return
-    inventory.objects_text([inventory.Listed.of(manifest) for manifest in found.manifests]).encode()
+    inventory.objects_text(found.manifests).encode()
     again = rendering.from_kustomize(found.content, "the set")
     trees = [[manifest.tree for manifest in each.manifests] for each in (found, again)]
     assert trees[0] == trees[1], "a set is read otherwise than its file"  # noqa: S101

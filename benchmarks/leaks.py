@@ -347,12 +347,13 @@ _K, _H = "sluiceway.adapters.kubectl", "sluiceway.adapters.helm"
 BUGS = {
     "kubectl": {
         "preview": (
-            *_SHARED, f"{_K}.rendered:secret_values", f"{_K}.readings:read_diff", f"{_K}.live_set:read_objects",
-            f"{_K}.preview:pair", f"{_K}.preview:_change", f"{_K}.session:Session.conceal_live",
+            *_SHARED, f"{_K}.manifests.rendering:secret_values", f"{_K}.cluster.readings:read_diff",
+            f"{_K}.cluster.live_objects:read_objects", f"{_K}.preview.row:pair", f"{_K}.preview.row:_change",
+            f"{_K}.cluster.client:Kubectl.conceal_live",
         ),
-        "drift": (f"{_K}.drift:_found", f"{_K}.drift:_on_the_row", f"{_K}.drift:save_set"),
-        "deploy": (f"{_K}.preview:_plan", f"{_K}.preview:write_private"),
-        "diff": (f"{_K}.tool_diff:_shown", f"{_K}.tool_diff:read_live_outcome"),
+        "drift": (f"{_K}.ownership.drift:claims_on", f"{_K}.ownership.drift:changed"),
+        "deploy": (f"{_K}.preview.row:_plan", f"{_K}.commands:Commands.write"),
+        "diff": (f"{_K}.preview.tool_diff:_shown", f"{_K}.preview.tool_diff:read_live"),
     },
     "helm": {
         "preview": (

@@ -12,9 +12,8 @@ import pytest
 
 from recorder import tools
 from recorder.tools import MissingToolError
-from sluiceway.adapters.kubectl import parts
 from sluiceway.adapters.kubectl.manifests import rendering
-from sluiceway.adapters.kubectl.manifests.documents import RefusedManifest
+from sluiceway.adapters.kubectl.manifests.documents import RefusedManifest, deal
 from sluiceway.adapters.kubernetes import gojson, goyaml
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from tests.adapters.kubectl import saved
@@ -164,7 +163,7 @@ def test_kubectl_reads_our_trees_from_the_set_and_from_its_parts(kubectl: Kubect
     ours = saved.spelled(manifest.tree for manifest in joined.manifests)
 
     assert kubectl.reads(laid(tmp_path / "set", [joined.content])) == ours
-    in_parts = laid(tmp_path / "parts", map(str.encode, parts.split(joined.content.decode(), 16)))
+    in_parts = laid(tmp_path / "parts", map(str.encode, deal(joined.content.decode(), 16)))
     assert sorted(kubectl.reads(in_parts)) == sorted(ours)
 
 

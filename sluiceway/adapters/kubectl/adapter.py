@@ -1,19 +1,26 @@
 """The adapter for plain manifests and kustomizations."""
 
+import json
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import FileProblem, Plan, Preview, Proposal, Workplace
-from sluiceway.adapters.kubectl import versions
+from sluiceway.adapters.kubectl import commands
+from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests import paths
+from sluiceway.adapters.kubernetes import tool_versions
+from sluiceway.adapters.kubernetes.objects import mapping, text
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
 from sluiceway.model.stacks import Stack
-from sluiceway.processes import Runner
+from sluiceway.processes import Outcome, Runner
 
 # Each step loads what it needs when it is called: start-up is part of every preview.
 # ruff: noqa: PLC0415
+
+FLOOR = (1, 34, 0)
+"""The oldest kubectl that is served: the oldest Kubernetes release line still patched on 2026-09-22."""
 
 
 class KubectlAdapter:
@@ -36,8 +43,11 @@ class KubectlAdapter:
         return paths.check_path(stack, root)
 
     def check_version(self, runner: Runner, root: Path) -> Reason | None:
-        """Return why kubectl can't serve, or None."""
-        return versions.check(runner, root)
+        """Return why kubectl can't be used, or None: it can't be started, prints no version, or is too old."""
+        running = runner.start(commands.version(root))
+        import sluiceway.adapters.kubectl.preview.row  # noqa: F401 - loaded while kubectl starts, needed right after
+
+        return _version_problem(running.wait())
 
     def prepare(self, stacks: Sequence[Stack], root: Path, runner: Runner) -> dict[str, Failure]:  # noqa: ARG002
         """Prepare nothing: kubectl needs nothing that several stacks share."""
@@ -45,10 +55,9 @@ class KubectlAdapter:
 
     def preview(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:
         """Return what a deploy would change."""
-        from sluiceway.adapters.kubectl.cluster.client import Session
         from sluiceway.adapters.kubectl.preview.row import preview
 
-        return preview(Session.at(place), keep=keep)
+        return preview(place, keep=keep)
 
     def drift(self, place: Workplace, preview: Preview) -> DriftFound | CannotCheck | Failure:  # noqa: ARG002
         """Return which changes came from outside the code: the preview has read all that tells."""
@@ -56,20 +65,18 @@ class KubectlAdapter:
 
     def tool_diff(self, place: Workplace) -> ToolDiff | Failure:
         """Show kubectl's own diff of the set, with the job's own diff program."""
-        from sluiceway.adapters.kubectl.cluster.client import Session
         from sluiceway.adapters.kubectl.preview.tool_diff import tool_diff
 
-        return tool_diff(Session.at(place))
+        return tool_diff(place)
 
     def deploy(self, place: Workplace, plan: Plan, *, repair_drift: bool = False) -> Deployed | Failure:  # noqa: ARG002
-        """Put out exactly ``plan``. Its commands have the force that a repair needs."""
-        from sluiceway.adapters.kubectl.cluster.client import Session
+        """Deploy exactly ``plan``. Its commands have the force that a repair needs."""
         from sluiceway.adapters.kubectl.deploy import deploy
         from sluiceway.adapters.kubectl.plan import KubectlPlan
 
         if not isinstance(plan, KubectlPlan):
             raise TypeError("a plan of another adapter")
-        return deploy(Session.at(place), plan)
+        return deploy(place, plan)
 
     def propose(self, root: Path) -> list[Proposal]:
         """Return the kustomizations that no other one reads, and the directories of plain manifests."""
@@ -79,6 +86,32 @@ class KubectlAdapter:
 
     def reads(self, stack: Stack, root: Path) -> tuple[str, ...]:
         """Return what the stack's kustomization reads outside of its directory."""
-        from sluiceway.adapters.kubectl.inputs import reads
+        from sluiceway.adapters.kubectl.manifests.inputs import reads
 
         return reads(stack, root)
+
+
+def _version_problem(outcome: Outcome) -> Reason | None:
+    if outcome.ended != "exited":
+        return failed(outcome, "kubectl version")
+    try:
+        written = text(mapping(mapping(json.loads(outcome.stdout)).get("clientVersion")).get("gitVersion"))
+    except (ValueError, RecursionError):
+        written = ""
+    found, floor = tool_versions.read(written), f"v{tool_versions.dotted(FLOOR)}"
+    if found is None:
+        return Reason(
+            "unreadable-output",
+            "kubectl prints no version: expected clientVersion.gitVersion",
+            f"Check that the kubectl on PATH is kubectl, {floor} or newer.",
+            exit_code=outcome.exit_code,
+            names={"needed": floor},
+        )
+    if found.older_than(FLOOR):
+        return Reason(
+            "tool-too-old",
+            f"kubectl {written} is too old: {floor} or newer is needed",
+            "Install a newer kubectl.",
+            names={"found": written, "needed": floor},
+        )
+    return None

@@ -1,26 +1,34 @@
-"""The command lines of kubectl, exactly."""
+"""The kubectl command lines of a stack, and the private files that they name."""
 
-from collections.abc import Iterable
-from dataclasses import dataclass, replace
+import hashlib
+import os
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-from sluiceway.adapters.kubectl.target import Target
 from sluiceway.adapters.kubernetes.digests import KEY_OBJECT
 from sluiceway.adapters.kubernetes.errors.quoted_values import QuotedValues
+from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, OPTION, IgnoreRules
 from sluiceway.adapters.kubernetes.secrets import QUOTES
+from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command
 
 DIFF_PROGRAM = "diff -N -U1000000"
-"""The diff program of every diff that is read: one hunk holds the whole object."""
+"""The diff program of every diff that is parsed: one hunk holds the whole object."""
 
-MANIFESTS = "manifests.yaml"
-PRUNE = "prune.yaml"
-PROBE = "probe.yaml"
-ALONE = "alone.yaml"
-KEY = "key.yaml"
-PART = "part.yaml"
-PATCH = "patch.json"
-PARTS = "parts"
+DEFAULT_MANAGER = "kubectl"
+"""The field manager of a server-side apply that names none."""
+
+# The files in the stack's private directory. Recordings hold these names.
+MANIFESTS = "manifests.yaml"  # the whole set
+PART = "part.yaml"  # some of its objects
+PARTS = "parts"  # a directory with the set in several files, for `concurrency`
+PRUNE = "prune.yaml"  # the names of the objects to prune
+NAMED = "alone.yaml"  # the names of objects to read or patch
+KEY = "key.yaml"  # the name of the object whose uid is the key of the seals
+PROBE = "probe.yaml"  # copies of manifests, whose defaults are asked for
+PATCH = "patch.json"  # a patch of one object's managed fields
+
 NOT_SERVED = "Error from server (NotFound): the server could not find the requested resource"
 """The answer about a part of the API that the cluster does not have."""
 
@@ -42,6 +50,69 @@ _KUSTOMIZE_QUOTES = (
 )
 """How kustomize's errors begin to quote what it can't use: it was not rendered, so no Secret in it is known."""
 
+_LIVE = ("--ignore-not-found", "--show-managed-fields", "--output=json")
+_INVENTORY_OPTIONS = {"labels": "inventoryLabels", "annotations": "inventoryAnnotations"}
+
+
+@dataclass(frozen=True, slots=True)
+class Target:
+    """The options of one stack with their defaults, and the flags that follow from them."""
+
+    context: str | None = None
+    namespace: str | None = None
+    recursive: bool = False
+    prune: bool = False
+    force_conflicts: bool = False
+    allow_empty: bool = False
+    field_manager: str | None = None
+    concurrency: int | None = None
+    inventory_metadata: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    ignored: IgnoreRules = NO_IGNORE_RULES
+
+    @classmethod
+    def of(cls, stack: Stack) -> "Target":
+        """Read a stack's options, which the configuration checked."""
+        options = stack.options
+        return cls(
+            context=options.get("context"),
+            namespace=options.get("namespace"),
+            recursive=options.get("recursive", False),
+            prune=options.get("prune", False),
+            force_conflicts=options.get("forceConflicts", False),
+            allow_empty=options.get("allowEmpty", False),
+            field_manager=options.get("fieldManager"),
+            concurrency=options.get("concurrency"),
+            inventory_metadata={part: options[key] for part, key in _INVENTORY_OPTIONS.items() if key in options},
+            ignored=IgnoreRules(options.get(OPTION, ())),
+        )
+
+    @property
+    def manager(self) -> str:
+        """The field manager that the stack applies as."""
+        return self.field_manager or DEFAULT_MANAGER
+
+    @property
+    def concurrent(self) -> bool:
+        """Whether ``kubectl diff`` asks about several objects at once."""
+        return (self.concurrency or 1) > 1
+
+    def context_flags(self) -> tuple[str, ...]:
+        """Return the flag that chooses the cluster."""
+        return _flag("context", self.context)
+
+    def cluster_flags(self, namespace: str | None = None) -> tuple[str, ...]:
+        """Return the flags of ``get`` and ``delete``: the context, and that ``namespace`` or the stack's."""
+        return (*self.context_flags(), *_flag("namespace", namespace or self.namespace))
+
+    def apply_flags(self) -> tuple[str, ...]:
+        """Return the flags of ``diff`` and ``apply``, always in the same order."""
+        force = ("--force-conflicts",) if self.force_conflicts else ()
+        return (*self.cluster_flags(), *force, *_flag("field-manager", self.field_manager))
+
+
+def _flag(name: str, value: str | int | None) -> tuple[str, ...]:
+    return (f"--{name}={value}",) if value else ()
+
 
 def version(root: Path) -> Command:
     """Ask the client for its version; reaches no cluster."""
@@ -52,10 +123,10 @@ def version(root: Path) -> Command:
 
 @dataclass(frozen=True, slots=True)
 class Commands:
-    """The commands of one stack, each run in its directory.
+    """The commands of one stack, each run in its ``directory``.
 
-    ``private`` is where the rendered set and kubectl's own temporary files are. ``file`` is the set there, or a part
-    of it. Lines of stderr with one of ``expected`` in them stay out of the job log.
+    ``private`` holds our files and kubectl's temporary ones. ``file`` is the set there, or a part of it. Lines of
+    stderr that contain one of ``expected`` stay out of the job log.
     """
 
     target: Target
@@ -64,45 +135,24 @@ class Commands:
     file: str = MANIFESTS
     expected: tuple[str, ...] = ()
 
-    @property
-    def manifests(self) -> Path:
-        """The rendered set."""
-        return self.private / self.file
+    def write(self, file: str, content: bytes) -> str:
+        """Write a private file of mode 0600, never through a link, and return its digest."""
+        flags = os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_NOFOLLOW | os.O_CLOEXEC
+        with os.fdopen(os.open(self.private / file, flags, 0o600), "wb") as opened:
+            opened.write(content)
+        return digest(content)
 
-    @property
-    def prune(self) -> Path:
-        """The prune file."""
-        return self.private / PRUNE
+    def is_unchanged(self, file: str, expected: str) -> bool:
+        """Tell whether a private file still has the digest that it was written with."""
+        try:
+            return digest((self.private / file).read_bytes()) == expected
+        except OSError:
+            return False
 
-    @property
-    def probe(self) -> Path:
-        """The objects whose server-side defaults are asked for (see ``probes.py``)."""
-        return self.private / PROBE
-
-    @property
-    def alone(self) -> Path:
-        """The names of the objects that are read one by one (see ``live_set.py``)."""
-        return self.private / ALONE
-
-    @property
-    def key(self) -> Path:
-        """The name of the object whose uid is the key of the seals (see ``sealing.py``)."""
-        return self.private / KEY
-
-    @property
-    def patch(self) -> Path:
-        """The patch of one object's managed fields (see ``ownership/patching.py``)."""
-        return self.private / PATCH
-
-    @property
-    def parts(self) -> Path:
-        """The directory of the rendered set in parts (see ``parts.py``)."""
-        return self.private / PARTS
-
-    def remove_files(self) -> None:
-        """Remove the set, and the files that were made from it."""
-        for name in (MANIFESTS, PART, PATCH, PRUNE, PROBE):
-            (self.private / name).unlink(missing_ok=True)
+    def remove(self, *files: str) -> None:
+        """Remove these private files; without any, the set and all that was made from it."""
+        for file in files or (MANIFESTS, PART, PATCH, PRUNE, PROBE):
+            (self.private / file).unlink(missing_ok=True)
 
     def kustomize(self) -> Command:
         """Render a kustomization; reads files and reaches no cluster."""
@@ -110,51 +160,44 @@ class Commands:
 
     def diff(self, *, managed_fields: bool = False) -> Command:
         """Ask what an apply of the set would change."""
-        command = self._command(
-            "diff",
-            "--server-side",
-            *self._diff_flags(),
-            *(("--show-managed-fields",) if managed_fields else ()),
-            "-f",
-            self._asked_about(),
-            env={"KUBECTL_EXTERNAL_DIFF": DIFF_PROGRAM},
-        )
-        return replace(command, answers=_CONFLICT, chatter=(*_RETRIED, *self.expected))
+        flags = (*self.target.apply_flags(), *_flag("concurrency", self.target.concurrency))
+        shown = ("--show-managed-fields",) if managed_fields else ()
+        file = PARTS if self.target.concurrent else self.file
+        command = self._command("diff", "--server-side", *flags, *shown, *self._from(file))
+        env = {**command.env, "KUBECTL_EXTERNAL_DIFF": DIFF_PROGRAM}
+        return replace(command, env=env, answers=_CONFLICT, chatter=(*_RETRIED, *self.expected))
 
     def diff_for_a_person(self) -> Command:
         """Show the same diff with the job's own diff program and kuberc."""
-        argv = ("kubectl", "diff", "--server-side", *self._diff_flags(), "-f", self._asked_about())
-        return Command(
-            argv,
-            self.directory,
-            env={"TMPDIR": str(self.private)},
-            placeholders=self._placeholders(),
-            shown=True,
-            answers=_CONFLICT,
-            chatter=(*_RETRIED, *self.expected),
-            cut=QUOTES,
-            sieve=QuotedValues,
-        )
+        return replace(self.diff(), env={"TMPDIR": str(self.private)}, shown=True, tuning={})
 
-    def live_set(self, *, key: bool = False) -> Command:
-        """Read the live objects of the set, with their managed fields, and with ``key`` that of the seals."""
-        return self._live(self.manifests, key=key)
+    def get_set(self, *, key: bool = False) -> Command:
+        """Read the live objects of the set, and with ``key`` the object that gives the key of the seals."""
+        return self.get_files(self.file, key=key)
 
-    def live_list(self, resources: Iterable[str], namespace: str | None) -> Command:
+    def get_files(self, *files: str, key: bool = False) -> Command:
+        """Read the live objects that private files name. That the ``key`` may not be read is no error."""
+        command = self._command("get", *self.target.cluster_flags(), *_LIVE, *self._from(*files))
+        if not key:
+            return command
+        argv = (*command.argv, *self._from(KEY))
+        return replace(command, argv=argv, answers=frozenset({f"{KEY_DENIED}*"}), newer=argv[-2:] if files else argv)
+
+    def get_list(self, resources: Iterable[str], namespace: str | None) -> Command:
         """Read all objects of some kinds (``Deployment.v1.apps``) in one namespace; it may well be denied."""
-        return replace(self._get_in(namespace, ",".join(resources)), tried=True)
-
-    def live_alone(self, *, named: bool, key: bool) -> Command:
-        """Read the objects of the set that are not listed, where some are ``named``, with the key likewise."""
-        return self._live(self.alone if named else None, key=key)
-
-    def names(self) -> Command:
-        """Name every object of the set. Reaches no cluster and writes nothing: the annotation is only a pretext."""
-        return self._command(
-            "annotate", "--local", *self.target.context_flags(), "--output=name", "-f", str(self.manifests), "none-"
+        return replace(
+            self._command("get", ",".join(resources), *self.target.cluster_flags(namespace), *_LIVE), tried=True
         )
 
-    def pods(self, namespace: str) -> Command:
+    def get_one(self, resource: str, name: str, namespace: str | None) -> Command:
+        """Read one object by ``<Kind>.<group>``, whatever version of it is served.
+
+        A name may begin as a flag does: that of a role, or one that someone wrote into the inventory.
+        """
+        named = (f"{resource}/{name}",) if name.startswith("-") else (resource, name)
+        return self._command("get", *named, *self.target.cluster_flags(namespace), *_LIVE)
+
+    def get_pods(self, namespace: str) -> Command:
         """Read the pods that are on a node and have not ended; it may well be denied."""
         command = self._command(
             "get", "pods", *self.target.context_flags(), f"--namespace={namespace}",
@@ -162,130 +205,89 @@ class Commands:
         )  # fmt: skip
         return replace(command, tuning={}, answers=frozenset({"Error from server (Forbidden): pods is forbidden: *"}))
 
-    def probe_defaults(self) -> Command:
-        """Ask what the API server makes of objects that are not there yet; a dry run that may well be refused."""
-        command = self._command(
-            "apply", "--server-side", "--dry-run=server", *self.target.apply_flags(), "--output=json", "-f",
-            str(self.probe),
-        )  # fmt: skip
-        return replace(command, tried=True)
-
-    def inventory(self, name: str) -> Command:
+    def get_inventory(self, name: str) -> Command:
         """Read the stack's inventory; nothing is printed where there is none."""
-        return self._command(
-            "get", "configmap", name, *self.target.cluster_flags(), "--ignore-not-found", "--output=json"
-        )
+        flags = self.target.cluster_flags()
+        return self._command("get", "configmap", name, *flags, "--ignore-not-found", "--output=json")
 
-    def inventories(self) -> Command:
+    def get_inventories(self) -> Command:
         """Read every inventory of the namespace."""
-        return self._command(
-            "get", "configmaps", *self.target.cluster_flags(),
-            "--selector=app.kubernetes.io/managed-by=sluiceway", "--output=json",
-        )  # fmt: skip
+        selector = "--selector=app.kubernetes.io/managed-by=sluiceway"
+        return self._command("get", "configmaps", *self.target.cluster_flags(), selector, "--output=json")
 
-    def live_candidates(self, *, namespaced: bool) -> Command:
-        """Read what may be pruned. Objects that write a namespace are read without ``--namespace=``."""
-        return self._command(
-            "get", *self._flags(namespaced=namespaced),
-            "--ignore-not-found", "--show-managed-fields", "--output=json", "-f", str(self.prune),
-        )  # fmt: skip
+    def get_pruned(self, *, namespaced: bool) -> Command:
+        """Read what the prune file names. Objects that state a namespace are read without ``--namespace=``."""
+        return self._command("get", *self._prune_flags(namespaced), *_LIVE, *self._from(PRUNE))
 
-    def live_candidate(self, resource: str, name: str, namespace: str | None) -> Command:
-        """Read one object by ``<Kind>.<group>``, whatever version of it is served.
-
-        A name may begin as a flag does: that of a role, or one that someone wrote into the inventory.
-        """
-        named = (f"{resource}/{name}",) if name.startswith("-") else (resource, name)
-        return self._get_in(namespace, *named)
-
-    def served(self, part: str) -> Command:
+    def discover(self, part: str) -> Command:
         """Ask what the API serves of ``<group>`` or ``<group>/<version>``."""
         command = self._command("get", *self.target.context_flags(), f"--raw=/apis/{part}")
         return replace(command, answers=frozenset({NOT_SERVED}))
 
+    def names(self) -> Command:
+        """Name every object of the set. Reaches no cluster and writes nothing: the annotation is only a pretext."""
+        flags = self.target.context_flags()
+        return self._command("annotate", "--local", *flags, "--output=name", *self._from(self.file), "none-")
+
+    def namespace_of_named(self) -> Command:
+        """Print the named objects with the namespace that kubectl gives them; sends none of them."""
+        flags = ("--dry-run=client", "--validate=false", *self.target.cluster_flags(), "--output=json")
+        return self._attempt("create", *flags, *self._from(NAMED))
+
     def apply(self) -> Command:
-        """Put out the set."""
-        return self._command(
-            "apply", "--server-side", *self.target.apply_flags(), "-f", str(self.manifests), writes=True
-        )
+        """Apply the set."""
+        flags = self.target.apply_flags()
+        return replace(self._command("apply", "--server-side", *flags, *self._from(self.file)), writes=True)
 
     def apply_dry(self) -> Command:
-        """Ask which objects of the set the cluster takes: unlike a diff, this dry run goes on behind an error."""
-        command = self._command(
-            "apply", "--server-side", "--dry-run=server", *self.target.apply_flags(), "-f", str(self.manifests)
-        )
-        return replace(command, tried=True, newer=command.argv)
+        """Ask which objects of the set the cluster takes: unlike a diff, this dry run goes on after an error."""
+        flags = self.target.apply_flags()
+        return self._attempt("apply", "--server-side", "--dry-run=server", *flags, *self._from(self.file))
 
     def apply_dry_client_side(self) -> Command:
         """Ask what a client-side apply would make of the set."""
-        command = self._command(
-            "apply", "--dry-run=server", *self.target.cluster_flags(), "--show-managed-fields", "--output=json", "-f",
-            str(self.manifests),
-        )  # fmt: skip
-        return replace(command, tried=True, newer=command.argv)
+        flags = (*self.target.cluster_flags(), "--show-managed-fields", "--output=json")
+        return self._attempt("apply", "--dry-run=server", *flags, *self._from(self.file))
 
-    def place_alone(self) -> Command:
-        """Print the named objects with the namespace that kubectl gives them; sends none of them."""
-        command = self._command(
-            "create", "--dry-run=client", "--validate=false", *self.target.cluster_flags(), "--output=json", "-f",
-            str(self.alone),
-        )  # fmt: skip
-        return replace(command, tried=True, newer=command.argv)
+    def probe_defaults(self) -> Command:
+        """Ask what the API server makes of objects that are not there yet; a dry run that may well be refused."""
+        flags = ("--server-side", "--dry-run=server", *self.target.apply_flags(), "--output=json")
+        return replace(self._command("apply", *flags, *self._from(PROBE)), tried=True)
 
-    def patch_alone(self) -> Command:
+    def patch_named(self) -> Command:
         """Patch the named object; it may well have been written to since it was read."""
-        command = self._command(
-            "patch", *self.target.cluster_flags(), "--type=json", "--patch-file", str(self.patch), "-f",
-            str(self.alone), writes=True,
-        )  # fmt: skip
-        return replace(command, tried=True, newer=command.argv)
+        flags = (*self.target.cluster_flags(), "--type=json", "--patch-file", str(self.private / PATCH))
+        return replace(self._attempt("patch", *flags, *self._from(NAMED)), writes=True)
 
     def delete(self, *, namespaced: bool) -> Command:
         """Delete what the prune file names."""
-        return self._command(
-            "delete", *self._flags(namespaced=namespaced), "--ignore-not-found", "-f", str(self.prune), writes=True
-        )
+        flags = self._prune_flags(namespaced)
+        return replace(self._command("delete", *flags, "--ignore-not-found", *self._from(PRUNE)), writes=True)
 
-    def _asked_about(self) -> str:
-        return str(self.parts if self.target.asks_side_by_side else self.manifests)
-
-    def _diff_flags(self) -> tuple[str, ...]:
-        concurrency = self.target.concurrency
-        return (*self.target.apply_flags(), *((f"--concurrency={concurrency}",) if concurrency else ()))
-
-    def _live(self, file: Path | None, *, key: bool) -> Command:
-        """Read the live objects that a file names; that the key may not be read is an answer."""
-        files = (*(("-f", str(file)) if file else ()), *(("-f", str(self.key)) if key else ()))
-        command = self._command(
-            "get", *self.target.cluster_flags(), "--ignore-not-found", "--show-managed-fields", "--output=json", *files
-        )
-        newer = () if not key else files[-2:] if file else command.argv
-        return replace(command, answers=frozenset({f"{KEY_DENIED}*"}) if key else frozenset(), newer=newer)
-
-    def _get_in(self, namespace: str | None, *named: str) -> Command:
-        """Read with managed fields, in a namespace that is written; None: in the stack's own."""
-        flags = (
-            self.target.cluster_flags()
-            if namespace is None
-            else (*self.target.context_flags(), f"--namespace={namespace}")
-        )
-        return self._command("get", *named, *flags, "--ignore-not-found", "--show-managed-fields", "--output=json")
-
-    def _flags(self, *, namespaced: bool) -> tuple[str, ...]:
+    def _prune_flags(self, namespaced: bool) -> tuple[str, ...]:
         return self.target.context_flags() if namespaced else self.target.cluster_flags()
 
-    def _command(self, *arguments: str, env: dict[str, str] | None = None, writes: bool = False) -> Command:
+    def _from(self, *files: str) -> list[str]:
+        return [word for file in files for word in ("-f", str(self.private / file))]
+
+    def _attempt(self, *arguments: str) -> Command:
+        """Return a command whose errors stay out of the job log, and that older recordings may lack."""
+        command = self._command(*arguments)
+        return replace(command, tried=True, newer=command.argv)
+
+    def _command(self, *arguments: str) -> Command:
         return Command(
             ("kubectl", *arguments),
             self.directory,
-            env={"KUBERC": "off", "TMPDIR": str(self.private), **(env or {})},
-            placeholders=self._placeholders(),
-            writes=writes,
+            env={"KUBERC": "off", "TMPDIR": str(self.private)},
+            placeholders={"<set>": str(self.private / MANIFESTS), "<prune>": str(self.private / PRUNE)},
             tuning=_LESS_COLLECTING,
             chatter=self.expected,
             cut=QUOTES,
             sieve=QuotedValues,
         )
 
-    def _placeholders(self) -> dict[str, str]:
-        return {"<set>": str(self.private / MANIFESTS), "<prune>": str(self.prune)}
+
+def digest(content: bytes) -> str:
+    """Return the SHA-256 of ``content``, in hex. It never leaves the process."""
+    return hashlib.sha256(content).hexdigest()

@@ -1,17 +1,16 @@
-"""Which object the cluster refused where kubectl does not say it, and the way out that the live one shows."""
+"""Explaining why the cluster refused a diff or an apply: which object it was, and what to do about it."""
 
 from collections.abc import Sequence
 from dataclasses import replace
 
-from sluiceway.adapters.kubectl.cluster.client import Session, placed, with_set
+from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.json_output import applied_words
 from sluiceway.adapters.kubectl.errors import ERRORS, failed
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.manifests.locating import locate, with_place
 from sluiceway.adapters.kubectl.ownership.former_deployers import is_former, unshared
-from sluiceway.adapters.kubectl.plan import word_of
-from sluiceway.adapters.kubectl.pruning.inventory import inventory_name
+from sluiceway.adapters.kubernetes.field_managers import is_client_side
 from sluiceway.adapters.kubernetes.managed_fields import Held, UnreadableFields, entries_of
-from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import Path
@@ -25,43 +24,37 @@ _TAKE_OVER_FIRST = (
 )
 
 
-def of_diff(
-    session: Session, reason: Reason, manifests: tuple[Manifest, ...], live: Sequence[LiveObject] = ()
-) -> Reason:
+def explain_diff(kubectl: Kubectl, reason: Reason, live: Sequence[LiveObject] = ()) -> Reason:
     """Sharpen why a diff failed. Where it names no object, a dry run of the apply does: that prints those it takes."""
     crashed = reason.next_step == ERRORS["diff-crashed"].next
     if not crashed and not _nameless(reason):
-        return _way_out(reason, manifests, live, session.target.manager)
-    tried = session.place.runner.run(session.commands.apply_dry())
+        return _way_out(reason, kubectl.manifests, live, kubectl.target.manager)
+    tried = kubectl.run(kubectl.commands.apply_dry())
     outcome = replace(tried, exit_code=reason.exit_code)
     again = failed(outcome, "kubectl diff")
     if tried.ended != "exited" or not (again.names if crashed else again.names == reason.names):
         return reason
-    return with_set(_named(session, outcome, "kubectl diff", manifests), manifests)
+    return locate(_with_object(kubectl, outcome, "kubectl diff"), kubectl.manifests)
 
 
-def of_apply(session: Session, outcome: Outcome, manifests: tuple[Manifest, ...]) -> Reason:
+def explain_apply(kubectl: Kubectl, outcome: Outcome) -> Reason:
     """Return why an apply of the set failed."""
-    return placed(_named(session, outcome, "kubectl apply", manifests), manifests)
+    return with_place(_with_object(kubectl, outcome, "kubectl apply"), kubectl.manifests)
 
 
 def _nameless(reason: Reason) -> bool:
     return reason.detail == "denied" and bool(reason.names) and "object" not in reason.names
 
 
-def _named(session: Session, outcome: Outcome, doing: str, manifests: Sequence[Manifest]) -> Reason:
+def _with_object(kubectl: Kubectl, outcome: Outcome, doing: str) -> Reason:
     """Return the reason with its object: kubectl applies in order, so its first error is of the first one it omits."""
-    reason = failed(outcome, doing)
-    if not _nameless(reason):
-        return reason
-    asked = [(manifest.group, manifest.kind, manifest.name) for manifest in manifests]
-    if session.target.prune:
-        asked.append(("", "ConfigMap", inventory_name(session.place.repository, session.place.stack.id)))
-    taken = iter(applied_words(outcome.stdout))
-    for group, kind, name in asked:
-        if next(taken, None) != word_of(group, kind, name):
-            return failed(outcome, doing, {"kind": kind, "object": name})
-    return reason
+    reason, taken = failed(outcome, doing), iter(applied_words(outcome.stdout))
+    omitted = next((each for each in kubectl.objects if next(taken, None) != each.word), None)
+    return (
+        failed(outcome, doing, {"kind": omitted.kind, "object": omitted.name})
+        if omitted and _nameless(reason)
+        else reason
+    )
 
 
 def _way_out(reason: Reason, manifests: Sequence[Manifest], objects: Sequence[LiveObject], manager: str) -> Reason:
@@ -78,7 +71,7 @@ def _way_out(reason: Reason, manifests: Sequence[Manifest], objects: Sequence[Li
         holders = [Held.of(entry, live) for entry in entries_of(live)]
     except UnreadableFields:
         return reason
-    moving = [held for held in holders if held.entry.operation == "Update" and LAST_APPLIED_PATH in held.explicit]
+    moving = [held for held in holders if is_client_side(held.entry)]
     for field in reason.names.get("field", "").split(", "):
         kept = _unstated(field, stated[0], live)
         entries = [held.entry for held in holders if held not in moving and any(map(held.holds, kept))]

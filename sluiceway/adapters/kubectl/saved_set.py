@@ -1,78 +1,87 @@
 """The rendered set on disk, with its inventory: what a preview asks about, and a deploy applies."""
 
-from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
+from dataclasses import dataclass, field, replace
 
-from sluiceway.adapters.kubectl.cluster.client import Session
-from sluiceway.adapters.kubectl.leaving import Written, write_set
-from sluiceway.adapters.kubectl.manifests.rendering import Rendered, digest
-from sluiceway.adapters.kubectl.pruning import inventory
+from sluiceway.adapters.kubectl.cluster.client import Kubectl
+from sluiceway.adapters.kubectl.cluster.live_objects import read_named
+from sluiceway.adapters.kubectl.cluster.readings import Pair, Readings, pair
+from sluiceway.adapters.kubectl.commands import MANIFESTS, Target
+from sluiceway.adapters.kubectl.manifests import documents
+from sluiceway.adapters.kubectl.manifests.documents import SIZE_LIMIT, Manifest
+from sluiceway.adapters.kubectl.manifests.rendering import Rendered, render
+from sluiceway.adapters.kubectl.pruning.inventory import inventory_manifest
+from sluiceway.adapters.kubectl.pruning.planning import Pruning, plan_pruning
+from sluiceway.adapters.kubectl.stages.needs import Missing, expecting
+from sluiceway.adapters.kubernetes import gojson
+from sluiceway.adapters.kubernetes.ignore_differences import at_risk_in_apply, keep_ignored
+from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.results import Failure
-
-if TYPE_CHECKING:
-    from sluiceway.adapters.kubectl.pruning.candidates import Stocktaking
+from sluiceway.model.trees import same
 
 
 @dataclass(frozen=True, slots=True)
 class SavedSet:
-    """The rendered set on disk, with the inventory behind it where the stack has one.
+    """``rendered`` and ``content`` are the set as the code has it; ``content`` includes the inventory.
 
-    ``content`` is the set as the code has it; ``written`` differs from that in the fields that are left to others.
+    ``kubectl`` and ``digest`` are for the file on disk, which differs from that only by ``ignoreDifferences``.
     """
 
+    kubectl: Kubectl
     rendered: Rendered
     content: bytes = field(repr=False)
-    written: Written
-    stock: "Stocktaking | None"
+    pruning: Pruning | None = None
+    digest: str = field(default="", repr=False)
 
     @property
-    def digest(self) -> str:
-        """The digest of the set as the code has it."""
-        return digest(self.content)
+    def deletes(self) -> list[LiveObject]:
+        """The objects that a deploy deletes."""
+        return [candidate.live for candidate in self.pruning.deletes] if self.pruning else []
 
-    @property
-    def inventory(self) -> str:
-        """The name of the inventory, empty where there is none."""
-        return self.stock.inventory.name if self.stock else ""
+    def write(self) -> "SavedSet | Failure":
+        """Write the file, such that an apply leaves the fields of ``ignoreDifferences`` as they are now."""
+        kubectl, content = replace(self.kubectl, manifests=self.rendered.manifests), self.content
+        pairs = _with_ignored_fields(kubectl)
+        if isinstance(pairs, Failure):
+            return pairs
+        if anew := {found.identity: found for each in pairs if (found := _restated(kubectl.target, each))}:
+            kubectl = replace(kubectl, manifests=tuple(anew.get(each.identity, each) for each in kubectl.manifests))
+            content = documents.as_set(kubectl.objects)
+        return replace(self, kubectl=kubectl, digest=kubectl.commands.write(MANIFESTS, content))
 
-    @property
-    def notes(self) -> tuple[str, ...]:
-        """The notes of rendering and of taking stock."""
-        return (*self.rendered.notes, *(self.stock.notes if self.stock else ()))
 
-
-def save_set(session: Session) -> SavedSet | Failure:
-    """Render the stack, take stock where it prunes, and write the set."""
-    rendered = session.render()
+def save_set(kubectl: Kubectl) -> SavedSet | Failure:
+    """Render the stack, add the inventory where it prunes, and write the set."""
+    rendered = render(kubectl.place, kubectl.commands)
     if isinstance(rendered, Failure):
         return rendered
-    stock = _stock(session, rendered) if session.target.prune else None
-    if isinstance(stock, Failure):
-        return stock
-    content = rendered.content
-    if stock is not None:
-        ending = b"" if not content or content.endswith(b"\n") else b"\n"
-        found, stack = stock.inventory, session.place.stack.id
-        content += ending + inventory.document(
-            found.name, stack, stock.objects, found.version, stock.going, metadata=session.target.inventory_metadata
-        )
-    written = write_set(session, content, rendered.manifests)
-    return written if isinstance(written, Failure) else SavedSet(rendered, content, written, stock)
+    kubectl = replace(kubectl, manifests=rendered.manifests)
+    if not kubectl.target.prune:
+        return SavedSet(kubectl, rendered, rendered.content).write()
+    pruning = plan_pruning(kubectl)
+    if isinstance(pruning, Failure):
+        return pruning
+    found, stack = pruning.inventory, kubectl.place.stack.id
+    inventory = inventory_manifest(found, stack, pruning.objects, pruning.mark, kubectl.target.inventory_metadata)
+    content = rendered.content + documents.as_set([inventory])
+    return SavedSet(replace(kubectl, inventory=inventory), rendered, content, pruning).write()
 
 
-def _stock(session: Session, rendered: Rendered) -> "Stocktaking | Failure":
-    from sluiceway.adapters.kubectl.pruning.candidates import take_stock  # noqa: PLC0415 - only a stack that prunes needs it
+def _with_ignored_fields(kubectl: Kubectl) -> tuple[Pair, ...] | Failure:
+    wanted = [each for each in kubectl.manifests if kubectl.target.ignored.may_name(each.kind, each.name)]
+    if not wanted:
+        return ()
+    live = read_named(expecting(kubectl), wanted)
+    if isinstance(live, Failure) and (missing := Missing.read(kubectl)):
+        live = read_named(kubectl, missing.readable(wanted))
+    return (
+        live if isinstance(live, Failure) else pair(wanted, Readings(live=tuple(live)), kubectl.target.namespace).pairs
+    )
 
-    return take_stock(session, rendered)
 
-
-def shape_of(saved: SavedSet) -> tuple[str, ...]:
-    """Return what the set and its prune file hold, names only."""
-    lines = [
-        f"{m.api_version} {m.kind} {m.namespace or '-'} {m.name}" for m in saved.rendered.manifests
-    ]  # fmt: skip
-    if saved.stock is None:
-        return tuple(lines)
-    listed = [f"inventory {line}" for line in saved.stock.objects.splitlines()]
-    deletes = [f"prune {c.live.api_version} {c.live.kind} {c.live.place}" for c in saved.stock.judgement.deletes]
-    return (*lines, *listed, *deletes)
+def _restated(target: Target, both: Pair) -> Manifest | None:
+    """Return a manifest as it has to be applied; None where that is as the code has it."""
+    manifest, live = both.manifest, both.live
+    if live is None:
+        return None
+    tree = keep_ignored(manifest.tree, live.tree, target.ignored.of(live), at_risk_in_apply(live, target.manager))
+    return None if same(tree, manifest.tree) else replace(manifest, tree=tree, text=gojson.written(tree, SIZE_LIMIT))

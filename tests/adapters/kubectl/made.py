@@ -1,11 +1,15 @@
 """Objects, manifests and managed fields, made for tests."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from pathlib import Path
 from typing import Any
 
+from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.model.stacks import Stack
 from sluiceway.processes import Outcome
 
 OWN = "kubectl"
@@ -21,6 +25,16 @@ class Answered:
     def wait(self) -> Outcome:
         """Return the outcome."""
         return self.outcome
+
+
+def workplace(runner: Any = None, root: Path = Path("/repo"), options: Any = None, **more: Any) -> Workplace:
+    """Make the place of the stack ``web``, whose private directory is the root of its repo."""
+    return Workplace(Stack("web", "web", "kubectl", options or {}), root, runner, root, **more)
+
+
+def kubectl_for(place: Workplace, *manifests: Manifest, inventory: str = "") -> Kubectl:
+    """Make the kubectl of a set, with an inventory of that name."""
+    return replace(Kubectl.at(place), manifests=manifests, inventory=manifest(name=inventory) if inventory else None)
 
 
 def live(
@@ -68,7 +82,7 @@ def manifest(
     """Make an object of the set."""
     place = {} if namespace is None else {"namespace": namespace}
     tree = {"apiVersion": version, "kind": kind, "metadata": {"name": name, **place}, **content}
-    return Manifest("web/a.yaml", 1, version, kind, namespace, name, generated_name=False, tree=tree)
+    return Manifest(version, kind, namespace, name, "web/a.yaml", 1, tree)
 
 
 def sides(before: LiveObject | None, **changed: Any) -> ObjectDiff:

@@ -1,11 +1,11 @@
 import pytest
 
-from sluiceway.adapters.kubectl.agreement import in_answers
 from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.cluster.readings import Readings
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.preview.survey import disagreement
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from tests.adapters.kubectl.made import live, manifest
+from tests.adapters.kubectl.made import kubectl_for, live, manifest, workplace
 
 
 @pytest.mark.parametrize("new", [False, True], ids=["live", "created"])
@@ -28,6 +28,6 @@ def test_both_read_the_same_objects(
 ) -> None:
     readings = Readings(tuple(ObjectDiff(None, each) for each in theirs)) if new else Readings(live=tuple(theirs))
 
-    reason = in_answers(ours, readings, "inventory")
+    reason = disagreement(kubectl_for(workplace(), *ours, inventory="inventory"), readings)
 
     assert reason is None if said is None else said in reason.what

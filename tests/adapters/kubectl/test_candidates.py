@@ -5,16 +5,13 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.kubectl.cluster.client import Session
-from sluiceway.adapters.kubectl.kinds import Live, look_again_for, read_alone
-from sluiceway.adapters.kubectl.pruning.inventory import Listed
-from sluiceway.model.results import Failure
-from sluiceway.model.stacks import Stack
+from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
+from sluiceway.adapters.kubectl.pruning.candidates import Found, read_one_by_one, read_unserved
+from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command, Outcome, Running
-from tests.adapters.kubectl.made import Answered
+from tests.adapters.kubectl.made import Answered, kubectl_for, workplace
 
-WIDGET = Listed("e.com/v1", "Widget", None, "w")
+WIDGET = ObjectRef("e.com/v1", "Widget", None, "w")
 NOT_SERVED = "Error from server (NotFound): the server could not find the requested resource\n"
 SILENT = "Error from server (ServiceUnavailable): the server is currently unable to handle the request\n"
 
@@ -45,11 +42,11 @@ class Server:
         return self.start(command).wait()
 
 
-def read(tmp_path: Path, server: Server, *listed: Listed) -> Live | Failure:
-    return read_alone(Session.at(Workplace(Stack("web", "web", "kubectl", {}), tmp_path, server, tmp_path)), [*listed])
+def read(tmp_path: Path, server: Server, *listed: ObjectRef) -> Found | Reason:
+    return read_one_by_one(kubectl_for(workplace(server, tmp_path)), [*listed])
 
 
-def found(tmp_path: Path, item: Listed, **parts: str) -> Live | Failure:
+def found(tmp_path: Path, item: ObjectRef, **parts: str) -> Found | Reason:
     return read(tmp_path, Server({name.replace("_", "/"): answer for name, answer in parts.items()}), item)
 
 
@@ -58,20 +55,20 @@ def found(tmp_path: Path, item: Listed, **parts: str) -> Live | Failure:
     [{}, {"e.com": versions()}, {"e.com": versions("v1")}, {"e.com": versions("v1"), "e.com_v1": "{}"}],
 )
 def test_a_kind_is_gone_where_all_of_its_group_says_so(tmp_path: Path, parts: dict[str, str]) -> None:
-    assert found(tmp_path, WIDGET, **parts) == Live(notes=("Widget.e.com w is gone with its kind",))
+    assert found(tmp_path, WIDGET, **parts) == Found(notes=("Widget.e.com w is gone with its kind",))
 
 
 def test_a_group_is_asked_once_however_many_objects_are_gone_with_it(tmp_path: Path) -> None:
     server = Server({"e.com": versions("v1"), "e.com/v1": "{}"})
     result = read(tmp_path, server, WIDGET, replace(WIDGET, name="x"), replace(WIDGET, name="y"))
-    assert isinstance(result, Live)
+    assert isinstance(result, Found)
     assert len(result.notes) == 3
     assert server.asked == ["e.com", "e.com/v1"]
 
 
 def test_a_kind_of_the_core_is_gone_without_a_further_question(tmp_path: Path) -> None:
-    result = found(tmp_path, Listed("v1", "Widget", None, "w"))
-    assert result == Live(notes=("Widget w is gone with its kind",))
+    result = found(tmp_path, ObjectRef("v1", "Widget", None, "w"))
+    assert result == Found(notes=("Widget w is gone with its kind",))
 
 
 @pytest.mark.parametrize(
@@ -84,8 +81,8 @@ def test_a_kind_of_the_core_is_gone_without_a_further_question(tmp_path: Path) -
 )
 def test_a_kind_whose_server_does_not_answer_is_not_gone(tmp_path: Path, parts: dict[str, str]) -> None:
     result = found(tmp_path, WIDGET, **parts)
-    assert isinstance(result, Failure)
-    assert "a part of the cluster's API does not answer" in result.reason.text
+    assert isinstance(result, Reason)
+    assert "a part of the cluster's API does not answer" in result.text
 
 
 # what kubectl does not find at a version that it remembers
@@ -95,15 +92,13 @@ def kinds(*names: str) -> str:
     return json.dumps({"kind": "APIResourceList", "resources": [{"name": "x", "kind": name} for name in names]})
 
 
-def looked(tmp_path: Path, server: Server, *missing: Listed) -> Live | Failure:
-    return look_again_for(
-        Session.at(Workplace(Stack("web", "web", "kubectl", {}), tmp_path, server, tmp_path)), missing
-    )
+def looked(tmp_path: Path, server: Server, *missing: ObjectRef) -> Found | Reason:
+    return read_unserved(kubectl_for(workplace(server, tmp_path)), missing)
 
 
 def test_what_is_missing_at_a_version_that_is_served_is_gone(tmp_path: Path) -> None:
     server = Server({"e.com/v1": kinds("Widget")})
-    assert looked(tmp_path, server, WIDGET, replace(WIDGET, name="x")) == Live()
+    assert looked(tmp_path, server, WIDGET, replace(WIDGET, name="x")) == Found()
     assert server.asked == ["e.com/v1"]
 
 
@@ -111,17 +106,17 @@ def test_what_is_missing_at_a_version_that_is_served_is_gone(tmp_path: Path) -> 
 def test_what_is_missing_at_a_version_that_is_not_served_is_looked_for_anew(
     tmp_path: Path, parts: dict[str, str]
 ) -> None:
-    assert looked(tmp_path, Server(parts), WIDGET) == Live(notes=("Widget.e.com w is gone with its kind",))
+    assert looked(tmp_path, Server(parts), WIDGET) == Found(notes=("Widget.e.com w is gone with its kind",))
 
 
 def test_a_version_that_can_not_be_asked_for_fails(tmp_path: Path) -> None:
-    assert isinstance(looked(tmp_path, Server({"e.com/v1": SILENT}), WIDGET), Failure)
+    assert isinstance(looked(tmp_path, Server({"e.com/v1": SILENT}), WIDGET), Reason)
 
 
 def test_stable_versions_of_the_api_itself_are_not_asked_for(tmp_path: Path) -> None:
     server = Server({})
     stable = (("v1", "ConfigMap"), ("apps/v1", "Deployment"), ("networking.k8s.io/v1", "Ingress"))
-    assert looked(tmp_path, server, *(Listed(version, kind, None, "a") for version, kind in stable)) == Live()
+    assert looked(tmp_path, server, *(ObjectRef(version, kind, None, "a") for version, kind in stable)) == Found()
     assert server.asked == []
-    looked(tmp_path, server, Listed("policy/v1beta1", "Widget", None, "a"))
+    looked(tmp_path, server, ObjectRef("policy/v1beta1", "Widget", None, "a"))
     assert server.asked[0] == "policy/v1beta1"

@@ -7,9 +7,9 @@ from hypothesis import strategies as st
 
 from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.cluster.diff_sides import load_sides
+from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
 from sluiceway.adapters.kubectl.ownership import drift
 from sluiceway.adapters.kubectl.ownership.claims import claims_on
-from sluiceway.adapters.kubectl.pruning.inventory import Listed
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change, Holder
 from tests.adapters.kubectl.made import OWN, applied, entry, held_by, live, sides
@@ -35,8 +35,8 @@ def updated(diff: ObjectDiff, manager: str) -> Found:
     return Found(next(bare, None), next(iter(found.notes), None))
 
 
-def deleted(listed: list[Listed], diffs: list[ObjectDiff], home: str | None) -> list[Change]:
-    return list(drift.gone(listed, [diff.either for diff in diffs], home).drift)
+def deleted(listed: list[ObjectRef], diffs: list[ObjectDiff], home: str | None) -> list[Change]:
+    return list(drift.deleted(listed, [diff.either for diff in diffs], home).drift)
 
 
 def keys(found: Found) -> tuple[str, ...]:
@@ -295,33 +295,33 @@ def new(kind: str = "ConfigMap", name: str = "a", namespace: str | None = "t") -
 
 
 def test_an_object_that_is_listed_and_not_there_is_a_delete() -> None:
-    listed = [Listed("v1", "ConfigMap", "t", "a")]
+    listed = [ObjectRef("v1", "ConfigMap", "t", "a")]
     assert deleted(listed, [new()], "home") == [Change("ConfigMap/t/a", "ConfigMap", "t/a", "delete")]
 
 
 @pytest.mark.parametrize(
     ("listed", "home", "found"),
     [
-        (Listed("v1", "ConfigMap", None, "a"), "t", True),
-        (Listed("v1", "ConfigMap", None, "a"), "other", False),
-        (Listed("v1beta1", "ConfigMap", "t", "a"), None, True),
-        (Listed("e.com/v1", "ConfigMap", "t", "a"), None, False),
-        (Listed("v1", "Secret", "t", "a"), None, False),
-        (Listed("v1", "ConfigMap", "t", "b"), None, False),
-        (Listed("v1", "ConfigMap", "other", "a"), None, False),
+        (ObjectRef("v1", "ConfigMap", None, "a"), "t", True),
+        (ObjectRef("v1", "ConfigMap", None, "a"), "other", False),
+        (ObjectRef("v1beta1", "ConfigMap", "t", "a"), None, True),
+        (ObjectRef("e.com/v1", "ConfigMap", "t", "a"), None, False),
+        (ObjectRef("v1", "Secret", "t", "a"), None, False),
+        (ObjectRef("v1", "ConfigMap", "t", "b"), None, False),
+        (ObjectRef("v1", "ConfigMap", "other", "a"), None, False),
     ],
 )
-def test_which_listed_object_it_is(listed: Listed, home: str | None, *, found: bool) -> None:
+def test_which_listed_object_it_is(listed: ObjectRef, home: str | None, *, found: bool) -> None:
     assert bool(deleted([listed], [new()], home)) is found
 
 
 def test_an_object_of_the_cluster_is_listed_with_or_without_a_namespace() -> None:
     for namespace in (None, "t"):
-        listed = [Listed("v1", "Namespace", namespace, "a")]
+        listed = [ObjectRef("v1", "Namespace", namespace, "a")]
         assert [change.address for change in deleted(listed, [new("Namespace", "a", None)], "t")] == ["Namespace/a"]
 
 
 def test_what_was_never_listed_is_no_delete() -> None:
-    listed = [Listed("v1", "ConfigMap", "t", "a")]
+    listed = [ObjectRef("v1", "ConfigMap", "t", "a")]
     assert deleted(listed, [new(name="b")], "t") == []
     assert deleted([], [new()], "t") == []

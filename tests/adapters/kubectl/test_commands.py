@@ -1,10 +1,14 @@
+import hashlib
+import stat
 from pathlib import Path
 
 import pytest
 
 from sluiceway.adapters.kubectl import commands
-from sluiceway.adapters.kubectl.commands import Commands
-from sluiceway.adapters.kubectl.target import Target
+from sluiceway.adapters.kubectl.commands import Commands, Target
+from sluiceway.adapters.kubectl.options import KubectlOptions
+from sluiceway.adapters.kubernetes.ignore_differences import IgnoreRules
+from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command
 from sluiceway.processes.streams import StderrFilter
 
@@ -41,27 +45,27 @@ def test_the_version_is_asked_in_the_root_of_the_repo_and_reaches_no_cluster() -
         (made().diff_for_a_person(), ("diff", "--server-side", *APPLY, "--concurrency=4", "-f", PARTS)),
         (made().apply(), ("apply", "--server-side", *APPLY, "-f", SET)),
         (
-            made().live_set(),
+            made().get_set(),
             ("get", *CLUSTER, "--ignore-not-found", "--show-managed-fields", "--output=json", "-f", SET),
         ),
         (
-            made().live_set(key=True),
+            made().get_set(key=True),
             ("get", *CLUSTER, "--ignore-not-found", "--show-managed-fields", "--output=json", "-f", SET, "-f", KEY),
         ),
         (
-            made().live_alone(named=True, key=False),
+            made().get_files(commands.NAMED, key=False),
             ("get", *CLUSTER, "--ignore-not-found", "--show-managed-fields", "--output=json", "-f", ALONE),
         ),
         (
-            made().live_alone(named=True, key=True),
+            made().get_files(commands.NAMED, key=True),
             ("get", *CLUSTER, "--ignore-not-found", "--show-managed-fields", "--output=json", "-f", ALONE, "-f", KEY),
         ),
         (
-            made().live_alone(named=False, key=True),
+            made().get_files(key=True),
             ("get", *CLUSTER, "--ignore-not-found", "--show-managed-fields", "--output=json", "-f", KEY),
         ),
         (
-            made().live_list(["Deployment.v1.apps", "Pod.v1."], None),
+            made().get_list(["Deployment.v1.apps", "Pod.v1."], None),
             (
                 "get",
                 "Deployment.v1.apps,Pod.v1.",
@@ -72,7 +76,7 @@ def test_the_version_is_asked_in_the_root_of_the_repo_and_reaches_no_cluster() -
             ),
         ),
         (
-            made().live_list(["Pod.v1."], "u"),
+            made().get_list(["Pod.v1."], "u"),
             (
                 "get",
                 "Pod.v1.",
@@ -84,22 +88,22 @@ def test_the_version_is_asked_in_the_root_of_the_repo_and_reaches_no_cluster() -
             ),
         ),
         (
-            made().inventory("sluiceway-x"),
+            made().get_inventory("sluiceway-x"),
             ("get", "configmap", "sluiceway-x", *CLUSTER, "--ignore-not-found", "--output=json"),
         ),
         (
-            made().inventories(),
+            made().get_inventories(),
             ("get", "configmaps", *CLUSTER, "--selector=app.kubernetes.io/managed-by=sluiceway", "--output=json"),
         ),
         (
-            made().live_candidates(namespaced=False),
+            made().get_pruned(namespaced=False),
             ("get", *CLUSTER, "--ignore-not-found", "--show-managed-fields", "--output=json", "-f", PRUNE),
         ),
         (
-            made().live_candidates(namespaced=True),
+            made().get_pruned(namespaced=True),
             ("get", "--context=c", "--ignore-not-found", "--show-managed-fields", "--output=json", "-f", PRUNE),
         ),
-        (made().served("e.com/v1"), ("get", "--context=c", "--raw=/apis/e.com/v1")),
+        (made().discover("e.com/v1"), ("get", "--context=c", "--raw=/apis/e.com/v1")),
         (made().delete(namespaced=False), ("delete", *CLUSTER, "--ignore-not-found", "-f", PRUNE)),
         (made().delete(namespaced=True), ("delete", "--context=c", "--ignore-not-found", "-f", PRUNE)),
         (
@@ -118,16 +122,16 @@ def test_the_command_lines_exactly(command: Command, expected: tuple[str, ...]) 
 
 
 def test_what_older_recordings_lack_is_the_key_alone() -> None:
-    assert made().live_set(key=True).newer == ("-f", KEY)
-    assert made().live_alone(named=True, key=True).newer == ("-f", KEY)
-    only = made().live_alone(named=False, key=True)
+    assert made().get_set(key=True).newer == ("-f", KEY)
+    assert made().get_files(commands.NAMED, key=True).newer == ("-f", KEY)
+    only = made().get_files(key=True)
     assert only.newer == only.argv
-    assert made().live_set().newer == ()
+    assert made().get_set().newer == ()
 
 
 def test_a_candidate_read_alone_is_looked_for_where_it_was_written() -> None:
     reading = ("--ignore-not-found", "--show-managed-fields", "--output=json")
-    alone = made().live_candidate
+    alone = made().get_one
     assert argv(alone("Widget.e.com", "w", "other")) == (
         *("get", "Widget.e.com", "w", "--context=c", "--namespace=other"),
         *reading,
@@ -140,13 +144,13 @@ EVERY = [
     made().diff(),
     made().diff(managed_fields=True),
     made().apply(),
-    made().live_set(),
-    made().live_alone(named=True, key=True),
-    made().live_list(["Pod.v1."], "u"),
-    made().inventory("x"),
-    made().inventories(),
-    made().live_candidates(namespaced=True),
-    made().live_candidate("A", "a", None),
+    made().get_set(),
+    made().get_files(commands.NAMED, key=True),
+    made().get_list(["Pod.v1."], "u"),
+    made().get_inventory("x"),
+    made().get_inventories(),
+    made().get_pruned(namespaced=True),
+    made().get_one("A", "a", None),
     made().delete(namespaced=True),
     made().probe_defaults(),
     made().kustomize(),
@@ -235,3 +239,80 @@ def test_what_an_error_quotes_as_unreadable_is_left_out_of_the_log(said: str) ->
 def test_the_file_that_a_kustomization_lacks_is_named_in_the_log() -> None:
     said = f"{CONFIG}path: no.yaml\n`: failed to get the patch file from path(no.yaml)"
     assert list(map(StderrFilter(made().kustomize()), said.split("\n"))) == said.split("\n")
+
+
+# the options
+
+
+def target(**options: object) -> Target:
+    return Target.of(Stack("web", "web", "kubectl", options))
+
+
+def test_a_stack_that_sets_nothing_adds_no_flag() -> None:
+    assert target() == Target()
+    assert (target().apply_flags(), target().cluster_flags(), target().context_flags()) == ((), (), ())
+    assert target().manager == "kubectl"
+
+
+def test_every_option_is_read_from_the_names_the_records_give_it() -> None:
+    left = [{"kind": "Job", "paths": ["spec.suspend"]}]
+    options = {
+        "context": "c",
+        "namespace": "n",
+        "recursive": True,
+        "prune": True,
+        "forceConflicts": True,
+        "allowEmpty": True,
+        "fieldManager": "m",
+        "concurrency": 4,
+        "inventoryLabels": {"a": "1"},
+        "inventoryAnnotations": {"b": "2"},
+        "ignoreDifferences": left,
+    }
+    assert options.keys() == {field.alias or name for name, field in KubectlOptions.model_fields.items()}
+    assert target(**options) == Target(
+        "c", "n", True, True, True, True, "m", 4, {"labels": {"a": "1"}, "annotations": {"b": "2"}}, IgnoreRules(left)
+    )
+
+
+def test_the_flags_stand_in_one_order() -> None:
+    full = target(context="c", namespace="n", forceConflicts=True, fieldManager="m")
+    assert full.apply_flags() == ("--context=c", "--namespace=n", "--force-conflicts", "--field-manager=m")
+    assert full.cluster_flags() == ("--context=c", "--namespace=n")
+    assert full.context_flags() == ("--context=c",)
+    assert full.manager == "m"
+
+
+@pytest.mark.parametrize("context", ["-looks=like --a flag", "a b"])
+def test_a_context_never_reads_as_a_flag(context: str) -> None:
+    assert target(context=context).context_flags() == (f"--context={context}",)
+
+
+# on disk
+
+
+def test_a_private_file_is_for_its_owner_alone_and_its_digest_is_kept(tmp_path: Path) -> None:
+    path, files = tmp_path / "manifests.yaml", Commands(Target(), tmp_path, tmp_path)
+    for content in (b"longer than the next", b"a: 1\n"):
+        digest = files.write(path.name, content)
+        assert digest == hashlib.sha256(content).hexdigest() == commands.digest(content)
+        assert stat.S_IMODE(path.stat().st_mode) == 0o600
+        assert path.read_bytes() == content
+        assert files.is_unchanged(path.name, digest)
+
+
+def test_a_file_that_changed_or_is_gone_does_not_hold_its_digest_any_more(tmp_path: Path) -> None:
+    path, files = tmp_path / "manifests.yaml", Commands(Target(), tmp_path, tmp_path)
+    digest = files.write(path.name, b"a: 1\n")
+    path.write_bytes(b"a: 1\n\n")
+    assert not files.is_unchanged(path.name, digest)
+    path.unlink()
+    assert not files.is_unchanged(path.name, digest)
+
+
+def test_a_private_file_is_never_written_through_a_link(tmp_path: Path) -> None:
+    target = tmp_path / "target"
+    (tmp_path / "manifests.yaml").symlink_to(target)
+    with pytest.raises(OSError, match="symbolic link"):
+        Commands(Target(), tmp_path, tmp_path).write("manifests.yaml", b"a")
+    assert not target.exists()

@@ -3,35 +3,33 @@
 import json
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from pathlib import Path
 from typing import Any
 
-from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.kubectl.cluster.client import Session
-from sluiceway.adapters.kubectl.plan import KubectlPlan
-from sluiceway.adapters.kubectl.pruning.candidates import name_of
-from sluiceway.adapters.kubectl.pruning.deletion import Look, look_again
+from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
+from sluiceway.adapters.kubectl.pruning.deletion import taken_over
 from sluiceway.adapters.kubectl.pruning.inventory import (
     LEAVING_ANNOTATION,
     STACK_ANNOTATION,
-    Listed,
-    leaving,
+    Inventory,
+    leaving_mark,
     objects_text,
+    own_name,
 )
+from sluiceway.adapters.kubectl.pruning.planning import Pruning
 from sluiceway.adapters.kubectl.pruning.rules import Candidate
-from sluiceway.model.stacks import Stack
+from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command, Outcome, Running
-from tests.adapters.kubectl.made import live
+from tests.adapters.kubectl.made import kubectl_for, live, workplace
 
-A, B = (Listed("v1", "ConfigMap", None, name) for name in "ab")
+A, B = (ObjectRef("v1", "ConfigMap", None, name) for name in "ab")
 GONE = tuple(Candidate(listed, live(name=listed.name)) for listed in (A, B))
-GOING = leaving((A, B))
+GOING = leaving_mark((A, B))
 DENIED = 'Error from server (Forbidden): configmaps is forbidden: User "robot" cannot list resource "configmaps" in API group "" in the namespace "t"'  # noqa: E501 - as kubectl writes it
 
 
 @dataclass
 class Answers:
-    """Answers the list of inventories, and then the read of the own one."""
+    """Answers the list of inventories, then the read of the own one, then that of what was deleted."""
 
     outcomes: list[Outcome]
     asked: list[str] = field(default_factory=list)
@@ -44,7 +42,7 @@ class Answers:
         raise AssertionError(command)
 
 
-def inventory(name: str, stack: str, listed: Iterable[Listed], mark: str = "") -> dict[str, Any]:
+def inventory(name: str, stack: str, listed: Iterable[ObjectRef], mark: str = "") -> dict[str, Any]:
     annotations = {STACK_ANNOTATION: stack, **({LEAVING_ANNOTATION: mark} if mark else {})}
     return dict(live(name=name, metadata={"annotations": annotations}, data={"objects": objects_text(listed)}).tree)
 
@@ -53,67 +51,64 @@ def printed(*trees: Any) -> Outcome:
     return Outcome("exited", 0, json.dumps({"kind": "List", "items": trees}).encode())
 
 
-def looked(*outcomes: Outcome, gone: tuple[Candidate, ...] = GONE, left: tuple[Candidate, ...] = GONE) -> Look:
+def looked(*outcomes: Outcome, gone: tuple[Candidate, ...] = GONE) -> tuple[Reason | None, list[str]]:
     answers = Answers(list(outcomes))
-    session = at(answers)
-    result = look_again(session, KubectlPlan(session.commands, "", (), going=GOING), gone, lambda: left)
+    pruning = Pruning(Inventory(OWN), mark=GOING, deletes=GONE)
+    result = taken_over(kubectl_for(workplace(answers)), pruning, [each.live for each in gone])
     assert answers.outcomes == []
     return result
 
 
-def at(answers: Answers) -> Session:
-    return Session.at(Workplace(Stack("web", "web", "kubectl"), Path("/repo"), answers, Path("/private")))
-
-
-OWN = name_of(at(Answers([])))
+OWN = own_name(workplace())
+NOTHING_LOST = (None, [])
 MINE = inventory(OWN, "web", (A, B), GOING)
 
 
 def test_where_nothing_went_nobody_looks() -> None:
-    assert looked(gone=()) == Look()
+    assert looked(gone=()) == NOTHING_LOST
 
 
 def test_the_inventory_of_this_deploy_holds_nothing_back() -> None:
-    assert looked(printed(MINE)) == Look()
+    assert looked(printed(MINE)) == NOTHING_LOST
     # Another deploy of the stack that deletes the same has the same mark.
-    assert looked(printed(inventory(OWN, "web", (A, B, Listed("v1", "Secret", None, "new")), GOING))) == Look()
+    assert looked(printed(inventory(OWN, "web", (A, B, ObjectRef("v1", "Secret", None, "new")), GOING))) == NOTHING_LOST
 
 
 def test_another_stack_that_holds_one_now_makes_the_deploy_a_failed_one() -> None:
-    look = looked(printed(MINE, inventory("sluiceway-other", "lodger", (A,))))
+    reason, _ = looked(printed(MINE, inventory("sluiceway-other", "lodger", (A,))), printed())
 
-    assert look.reason is not None
+    assert reason is not None
     by = "the inventory sluiceway-other (stack lodger)"
-    assert look.reason.what == f"ConfigMap/t/a was deleted, and {by} took it over in that moment"
-    assert look.reason.names == {"objects": "ConfigMap/t/a", "holders": by}
-    assert "deploy it again" in look.reason.next_step
+    assert reason.what == f"ConfigMap/t/a was deleted, and {by} took it over in that moment"
+    assert reason.names == {"objects": "ConfigMap/t/a", "holders": by}
+    assert "deploy it again" in reason.next_step
 
 
 def test_another_deploy_of_the_stack_that_states_them_again_leaves_another_mark() -> None:
-    for mark in ("", leaving((A,))):
-        look = looked(printed(inventory(OWN, "web", (A, B), mark)))
-        assert look.reason is not None
-        assert look.reason.names == {
+    for mark in ("", leaving_mark((A,))):
+        reason, _ = looked(printed(inventory(OWN, "web", (A, B), mark)), printed())
+        assert reason is not None
+        assert reason.names == {
             "objects": "ConfigMap/t/a, ConfigMap/t/b",
             "holders": "another deploy of this stack",
         }
     # One that came after the delete lists what is there, and lost nothing.
-    assert looked(printed(inventory(OWN, "web", ()))) == Look()
+    assert looked(printed(inventory(OWN, "web", ()))) == NOTHING_LOST
 
 
 def test_who_came_after_the_delete_made_it_anew_and_lost_nothing() -> None:
-    look = looked(printed(MINE, inventory("sluiceway-other", "lodger", (A, B))), left=GONE[1:])
+    reason, notes = looked(printed(MINE, inventory("sluiceway-other", "lodger", (A, B))), printed(GONE[0].live.tree))
 
-    assert look.reason is not None
-    assert look.reason.names["objects"] == "ConfigMap/t/b"
-    assert look.notes == ("ConfigMap/t/a was deleted, and someone made it anew since",)
+    assert reason is not None
+    assert reason.names["objects"] == "ConfigMap/t/b"
+    assert notes == ["ConfigMap/t/a was deleted, and someone made it anew since"]
 
 
 def test_a_look_that_fails_is_a_note() -> None:
-    look = looked(Outcome("exited", 1, b"", "Unable to connect to the server: EOF"))
+    reason, notes = looked(Outcome("exited", 1, b"", "Unable to connect to the server: EOF"))
 
-    assert look.reason is None
-    (note,) = look.notes
+    assert reason is None
+    (note,) = notes
     assert note.startswith(
         "whether someone took over ConfigMap/t/a, ConfigMap/t/b meanwhile could not be looked at again"
     )
@@ -122,7 +117,7 @@ def test_a_look_that_fails_is_a_note() -> None:
 
 def test_who_may_not_list_reads_the_own_inventory_alone() -> None:
     own = Outcome("exited", 0, json.dumps(inventory(OWN, "web", (A, B))).encode())
-    look = looked(Outcome("exited", 1, b"", DENIED), own)
+    reason, _ = looked(Outcome("exited", 1, b"", DENIED), own, printed())
 
-    assert look.reason is not None
-    assert look.reason.names["holders"] == "another deploy of this stack"
+    assert reason is not None
+    assert reason.names["holders"] == "another deploy of this stack"

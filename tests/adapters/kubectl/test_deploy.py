@@ -1,18 +1,19 @@
-import hashlib
 from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.cluster.readings import Pair
 from sluiceway.adapters.kubectl.deploy import deploy
-from sluiceway.adapters.kubectl.plan import Applied, KubectlPlan
-from sluiceway.adapters.kubectl.pruning.inventory import Listed
+from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
+from sluiceway.adapters.kubectl.manifests.rendering import Rendered
+from sluiceway.adapters.kubectl.plan import KubectlPlan
+from sluiceway.adapters.kubectl.pruning.inventory import Inventory
+from sluiceway.adapters.kubectl.pruning.planning import Pruning
 from sluiceway.adapters.kubectl.pruning.rules import Candidate
+from sluiceway.adapters.kubectl.saved_set import SavedSet
 from sluiceway.model.results import Deployed, Failure
-from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome, Running
-from tests.adapters.kubectl.made import live
+from tests.adapters.kubectl.made import kubectl_for, live, manifest, workplace
 
 RETRIED = "This is non-fatal and will be retried next time you apply. Error: "
 
@@ -31,10 +32,11 @@ class Warned:
         raise AssertionError(command)
 
 
-def deployed(private: Path, said: str) -> Deployed | Failure:
-    session = Session.at(Workplace(Stack("web", "web", "kubectl"), private, Warned(said), private))
-    session.commands.manifests.write_bytes(b"")
-    return deploy(session, KubectlPlan(session.commands, hashlib.sha256(b"").hexdigest(), ()))
+def deployed(private: Path, runner: Warned, *pairs: Pair, deletes: tuple[Candidate, ...] = ()) -> Deployed | Failure:
+    place, manifests = workplace(runner, private), tuple(each.manifest for each in pairs)
+    pruning = Pruning(Inventory("inventory"), deletes=deletes)
+    saved = SavedSet(kubectl_for(place), Rendered(b"", manifests), b"", pruning).write()
+    return deploy(place, KubectlPlan(saved, pairs))
 
 
 @pytest.mark.parametrize(
@@ -46,17 +48,17 @@ def deployed(private: Path, said: str) -> Deployed | Failure:
     ],
 )
 def test_a_deploy_fails_that_kubectl_only_warns_of(tmp_path: Path, what: str, error: str, names: str) -> None:
-    result = deployed(tmp_path, f"Warning: {what} Server-Side Apply. {RETRIED}{error}\n")
+    result = deployed(tmp_path, Warned(f"Warning: {what} Server-Side Apply. {RETRIED}{error}\n"))
     assert isinstance(result, Failure)
     assert result.reason.names == {"objects": names}
 
 
 def test_another_warning_fails_no_deploy(tmp_path: Path) -> None:
-    assert isinstance(deployed(tmp_path, "Warning: failed to see why this is deprecated\n"), Deployed)
+    assert isinstance(deployed(tmp_path, Warned("Warning: failed to see why this is deprecated\n")), Deployed)
 
 
-GOES = Candidate(Listed("v1", "ConfigMap", None, "a"), live())
-STATED = Applied("configmap/a", "ConfigMap/other/a", created=False)
+GOES = Candidate(ObjectRef("v1", "ConfigMap", None, "a"), live())
+STATED = Pair(manifest(namespace="other"), live(namespace="other"), address="ConfigMap/other/a")
 
 
 @pytest.mark.parametrize(
@@ -67,12 +69,8 @@ STATED = Applied("configmap/a", "ConfigMap/other/a", created=False)
         (2 * b"configmap/a serverside-applied\n", (STATED,)),
     ],
 )
-def test_what_kubectl_has_just_applied_is_not_deleted(tmp_path: Path, said: bytes, stated: tuple[Applied, ...]) -> None:
-    session = Session.at(Workplace(Stack("web", "web", "kubectl"), tmp_path, Warned(applied=said), tmp_path))
-    session.commands.manifests.write_bytes(b"")
-    plan = KubectlPlan(session.commands, hashlib.sha256(b"").hexdigest(), stated, deletes=(GOES,))
-
-    result = deploy(session, plan)
+def test_what_kubectl_has_just_applied_is_not_deleted(tmp_path: Path, said: bytes, stated: tuple[Pair, ...]) -> None:
+    result = deployed(tmp_path, Warned(applied=said), *stated, deletes=(GOES,))
 
     assert isinstance(result, Failure)
     assert result.reason.names == {"objects": "ConfigMap/t/a"}
@@ -80,21 +78,14 @@ def test_what_kubectl_has_just_applied_is_not_deleted(tmp_path: Path, said: byte
 
 
 def test_an_object_of_the_same_name_in_another_namespace_stops_no_delete(tmp_path: Path) -> None:
-    place = Workplace(Stack("web", "web", "kubectl"), tmp_path, Warned(), tmp_path)
-    session = Session.at(place)
-    session.commands.manifests.write_bytes(b"")
-    plan = KubectlPlan(session.commands, hashlib.sha256(b"").hexdigest(), (STATED,), deletes=(GOES,))
-
     with pytest.raises(AssertionError):  # it goes on, and reads what should go
-        deploy(session, plan)
+        deployed(tmp_path, Warned(), STATED, deletes=(GOES,))
 
 
 def test_a_name_with_a_space_is_read_as_applied(tmp_path: Path) -> None:
-    role = Applied("role.rbac.authorization.k8s.io/a b", "Role.rbac.authorization.k8s.io/t/a b", created=True)
-    runner = Warned(applied=f"{role.word} serverside-applied\n".encode())
-    session = Session.at(Workplace(Stack("web", "web", "kubectl"), tmp_path, runner, tmp_path))
-    session.commands.manifests.write_bytes(b"")
+    stated = manifest("Role", "a b", version="rbac.authorization.k8s.io/v1")
+    role = Pair(stated, None, address="Role.rbac.authorization.k8s.io/t/a b")
 
-    result = deploy(session, KubectlPlan(session.commands, hashlib.sha256(b"").hexdigest(), (role,)))
+    result = deployed(tmp_path, Warned(applied=b"role.rbac.authorization.k8s.io/a b serverside-applied\n"), role)
 
     assert result == Deployed((f"applied {role.address}",))

@@ -1,22 +1,17 @@
 """Who may lose a field to a plain deploy: the code changes ``data.k`` of a ConfigMap that others hold."""
 
 from dataclasses import replace
-from pathlib import Path
 from typing import Any
 
 import pytest
 
-from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.kubectl.cluster.client import Session
-from sluiceway.adapters.kubectl.cluster.readings import Readings
+from sluiceway.adapters.kubectl.client_side.removals import Removals
+from sluiceway.adapters.kubectl.cluster.readings import Readings, pair
 from sluiceway.adapters.kubectl.ownership import takeover
-from sluiceway.adapters.kubectl.ownership.verdict import Verdict, judge
-from sluiceway.adapters.kubectl.pairing import pair
+from sluiceway.adapters.kubectl.ownership.drift import Ownership, ownership_of
 from sluiceway.adapters.kubernetes import object_changes
-from sluiceway.model.stacks import Stack
-from tests.adapters.kubectl.made import applied, entry, held_by, live, manifest, sides
+from tests.adapters.kubectl.made import applied, entry, held_by, kubectl_for, live, manifest, sides, workplace
 from tests.adapters.kubectl.test_leftovers import data
-from tests.adapters.kubectl.test_readings import NOTHING, Answers
 
 KEY, OTHER = data("k"), data("other")
 MADE: dict[str, Any] = {"f:data": {".": {}, "f:k": {}}}
@@ -24,13 +19,12 @@ ANNOTATION: dict[str, Any] = {"f:metadata": {"f:annotations": {f"f:{object_chang
 EARLY, LATE = "2026-01-01T00:00:00Z", "2026-02-01T00:00:00Z"
 
 
-def judged(entries: list[dict[str, Any]], **options: Any) -> Verdict:
+def judged(entries: list[dict[str, Any]], **options: Any) -> Ownership:
     now = live(metadata=held_by(*entries), data={"k": "1", "other": "1"})
     diff = replace(sides(now, data={"k": "2", "other": "1"}), unchecked=True)
     change = object_changes.update(now, diff.either.tree, [("data", "k")], lambda _path: False)
-    stack = Stack("app", "app", "kubectl", options=options)
-    session = Session.at(Workplace(stack, Path("/repo"), Answers([], NOTHING), Path("/private")))
-    return judge(session, [change], pair((manifest(data={"k": "2"}),), Readings((diff,), (now,)), "t"), None, None)
+    pairing = pair((manifest(data={"k": "2"}),), Readings((diff,), (now,)), "t")
+    return ownership_of(kubectl_for(workplace(options=options)), [change], pairing, Removals(), None)
 
 
 @pytest.mark.parametrize(

@@ -5,14 +5,11 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.kubectl.cluster.client import Session
-from sluiceway.adapters.kubectl.ownership.former_deployers import unshared, will_share
-from sluiceway.adapters.kubectl.ownership.handover import hand_over
-from sluiceway.adapters.kubectl.ownership.patching import TRIES
-from sluiceway.model.stacks import Stack
+from sluiceway.adapters.kubectl.cluster.live_objects import PATCH_TRIES
+from sluiceway.adapters.kubectl.cluster.readings import Pair
+from sluiceway.adapters.kubectl.ownership.former_deployers import hand_over, unshared, will_share
 from sluiceway.processes import Command, Outcome
-from tests.adapters.kubectl.made import OWN, Answered, applied, entry, held_by, live, manifest
+from tests.adapters.kubectl.made import OWN, Answered, applied, entry, held_by, kubectl_for, live, manifest, workplace
 from tests.adapters.kubectl.test_leftovers import data
 
 VALUES = {"k": "1", "old": "1"}
@@ -56,8 +53,8 @@ class Busy:
         return Answered(self.run(command))
 
 
-@pytest.mark.parametrize(("refusals", "notes"), [(TRIES - 1, 0), (TRIES, 1)])
+@pytest.mark.parametrize(("refusals", "notes"), [(PATCH_TRIES - 1, 0), (PATCH_TRIES, 1)])
 def test_a_refused_patch_is_tried_again_and_then_a_note(tmp_path: Path, refusals: int, notes: int) -> None:
-    session = Session.at(Workplace(Stack("web", "web", "kubectl", {}), tmp_path, Busy(refusals), tmp_path))
-    said = hand_over(session, (manifest(),))
+    kubectl = kubectl_for(workplace(Busy(refusals), tmp_path))
+    said = hand_over(kubectl, [Pair(manifest(data=VALUES), SHARED)])
     assert [it.partition(" (")[0] for it in said] == ["the takeover is not complete"] * notes

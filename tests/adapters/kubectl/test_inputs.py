@@ -1,6 +1,6 @@
 from pathlib import Path
 
-from sluiceway.adapters.kubectl.inputs import reads
+from sluiceway.adapters.kubectl.manifests.inputs import reads
 from sluiceway.model.stacks import Stack
 
 

@@ -6,13 +6,16 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from sluiceway.adapters.kubectl.manifests.documents import ObjectRef, as_set
 from sluiceway.adapters.kubectl.pruning.inventory import (
-    Listed,
+    CONFIG_MAP_LIMIT,
+    Inventory,
     UnreadableInventory,
-    document,
+    fits,
+    inventory_manifest,
     inventory_name,
     is_inventory,
-    leaving,
+    leaving_mark,
     objects_text,
     quoted,
     read_inventory,
@@ -23,7 +26,16 @@ from tests.adapters.kubectl.made import live, manifest
 CANARY = "c4n4ry-v4lue"
 words = st.text(st.characters(exclude_categories=["Cs"]), min_size=1, max_size=6)
 names = st.text(st.characters(exclude_categories=["Cs"], exclude_characters="\0"), min_size=1, max_size=6)
-listed = st.builds(Listed, names, names.filter(lambda kind: kind[0] != "-"), st.none() | names, names)
+listed = st.builds(ObjectRef, names, names.filter(lambda kind: kind[0] != "-"), st.none() | names, names)
+
+
+def line_of(ref: ObjectRef) -> str:
+    return objects_text([ref]).removesuffix("\n")
+
+
+def document(name: str, stack: str, objects: str, version: str = "", going: str = "") -> bytes:
+    found = Inventory(name, live(metadata={"resourceVersion": version}) if version else None)
+    return as_set([inventory_manifest(found, stack, objects, going, {})])
 
 
 def test_the_known_name_of_an_inventory() -> None:
@@ -37,28 +49,28 @@ def test_the_name_is_a_digest_of_the_repository_and_the_stack() -> None:
 
 
 def test_an_object_is_one_json_line_with_its_keys_in_order() -> None:
-    written = Listed.of(manifest("Deployment", "web", "shop", version="apps/v1")).line
+    written = line_of(ObjectRef.of(manifest("Deployment", "web", "shop", version="apps/v1")))
     assert written == '{"apiVersion":"apps/v1","kind":"Deployment","namespace":"shop","name":"web"}'
-    assert Listed.of(manifest()).line == '{"apiVersion":"v1","kind":"ConfigMap","name":"a"}'
-    assert Listed("v1", "A", None, "é\n").line == '{"apiVersion":"v1","kind":"A","name":"é\\n"}'
+    assert line_of(ObjectRef.of(manifest())) == '{"apiVersion":"v1","kind":"ConfigMap","name":"a"}'
+    assert line_of(ObjectRef("v1", "A", None, "é\n")) == '{"apiVersion":"v1","kind":"A","name":"é\\n"}'
 
 
 def test_the_lines_are_sorted_by_code_unit_and_end_with_a_newline() -> None:
-    items = [Listed("v1", kind, None, "a") for kind in ("\uffee", "😀", "b", "B", "b")]
+    items = [ObjectRef("v1", kind, None, "a") for kind in ("\uffee", "😀", "b", "B", "b")]
     assert [json.loads(line)["kind"] for line in objects_text(items).splitlines()] == ["B", "b", "😀", "\uffee"]
     assert objects_text(items).endswith("\n")
     assert objects_text([]) == ""
 
 
 @given(st.lists(listed, max_size=5))
-def test_what_is_written_reads_back(items: list[Listed]) -> None:
+def test_what_is_written_reads_back(items: list[ObjectRef]) -> None:
     read = read_inventory(live(data={"objects": objects_text(items)}))
     assert set(read) == set(items)
-    assert [item.line for item in read] == objects_text(items).split("\n")[:-1]
+    assert [line_of(item) for item in read] == objects_text(items).split("\n")[:-1]
 
 
 @given(st.lists(listed, max_size=3), words, words)
-def test_the_document_is_that_config_map_whatever_the_names(items: list[Listed], name: str, stack: str) -> None:
+def test_the_document_is_that_config_map_whatever_the_names(items: list[ObjectRef], name: str, stack: str) -> None:
     objects = objects_text(items)
     content = document(name, stack, objects).decode()
     first, rest = content.split("\n", 1)
@@ -86,19 +98,23 @@ def test_the_version_that_was_read_is_the_one_that_may_be_written_over() -> None
 
 
 @given(st.lists(listed, min_size=1, max_size=3, unique=True))
-def test_the_mark_tells_what_goes_from_what_stays(items: list[Listed]) -> None:
-    marks = {leaving(items), leaving(items[1:]), leaving([*items, Listed("v1", "One", "more", "thing")])}
+def test_the_mark_tells_what_goes_from_what_stays(items: list[ObjectRef]) -> None:
+    marks = {
+        leaving_mark(items),
+        leaving_mark(items[1:]),
+        leaving_mark([*items, ObjectRef("v1", "One", "more", "thing")]),
+    }
 
     assert len(marks) == 3
-    assert leaving(reversed(items)) == leaving(items)
-    assert leaving([]) == ""
-    metadata = metadata_of(document("sluiceway-x", "web", "", going=leaving(items)))
-    assert metadata["annotations"] == {"sluiceway.dev/stack": "web", "sluiceway.dev/leaving": leaving(items)}
+    assert leaving_mark(reversed(items)) == leaving_mark(items)
+    assert leaving_mark([]) == ""
+    metadata = metadata_of(document("sluiceway-x", "web", "", going=leaving_mark(items)))
+    assert metadata["annotations"] == {"sluiceway.dev/stack": "web", "sluiceway.dev/leaving": leaving_mark(items)}
 
 
 def test_the_document_names_no_namespace_and_holds_no_value() -> None:
     holds = manifest(data={"k": CANARY})
-    content = document("sluiceway-x", "web", objects_text([Listed.of(holds)])).decode()
+    content = document("sluiceway-x", "web", objects_text([ObjectRef.of(holds)])).decode()
     assert "namespace" not in content
     assert CANARY not in content
 
@@ -112,23 +128,21 @@ def test_a_quoted_word_is_one_line_that_reads_back(word: str) -> None:
 
 
 def test_another_version_is_the_same_object_and_another_group_is_not() -> None:
-    one = Listed("apps/v1", "Deployment", None, "web")
-    assert one.identity == Listed("apps/v1beta1", "Deployment", None, "web").identity
+    one = ObjectRef("apps/v1", "Deployment", None, "web")
+    assert one.identity == ObjectRef("apps/v1beta1", "Deployment", None, "web").identity
     assert one.identity == manifest("Deployment", "web", version="apps/v2").identity
     for other in (
-        Listed("v1", "Deployment", None, "web"),
-        Listed("apps/v1", "Deployment", "t", "web"),
-        Listed("apps/v1", "DaemonSet", None, "web"),
-        Listed("apps/v1", "Deployment", None, "api"),
+        ObjectRef("v1", "Deployment", None, "web"),
+        ObjectRef("apps/v1", "Deployment", "t", "web"),
+        ObjectRef("apps/v1", "DaemonSet", None, "web"),
+        ObjectRef("apps/v1", "Deployment", None, "api"),
     ):
         assert other.identity != one.identity
 
 
-def test_how_kubectl_and_a_person_are_told_of_it() -> None:
-    assert Listed("apps/v1", "Deployment", "t", "web").resource == "Deployment.apps"
-    assert Listed("v1", "ConfigMap", None, "a").resource == "ConfigMap"
-    assert Listed("apps/v1", "Deployment", "t", "web").shown == "Deployment.apps t/web"
-    assert Listed("v1", "ConfigMap", None, "a").shown == "ConfigMap a"
+def test_how_kubectl_is_told_of_it() -> None:
+    assert ObjectRef("apps/v1", "Deployment", "t", "web").resource == "Deployment.apps"
+    assert ObjectRef("v1", "ConfigMap", None, "a").resource == "ConfigMap"
 
 
 GOOD = '{"apiVersion":"v1","kind":"A","name":"a"}'
@@ -177,9 +191,9 @@ def test_an_inventory_without_its_list_is_refused(data: Any) -> None:
 
 
 def test_a_last_line_without_a_newline_and_an_empty_list_are_read() -> None:
-    assert read_inventory(live(data={"objects": GOOD})) == (Listed("v1", "A", None, "a"),)
+    assert read_inventory(live(data={"objects": GOOD})) == (ObjectRef("v1", "A", None, "a"),)
     assert read_inventory(live(data={"objects": ""})) == ()
-    assert read_inventory(live(data={"objects": GOOD + "\r\n"})) == (Listed("v1", "A", None, "a"),)
+    assert read_inventory(live(data={"objects": GOOD + "\r\n"})) == (ObjectRef("v1", "A", None, "a"),)
 
 
 def test_only_the_config_map_of_that_name_is_the_inventory() -> None:
@@ -190,3 +204,10 @@ def test_only_the_config_map_of_that_name_is_the_inventory() -> None:
         live("ConfigMap", "sluiceway-x", version="e.com/v1"),
     ):
         assert not is_inventory(other, "sluiceway-x")
+
+
+def test_an_inventory_fits_by_its_bytes() -> None:
+    assert fits("x" * CONFIG_MAP_LIMIT)
+    assert not fits("x" * (CONFIG_MAP_LIMIT + 1))
+    assert fits("é" * (CONFIG_MAP_LIMIT // 2))
+    assert not fits("é" * (CONFIG_MAP_LIMIT // 2) + "x")

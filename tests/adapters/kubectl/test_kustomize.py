@@ -3,7 +3,7 @@ from pathlib import Path
 import pytest
 
 from sluiceway.adapters.kubectl.manifests.documents import RefusedManifest
-from sluiceway.adapters.kubectl.manifests.kustomize import Bases
+from sluiceway.adapters.kubectl.manifests.kustomize import KustomizeFiles
 from tests.adapters.kubectl import saved
 
 
@@ -14,8 +14,8 @@ def kustomization(root: Path, directory: str, content: str) -> None:
 
 
 def follow(root: Path) -> list[str]:
-    bases = Bases()
-    bases.follow(root / "web", root)
+    bases = KustomizeFiles(root)
+    bases.follow(root / "web")
     return bases.remote
 
 
@@ -116,8 +116,8 @@ def test_the_literals_of_secret_generators_are_told_so_that_they_can_be_conceale
         tmp_path, "web", "resources: [../base]\nsecretGenerator: [{name: a, literals: [p=first=x, bare]}, 5]\n"
     )
     kustomization(tmp_path, "base", "secretGenerator: [{name: b, literals: [q=second]}, {literals: 5}]\n")
-    bases = Bases()
-    bases.follow(tmp_path / "web", tmp_path)
+    bases = KustomizeFiles(tmp_path)
+    bases.follow(tmp_path / "web")
     assert {"p=first=x", "first=x", "bare", "q=second", "second"} <= set(bases.secrets)
     assert "first" not in repr(bases)
 
@@ -125,8 +125,8 @@ def test_the_literals_of_secret_generators_are_told_so_that_they_can_be_conceale
 def test_a_literal_among_the_files_of_a_generator_is_known_and_a_path_is_none(tmp_path: Path) -> None:
     generator = "{name: s, envs: [a.env, p=fi/rst], files: [b.txt, q=second, tls.key=certs/a.key, c=d.txt]}"
     (tmp_path / "kustomization.yaml").write_text(f"secretGenerator: [{generator}]\n", encoding="utf-8")
-    bases = Bases()
-    bases.follow(tmp_path, tmp_path)
+    bases = KustomizeFiles(tmp_path)
+    bases.follow(tmp_path)
     assert bases.secrets == ["p=fi/rst", "fi/rst", "q=second", "second"]
 
 
@@ -154,11 +154,11 @@ def test_a_kustomization_that_goes_on_behind_its_end_is_refused(tmp_path: Path, 
     assert "would drop" in refusal(tmp_path)[1]
 
 
-def with_resource(root: Path, data: bytes) -> Bases:
+def with_resource(root: Path, data: bytes) -> KustomizeFiles:
     kustomization(root, "web", "resources: [a.yaml]\n")
     (root / "web/a.yaml").write_bytes(data)
-    bases = Bases()
-    bases.follow(root / "web", root)
+    bases = KustomizeFiles(root)
+    bases.follow(root / "web")
     return bases
 
 

@@ -2,8 +2,8 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl.ownership.leftovers import Holding, holding, told
-from sluiceway.adapters.kubectl.pairing import Pair
+from sluiceway.adapters.kubectl.cluster.readings import Pair
+from sluiceway.adapters.kubectl.ownership.leftovers import Leftovers, find_leftovers, grouped_notes
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.field_sets import compare
 from tests.adapters.kubectl.made import OWN, applied, entry, held_by, live, manifest
@@ -13,10 +13,10 @@ def data(*keys: str) -> dict[str, Any]:
     return {"f:data": {f"f:{key}": {} for key in keys}}
 
 
-def held(*entries: dict[str, Any], kind: str = "ConfigMap") -> Holding:
+def held(*entries: dict[str, Any], kind: str = "ConfigMap") -> Leftovers:
     """Of an object that has the keys k and old, and whose manifest states k."""
     now = live(kind, metadata=held_by(*entries, labels={"x": "1"}), data={"k": "1", "old": "1"})
-    return holding([Pair(manifest(kind, data={"k": "1"}), now)], OWN, set())
+    return find_leftovers([Pair(manifest(kind, data={"k": "1"}), now)], OWN, set())
 
 
 @pytest.mark.parametrize(
@@ -48,7 +48,7 @@ def test_what_a_deploy_puts_in_order(entries: list[dict[str, Any]], said: list[s
 def test_a_former_holder_is_told_and_who_only_adds_is_not(other: dict[str, Any], former: bool) -> None:
     left = held(applied(data("k")), other).left
 
-    assert ["and stays: data.old." in note for note in told(left)] == ([True] if former else [])
+    assert ["and stays: data.old." in note for note in grouped_notes(left)] == ([True] if former else [])
 
 
 def test_no_key_of_a_secret_is_named() -> None:
@@ -61,20 +61,20 @@ def test_no_key_of_a_secret_is_named() -> None:
 def test_what_no_apply_can_hold_is_not_missed() -> None:
     bare = manifest("ServiceAccount", secrets=[], status={}, automountServiceAccountToken=None)
 
-    assert holding([Pair(bare, live("ServiceAccount"))], OWN, set()) == Holding()
+    assert find_leftovers([Pair(bare, live("ServiceAccount"))], OWN, set()) == Leftovers()
 
 
 def test_a_bare_object_that_was_applied_twice_has_no_former_holder() -> None:
     now = live(metadata=held_by(entry("before-first-apply", data("k"))), data={"k": "1"})
 
-    assert holding([Pair(manifest(), now)], OWN, set()) == Holding()
+    assert find_leftovers([Pair(manifest(), now)], OWN, set()) == Leftovers()
 
 
 def test_an_empty_map_that_a_controller_filled_is_not_missed() -> None:
     own = applied({"f:type": {}})
     now = live("Secret", metadata=held_by(own, entry("kube-controller-manager", data("k"))), data={"k": ""}, type="t")
 
-    assert holding([Pair(manifest("Secret", data={}, type="t"), now)], OWN, set()) == Holding()
+    assert find_leftovers([Pair(manifest("Secret", data={}, type="t"), now)], OWN, set()) == Leftovers()
 
 
 def test_items_are_found_by_their_keys_with_any_default() -> None:
@@ -109,6 +109,6 @@ def test_a_default_is_told_from_what_someone_stated(spec: dict[str, Any], defaul
 def test_items_are_named_as_on_a_row() -> None:
     fields: dict[str, Any] = {"f:env": {'k:{"name":"A"}': {".": {}, "f:name": {}}}}
     now = live(metadata=held_by(applied(fields)), env=[{"name": "A"}, {"name": "B"}])
-    unheld, unstated = holding([Pair(manifest(env=[{"name": "B"}]), now)], OWN, set()).unheld
+    unheld, unstated = find_leftovers([Pair(manifest(env=[{"name": "B"}]), now)], OWN, set()).unheld
     assert "does not hold env[B] yet" in unheld
     assert "still holds env[A]," in unstated

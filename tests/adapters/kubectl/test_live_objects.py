@@ -5,14 +5,12 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.kubectl.cluster.client import Session
-from sluiceway.adapters.kubectl.cluster.live_objects import MANY, Live, LiveSet, Shares, key_file
+from sluiceway.adapters.kubectl.cluster.live_objects import MANY, key_file, read_set, to_list
+from sluiceway.adapters.kubectl.cluster.readings import Readings
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.model.results import Failure
-from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome, Running
-from tests.adapters.kubectl.made import Answered, live, manifest
+from tests.adapters.kubectl.made import Answered, kubectl_for, live, manifest, workplace
 
 NOTHING = Outcome("exited", 0)
 DENIED = Outcome("exited", 1, b"", 'Error from server (Forbidden): configmaps is forbidden: User "ci" cannot list\n')
@@ -55,10 +53,8 @@ def many(kind: str = "ConfigMap", count: int = MANY, namespace: str | None = Non
 
 
 def read(tmp_path: Path, cluster: Cluster, manifests: list[Manifest], namespace: str = "t") -> list[str] | Failure:
-    stack = Stack("web", "web", "kubectl", {"namespace": namespace})
-    place = Workplace(stack, tmp_path, cluster, tmp_path, seal_key="own")
-    found = LiveSet.start(Session.at(place), tuple(manifests)).wait()
-    return found if isinstance(found, Failure) else [item.address for item in found.objects]
+    found = read_set(kubectl_for(workplace(cluster, tmp_path, {"namespace": namespace}, seal_key="own"), *manifests))
+    return found if isinstance(found, Failure) else [item.address for item in found.live]
 
 
 def test_a_small_set_is_read_from_its_own_file_with_one_command(tmp_path: Path) -> None:
@@ -100,29 +96,23 @@ def test_secrets_are_never_listed(tmp_path: Path) -> None:
 
 def test_a_set_that_is_asked_about_side_by_side_is_listed_sooner() -> None:
     manifests = tuple(many(count=MANY // 8))
-    assert Shares.of(manifests).listed == {}
-    assert Shares.of(manifests, 8).alone == []
-    assert Shares.of(manifests[:1], 64).listed == {}
+    assert to_list(manifests) == {}
+    assert to_list(manifests, 8) == {None: list(manifests)}
+    assert to_list(manifests[:1], 64) == {}
 
 
 def test_a_secret_of_another_group_is_any_kind() -> None:
-    assert Shares.of(tuple(many("Secret", version="vault.example.com/v1"))).alone == []
+    assert len(to_list(many("Secret", version="vault.example.com/v1"))[None]) == MANY
 
 
 @pytest.mark.parametrize("kind", ["--all", "a,b", "a b", "Pod/x", "K\n"])
 def test_what_could_be_a_flag_or_another_kind_is_never_on_a_command_line(kind: str) -> None:
-    assert Shares.of(tuple(many(kind))).listed == {}
+    assert to_list(tuple(many(kind))) == {}
 
 
 @pytest.mark.parametrize("version", ["", "v1,pods", "e.com/v1,secrets", "E.com/v1", "v1/../v2", "e.com/v1\n"])
 def test_nor_is_a_strange_version(version: str) -> None:
-    assert Shares.of(tuple(many(version=version))).listed == {}
-
-
-def test_a_set_with_an_object_that_has_no_name_is_read_from_its_own_file(tmp_path: Path) -> None:
-    cluster = Cluster(whole=objects(live()))
-    assert read(tmp_path, cluster, [*many(), manifest("ConfigMap", "")]) == ["ConfigMap/t/a"]
-    assert cluster.lists_asked() == []
+    assert to_list(tuple(many(version=version))) == {}
 
 
 @pytest.mark.parametrize(
@@ -152,37 +142,36 @@ KEY = live(name="kube-root-ca.crt", metadata={"uid": "random"})
 KEY_DENIED = 'Error from server (Forbidden): configmaps "kube-root-ca.crt" is forbidden: User "ci" cannot get\n'
 
 
-def with_key(tmp_path: Path, cluster: Cluster, manifests: list[Manifest]) -> Live | Failure:
-    place = Workplace(Stack("web", "web", "kubectl", {"namespace": "t"}), tmp_path, cluster, tmp_path)
-    return LiveSet.start(Session.at(place), tuple(manifests)).wait()
+def with_key(tmp_path: Path, cluster: Cluster, manifests: list[Manifest]) -> Readings | Failure:
+    return read_set(kubectl_for(workplace(cluster, tmp_path, {"namespace": "t"}), *manifests))
 
 
 def test_the_key_is_read_along_with_the_set_and_is_none_of_its_objects(tmp_path: Path) -> None:
     cluster = Cluster(key=objects(live(), KEY))
     found = with_key(tmp_path, cluster, [manifest()])
-    assert isinstance(found, Live)
-    assert ([item.name for item in found.objects], found.key) == (["a"], "random")
+    assert isinstance(found, Readings)
+    assert ([item.name for item in found.live], found.key) == (["a"], "random")
     assert len(cluster.asked) == 1
 
 
 def test_a_set_that_states_that_object_itself_keeps_it(tmp_path: Path) -> None:
     found = with_key(tmp_path, Cluster(key=objects(KEY, KEY)), [manifest(name="kube-root-ca.crt")])
-    assert isinstance(found, Live)
-    assert ([item.name for item in found.objects], found.key) == (["kube-root-ca.crt"], "random")
+    assert isinstance(found, Readings)
+    assert ([item.name for item in found.live], found.key) == (["kube-root-ca.crt"], "random")
 
 
 def test_the_key_is_read_alone_where_all_else_is_listed(tmp_path: Path) -> None:
     cluster = Cluster(lists=objects(live(name="n-1")), key=objects(KEY))
     found = with_key(tmp_path, cluster, many())
-    assert isinstance(found, Live)
-    assert ([item.name for item in found.objects], found.key) == (["n-1"], "random")
+    assert isinstance(found, Readings)
+    assert ([item.name for item in found.live], found.key) == (["n-1"], "random")
 
 
 def test_an_account_that_may_not_read_the_key_previews_without(tmp_path: Path) -> None:
     denied = Outcome("exited", 1, objects(live()).stdout, KEY_DENIED)
     found = with_key(tmp_path, Cluster(key=denied), [manifest()])
-    assert isinstance(found, Live)
-    assert ([item.name for item in found.objects], found.key) == (["a"], "")
+    assert isinstance(found, Readings)
+    assert ([item.name for item in found.live], found.key) == (["a"], "")
 
 
 @pytest.mark.parametrize("more", ["Error from server: no\n", "Unable to connect to the server: EOF\n"])

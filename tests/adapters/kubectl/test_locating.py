@@ -4,14 +4,13 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.kubectl.cluster.client import Session, with_set
 from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.manifests.locating import locate
+from sluiceway.adapters.kubectl.manifests.rendering import render
 from sluiceway.model.results import Failure
-from sluiceway.model.stacks import Stack
 from sluiceway.processes import Outcome
-from tests.adapters.kubectl.made import manifest
+from tests.adapters.kubectl.made import kubectl_for, manifest, workplace
 
 WRONG_TYPE = (
     "Error from server: failed to create typed patch object (shop/a; /v1, Kind=ConfigMap): .data.b: expected string, "
@@ -23,7 +22,7 @@ ANNOTATION = (
 
 
 def why(said: str, *manifests: Manifest) -> str:
-    ended, _, what = with_set(failed(Outcome("exited", 2, b"", said), "kubectl diff"), manifests).what.partition(": ")
+    ended, _, what = locate(failed(Outcome("exited", 2, b"", said), "kubectl diff"), manifests).what.partition(": ")
     assert ended == "kubectl diff exited with code 2"
     return what
 
@@ -38,7 +37,7 @@ def test_what_the_cluster_refuses_is_named_by_its_place_in_the_files() -> None:
 def test_an_annotation_that_is_no_text_is_found_though_kubectl_names_no_object() -> None:
     def annotated(line: int, value: Any) -> Manifest:
         tree = {"metadata": {"annotations": {"a": value}}}
-        return Manifest("web/a.yaml", line, "v1", "Service", None, "a", generated_name=False, tree=tree)
+        return Manifest("v1", "Service", None, "a", "web/a.yaml", line, tree)
 
     said = why(ANNOTATION, annotated(1, "true"), annotated(9, True))
     assert said == "web/a.yaml:9: a value in metadata.annotations is not of the type string"
@@ -88,17 +87,8 @@ def test_an_object_that_no_apply_takes_is_refused_with_its_place(
 ) -> None:
     (tmp_path / "web").mkdir()
     (tmp_path / "web" / "a.yaml").write_text(f"# Ours\n---\n{text}")
-    stack = Stack("web", "web", "kubectl", {"prune": prune})
-    found = Session.at(Workplace(stack, tmp_path, Unused(), tmp_path)).render()
+    kubectl = kubectl_for(workplace(None, tmp_path, {"prune": prune}))
+    found = render(kubectl.place, kubectl.commands)
     assert isinstance(found, Failure)
     assert said in found.reason.what
     assert (found.reason.names["file"], found.reason.names["line"]) == ("web/a.yaml", "3")
-
-
-class Unused:
-    """A runner that nothing asks."""
-
-    def run(self, command: Any) -> Any:
-        raise AssertionError(command)
-
-    start = run

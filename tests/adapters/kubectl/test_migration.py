@@ -31,9 +31,7 @@ CLIENT_SIDE = "kubectl-client-side-apply"
 
 def of_tree(tree: dict[str, Any]) -> Manifest:
     metadata = tree["metadata"]
-    return Manifest(
-        "a.yaml", 1, tree["apiVersion"], tree["kind"], None, metadata["name"], generated_name=False, tree=tree
-    )
+    return Manifest(tree["apiVersion"], tree["kind"], None, metadata["name"], "a.yaml", 1, tree)
 
 
 def recorded(case: dict[str, Any]) -> Migration:

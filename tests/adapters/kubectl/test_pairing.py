@@ -1,9 +1,8 @@
 import pytest
 
 from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
-from sluiceway.adapters.kubectl.cluster.readings import Readings
+from sluiceway.adapters.kubectl.cluster.readings import Pairing, Readings, pair
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.pairing import Pairing, pair
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from tests.adapters.kubectl.made import live, manifest
 
@@ -35,7 +34,7 @@ def test_an_object_of_the_set_is_the_live_one_where_the_manifest_puts_it(
 ) -> None:
     pairing = paired([stated], found, home=home)
     assert (pairing.pairs[0].live is found) is same
-    assert pairing.is_new(0) is not same
+    assert pairing.live == ([found] if same else [])
 
 
 def test_without_a_known_namespace_two_of_one_name_are_no_answer() -> None:
@@ -53,7 +52,7 @@ def test_where_only_kubectl_knows_the_namespace_its_answers_tell() -> None:
     here, there, other = live(namespace="t"), live(namespace="u"), live(name="b", namespace="t")
     stated = [manifest(namespace="u"), manifest(), manifest(name="b"), manifest(name="new")]
     assert [item.live for item in paired(stated, there, here, other).pairs] == [there, here, other, None]
-    assert paired(stated, there, here, other).address(3) == "ConfigMap/t/new"
+    assert paired(stated, there, here, other).pairs[3].address == "ConfigMap/t/new"
     assert paired(stated, there, new=(here, other)).pairs[1].created is here
     # It stands there twice, once with its namespace written.
     assert paired([manifest(namespace="t"), manifest()], here, here).doubled() is not None
@@ -69,13 +68,13 @@ def test_the_address_is_the_clusters_or_the_manifests_own() -> None:
     found = live("ClusterRole", "live", None, version="rbac.authorization.k8s.io/v1")
     new = live("ClusterRole", "new", None, version="rbac.authorization.k8s.io/v1")
     pairing = paired(manifests, found, new=(new,), home="home")
-    assert [pairing.address(number) for number in range(4)] == [
+    assert [each.address for each in pairing.pairs] == [
         "ClusterRole.rbac.authorization.k8s.io/live",
         "ClusterRole.rbac.authorization.k8s.io/new",
         "ConfigMap/home/unknown",
         "ConfigMap/t/unknown",
     ]
-    assert [pairing.is_new(number) for number in range(4)] == [False, True, True, True]
+    assert [each.live is None for each in pairing.pairs] == [False, True, True, True]
 
 
 def test_an_object_that_the_set_holds_twice_is_found() -> None:

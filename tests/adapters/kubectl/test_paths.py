@@ -8,13 +8,12 @@ from pathlib import Path
 import pytest
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.kubectl.cluster.client import Session
-from sluiceway.adapters.kubectl.manifests.rendering import Rendered
+from sluiceway.adapters.kubectl.cluster.client import Kubectl
+from sluiceway.adapters.kubectl.manifests.rendering import Rendered, render
 from sluiceway.config.discovery import Discovered, discover
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Problem
 from tests.adapters.kubectl.test_files import make
-from tests.adapters.kubectl.test_readings import Answers, objects
 
 
 def declared(root: Path, path: str, **options: bool) -> Discovered | tuple[Problem, ...]:
@@ -24,14 +23,15 @@ def declared(root: Path, path: str, **options: bool) -> Discovered | tuple[Probl
     return discover(root)
 
 
-def session(root: Path, path: str, **options: bool) -> Session:
+def kubectl_at(root: Path, path: str, **options: bool) -> Kubectl:
     found = declared(root, path, **options)
     assert isinstance(found, Discovered), found
-    return Session.at(Workplace(found.stacks[0], root, Answers([], objects()), root))
+    return Kubectl.at(Workplace(found.stacks[0], root, None, root))
 
 
 def said_of_empty(root: Path, path: str) -> str:
-    result = session(root, path, allowEmpty=True, prune=True).render()
+    at = kubectl_at(root, path, allowEmpty=True, prune=True)
+    result = render(at.place, at.commands)
     return result.reason.text if isinstance(result, Failure) else "".join(result.notes)
 
 
@@ -39,8 +39,8 @@ def said_of_empty(root: Path, path: str) -> str:
 def test_a_file_is_read_whatever_its_name_and_nothing_beside_it(tmp_path: Path, path: str) -> None:
     make(tmp_path, "web/kustomization.yaml", "web/other.yaml")
     (tmp_path / path).write_text("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n")
-    at = session(tmp_path, path)
-    result = at.render()
+    at = kubectl_at(tmp_path, path)
+    result = render(at.place, at.commands)
     assert isinstance(result, Rendered)
     assert ([one.place for one in result.manifests], result.empty_files) == ([f"{path}:1"], ())
     assert at.commands.diff().cwd == (tmp_path / path).parent
@@ -83,7 +83,7 @@ def test_a_path_that_is_refused(tmp_path: Path, path: str, options: dict[str, bo
 def test_a_stack_without_files_says_why_it_is_empty(tmp_path: Path, path: str, found: str) -> None:
     make(tmp_path, "bare/.gitkeep", "bare/README.md", "web/sub/a.yaml")
     assert said_of_empty(tmp_path, path).startswith(f"{path} {found}, so the stack is empty")
-    assert session(tmp_path, path, allowEmpty=True).commands.diff().cwd.is_dir()
+    assert kubectl_at(tmp_path, path, allowEmpty=True).commands.diff().cwd.is_dir()
 
 
 def git(root: Path, *words: str) -> None:

@@ -1,16 +1,22 @@
+from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.pruning import rules
-from sluiceway.adapters.kubectl.pruning.inventory import Listed
-from sluiceway.adapters.kubectl.pruning.rules import Candidate, Held, Surroundings
+from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
+from sluiceway.adapters.kubectl.pruning.candidates import delete_file, matched, prune_file
+from sluiceway.adapters.kubectl.pruning.in_use import generated_among
+from sluiceway.adapters.kubectl.pruning.inventory import Inventory, objects_text, own_name
+from sluiceway.adapters.kubectl.pruning.planning import Pruning, plan_pruning
+from sluiceway.adapters.kubectl.pruning.rules import Candidate, OtherUse, Rules, changed_since
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from tests.adapters.kubectl.made import OWN, applied, entry, held_by, live, manifest
+from tests.adapters.kubectl.made import OWN, applied, entry, held_by, kubectl_for, live, manifest, workplace
+from tests.adapters.kubectl.test_deletion import Answers
+from tests.adapters.kubectl.test_readings import objects
 
 INVENTORY = "sluiceway-0123456789abcdef"
 CANARY = "c4n4ry-v4lue"
@@ -24,50 +30,57 @@ def ours(kind: str = "ConfigMap", name: str = "a", namespace: str | None = "t", 
 
 
 def candidate(found: LiveObject, *, written: bool = True) -> Candidate:
-    return Candidate(Listed(found.api_version, found.kind, found.namespace if written else None, found.name), found)
+    return Candidate(ObjectRef(found.api_version, found.kind, found.namespace if written else None, found.name), found)
 
 
-def around(*manifests: Manifest, home: str | None = "home", holders: tuple[Held, ...] = ()) -> Surroundings:
-    return Surroundings(manifests, OWN, home, INVENTORY, holders)
+def around(*manifests: Manifest, home: str | None = "home", holders: tuple[OtherUse, ...] = ()) -> Rules:
+    return Rules(manifests, OWN, Inventory(INVENTORY, live(namespace=home)), holders)
 
 
-def why(found: LiveObject, where: Surroundings | None = None) -> str:
-    return rules.kept_because(candidate(found), where or around()) or ""
+def why(found: LiveObject, where: Rules | None = None) -> str:
+    return (where or around()).kept_because(found) or ""
+
+
+def sorted_by(candidates: list[Candidate], rules: Rules) -> SimpleNamespace:
+    deletes, kept, notes = map(tuple, rules.sort(candidates))
+    renamed = tuple(each for each in candidates if rules.still_in_set(each.live))
+    return SimpleNamespace(deletes=deletes, kept=kept, notes=notes, renamed=renamed)
+
+
+def used(group: str, kind: str, namespace: str | None, name: str, by: str) -> OtherUse:
+    return OtherUse(ObjectRef(f"{group}/v1".lstrip("/"), kind, namespace, name), by)
 
 
 # what is no longer in the manifests
 
 
-def test_what_the_manifests_still_hold_is_not_missing() -> None:
-    listed = [
-        Listed("v1", "ConfigMap", None, "a"),
-        Listed("apps/v1beta1", "D", "t", "b"),
-        Listed("v1", "ConfigMap", "t", "a"),
-    ]
-    assert rules.missing_from(listed, []) == listed
-    held = [manifest(), manifest("D", "b", "t", version="apps/v1")]
-    assert rules.missing_from(listed, held) == listed[2:]
+def looked_for(tmp_path: Path, listed: ObjectRef, stated: Manifest) -> bool:
+    """Tell whether the cluster is asked about what an inventory lists."""
+    inventory = live(name=own_name(workplace()), data={"objects": objects_text([listed])})
+    answers = Answers([objects(inventory), objects()])
+    assert isinstance(plan_pruning(kubectl_for(workplace(answers, tmp_path), stated)), Pruning)
+    return not answers.outcomes
+
+
+def test_what_the_manifests_still_hold_is_not_missing(tmp_path: Path) -> None:
+    assert not looked_for(tmp_path, ObjectRef("v1", "ConfigMap", None, "a"), manifest())
+    assert not looked_for(
+        tmp_path, ObjectRef("apps/v1beta1", "D", "t", "b"), manifest("D", "b", "t", version="apps/v1")
+    )
 
 
 @pytest.mark.parametrize(
-    "other",
-    [
-        manifest(name="b"),
-        manifest("Secret"),
-        manifest(namespace="t"),
-        manifest(version="e.com/v1"),
-    ],
+    "other", [manifest(name="b"), manifest("Secret"), manifest(namespace="t"), manifest(version="e.com/v1")]
 )
-def test_a_look_alike_in_the_manifests_is_another_object(other: Manifest) -> None:
-    listed = [Listed("v1", "ConfigMap", None, "a")]
-    assert rules.missing_from(listed, [other]) == listed
+def test_a_look_alike_in_the_manifests_is_another_object(tmp_path: Path, other: Manifest) -> None:
+    assert looked_for(tmp_path, ObjectRef("v1", "ConfigMap", None, "a"), other)
 
 
 # what goes
 
 
 def test_what_the_stack_applied_and_nobody_else_needs_goes() -> None:
-    judged = rules.judge([candidate(ours())], around(manifest(name="other")))
+    judged = sorted_by([candidate(ours())], around(manifest(name="other")))
     assert [item.live.address for item in judged.deletes] == ["ConfigMap/t/a"]
     assert (judged.kept, judged.renamed, judged.notes) == ((), (), ())
 
@@ -84,7 +97,7 @@ def test_what_the_stack_applied_and_nobody_else_needs_goes() -> None:
     ],
 )
 def test_what_takes_more_with_it_goes_with_a_warning(found: LiveObject, warning: str) -> None:
-    judged = rules.judge([candidate(found)], around())
+    judged = sorted_by([candidate(found)], around())
     assert len(judged.deletes) == 1
     assert warning in " ".join(judged.notes)
 
@@ -122,7 +135,7 @@ def test_what_takes_more_with_it_goes_with_a_warning(found: LiveObject, warning:
 )
 def test_what_is_kept_and_why(found: LiveObject, reason: str) -> None:
     assert reason in why(found)
-    judged = rules.judge([candidate(found)], around())
+    judged = sorted_by([candidate(found)], around())
     assert (judged.deletes, len(judged.kept)) == ((), 1)
     assert judged.notes == (f"{found.address} is no longer in the manifests and is kept: {why(found)}",)
 
@@ -183,20 +196,20 @@ def test_a_definition_whose_kind_the_set_uses_is_kept(needs: Manifest, *, kept: 
 @pytest.mark.parametrize(
     ("held", "kept"),
     [
-        (Held("", "ConfigMap", "t", "a", "the inventory x"), True),
-        (Held("", "ConfigMap", "other", "a", "the inventory x"), False),
-        (Held("", "ConfigMap", None, "a", "the inventory x"), False),
-        (Held("", "Secret", "t", "a", "the inventory x"), False),
-        (Held("e.com", "ConfigMap", "t", "a", "the inventory x"), False),
-        (Held("", "ConfigMap", "t", "b", "the inventory x"), False),
+        (used("", "ConfigMap", "t", "a", "the inventory x"), True),
+        (used("", "ConfigMap", "other", "a", "the inventory x"), False),
+        (used("", "ConfigMap", None, "a", "the inventory x"), False),
+        (used("", "Secret", "t", "a", "the inventory x"), False),
+        (used("e.com", "ConfigMap", "t", "a", "the inventory x"), False),
+        (used("", "ConfigMap", "t", "b", "the inventory x"), False),
     ],
 )
-def test_what_another_stack_holds_is_kept(held: Held, *, kept: bool) -> None:
+def test_what_another_stack_holds_is_kept(held: OtherUse, *, kept: bool) -> None:
     assert why(ours(), around(holders=(held,))) == ("the inventory x holds it" if kept else "")
 
 
 def test_an_object_of_the_cluster_is_held_whatever_namespace_is_written() -> None:
-    held = Held("", "Namespace", "written", "shop", "the stack other")
+    held = used("", "Namespace", "written", "shop", "the stack other")
     assert why(ours("Namespace", "shop", None), around(holders=(held,))) == "the stack other holds it"
 
 
@@ -216,7 +229,7 @@ def test_an_object_of_the_cluster_is_held_whatever_namespace_is_written() -> Non
 def test_an_object_that_the_set_still_holds_is_never_a_delete(
     found: LiveObject, spelled: Manifest, home: str | None
 ) -> None:
-    judged = rules.judge([candidate(found)], around(spelled, home=home))
+    judged = sorted_by([candidate(found)], around(spelled, home=home))
     assert (judged.deletes, judged.kept, judged.notes) == ((), (), ())
     assert len(judged.renamed) == 1
 
@@ -226,8 +239,8 @@ def test_an_object_that_the_set_still_holds_is_never_a_delete(
     [(manifest(), "home"), (manifest(namespace="other"), "t"), (manifest("Secret"), "t"), (manifest(name="b"), "t")],
 )
 def test_an_object_elsewhere_is_not_the_same(spelled: Manifest, home: str) -> None:
-    assert not rules.still_in_set(ours(), around(spelled, home=home))
-    assert len(rules.judge([candidate(ours())], around(spelled, home=home)).deletes) == 1
+    assert not around(spelled, home=home).still_in_set(ours())
+    assert len(sorted_by([candidate(ours())], around(spelled, home=home)).deletes) == 1
 
 
 kinds = st.sampled_from(
@@ -265,7 +278,7 @@ sets = st.lists(
 def test_only_what_the_own_manager_applied_and_the_set_does_not_hold_is_ever_a_delete(
     found: list[Candidate], held: list[Manifest], home: str | None
 ) -> None:
-    judged = rules.judge(found, around(*held, home=home))
+    judged = sorted_by(found, around(*held, home=home))
     assert sorted(map(id, (*judged.deletes, *judged.kept, *judged.renamed))) == sorted(map(id, found))
     for item in judged.deletes:
         entries = item.live.metadata["managedFields"]
@@ -285,26 +298,25 @@ def test_only_what_the_own_manager_applied_and_the_set_does_not_hold_is_ever_a_d
 
 
 def test_the_file_that_is_read_names_each_object_as_it_was_listed() -> None:
-    listed = [Listed("apps/v1beta1", "Deployment", "t", "web"), Listed("v1", "ConfigMap", None, "a")]
-    assert rules.candidate_file(listed).decode() == (
+    listed = [ObjectRef("apps/v1beta1", "Deployment", "t", "web"), ObjectRef("v1", "ConfigMap", None, "a")]
+    assert prune_file(listed).decode() == (
         'apiVersion: "apps/v1beta1"\nkind: "Deployment"\nmetadata:\n  name: "web"\n  namespace: "t"\n'
         "---\n"
         'apiVersion: "v1"\nkind: "ConfigMap"\nmetadata:\n  name: "a"\n'
     )
-    assert rules.candidate_file([]) == b""
+    assert prune_file([]) == b""
 
 
 def test_the_file_that_is_deleted_with_names_each_object_as_the_cluster_did_and_nothing_it_holds() -> None:
     found = ours("Deployment", "web", "t", version="apps/v1", metadata={"labels": {"a": CANARY}}, spec={"x": CANARY})
-    planned = Candidate(Listed("apps/v1beta1", "Deployment", None, "web"), found)
-    assert rules.delete_file([planned]).decode() == (
+    assert delete_file([found]).decode() == (
         'apiVersion: "apps/v1"\nkind: "Deployment"\nmetadata:\n  name: "web"\n  namespace: "t"\n'
     )
 
 
 def test_what_others_live_in_or_are_a_kind_of_is_deleted_last() -> None:
     order = ["Namespace", "CustomResourceDefinition", "ConfigMap", "Secret"]
-    content = rules.delete_file(candidate(ours(kind)) for kind in order).decode()
+    content = delete_file(map(ours, order)).decode()
     found = [goyaml.load(part)["kind"] for part in content.split("---\n")]
     assert found == ["ConfigMap", "Secret", "CustomResourceDefinition", "Namespace"]
 
@@ -312,9 +324,9 @@ def test_what_others_live_in_or_are_a_kind_of_is_deleted_last() -> None:
 hostile = st.text(st.sampled_from('ab"\\\n:-{}#&*\x00\x85\u2028é😀'), min_size=1, max_size=6)
 
 
-@given(st.lists(st.builds(Listed, hostile, hostile, st.none() | hostile, hostile), min_size=1, max_size=3))
-def test_names_of_any_kind_stay_one_word_each(listed: list[Listed]) -> None:
-    parts = rules.candidate_file(listed).decode().split("\n---\n")
+@given(st.lists(st.builds(ObjectRef, hostile, hostile, st.none() | hostile, hostile), min_size=1, max_size=3))
+def test_names_of_any_kind_stay_one_word_each(listed: list[ObjectRef]) -> None:
+    parts = prune_file(listed).decode().split("\n---\n")
     assert len(parts) == len(listed)
     for part, item in zip(parts, listed, strict=True):
         place = {} if item.namespace is None else {"namespace": item.namespace}
@@ -330,19 +342,19 @@ def test_names_of_any_kind_stay_one_word_each(listed: list[Listed]) -> None:
 
 def test_an_answer_is_paired_with_what_was_asked_and_the_rest_is_gone() -> None:
     asked = [
-        Listed("v1", "ConfigMap", "t", "a"),
-        Listed("v1", "ConfigMap", None, "b"),
-        Listed("e.com/v1", "W", None, "c"),
-        Listed("v1", "ConfigMap", "t", "gone"),
+        ObjectRef("v1", "ConfigMap", "t", "a"),
+        ObjectRef("v1", "ConfigMap", None, "b"),
+        ObjectRef("e.com/v1", "W", None, "c"),
+        ObjectRef("v1", "ConfigMap", "t", "gone"),
     ]
     answers = [live("W", "c", None, version="e.com/v2"), live(name="b", namespace="home"), live()]
-    found = rules.matched(asked, answers)
+    found = matched(asked, answers)
     assert [(item.listed.name, item.live.address) for item in found] == [
         ("a", "ConfigMap/t/a"),
         ("b", "ConfigMap/home/b"),
         ("c", "W.e.com/c"),
     ]
-    assert [item.namespaced for item in found] == [True, False, False]
+    assert [item.listed.namespace is not None for item in found] == [True, False, False]
 
 
 @pytest.mark.parametrize(
@@ -350,12 +362,12 @@ def test_an_answer_is_paired_with_what_was_asked_and_the_rest_is_gone() -> None:
     [live(namespace="other"), live(name="b"), live("Secret"), live(version="e.com/v1")],
 )
 def test_an_answer_to_something_else_is_never_a_candidate(answer: LiveObject) -> None:
-    assert rules.matched([Listed("v1", "ConfigMap", "t", "a")], [answer]) == []
+    assert matched([ObjectRef("v1", "ConfigMap", "t", "a")], [answer]) == []
 
 
 def test_one_answer_is_paired_once() -> None:
-    asked = [Listed("v1", "ConfigMap", None, "a"), Listed("v1beta1", "ConfigMap", None, "a")]
-    assert len(rules.matched(asked, [live()])) == 1
+    asked = [ObjectRef("v1", "ConfigMap", None, "a"), ObjectRef("v1beta1", "ConfigMap", None, "a")]
+    assert len(matched(asked, [live()])) == 1
 
 
 # changed since it was judged
@@ -366,13 +378,13 @@ def test_an_object_that_was_made_anew_or_applied_again_is_not_the_one_that_was_j
         return live(metadata=held_by(*entries, uid=uid))
 
     own, other = applied(time="1"), entry("other", {}, time="1")
-    planned = candidate(at("u", own, other))
-    assert rules.changed_since(planned, at("u", own), OWN) is None
-    assert rules.changed_since(planned, at("u", own, entry("other", {"f:a": {}}, time="2")), OWN) is None
-    assert "made anew" in str(rules.changed_since(planned, at("v", own, other), OWN))
+    planned = at("u", own, other)
+    assert changed_since(planned, at("u", own), OWN) is None
+    assert changed_since(planned, at("u", own, entry("other", {"f:a": {}}, time="2")), OWN) is None
+    assert "made anew" in str(changed_since(planned, at("v", own, other), OWN))
     for again in (applied(time="2"), applied({"f:x": {}}, time="1"), entry(OWN, {})):
-        assert "applied it again" in str(rules.changed_since(planned, at("u", again, other), OWN))
-    assert "applied it again" in str(rules.changed_since(planned, at("u"), OWN))
+        assert "applied it again" in str(changed_since(planned, at("u", again, other), OWN))
+    assert "applied it again" in str(changed_since(planned, at("u"), OWN))
 
 
 @pytest.mark.parametrize(
@@ -388,6 +400,6 @@ def test_an_object_that_was_made_anew_or_applied_again_is_not_the_one_that_was_j
     ],
 )
 def test_what_is_generated_is_told_by_its_name(kind: str, name: str, generated: bool) -> None:
-    gone = Candidate(Listed("v1", kind, None, name), live(kind, name))
+    gone = Candidate(ObjectRef("v1", kind, None, name), live(kind, name))
 
-    assert bool(rules.generated_among([gone], [manifest(name="conf-00aa00aa")])) is generated
+    assert bool(generated_among([gone], [manifest(name="conf-00aa00aa")])) is generated

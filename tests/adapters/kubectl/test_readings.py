@@ -1,19 +1,16 @@
 import json
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from pathlib import Path
 from typing import Any
 
 import pytest
 
-from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubectl.cluster import readings
-from sluiceway.adapters.kubectl.cluster.client import Session
-from sluiceway.adapters.kubectl.cluster.readings import RETAKES, Readings, Taken
+from sluiceway.adapters.kubectl.cluster.readings import Readings
+from sluiceway.adapters.kubectl.preview.survey import RETAKES, take_readings
 from sluiceway.model.results import Failure
-from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome, Running
-from tests.adapters.kubectl.made import Answered, live, manifest
+from tests.adapters.kubectl.made import Answered, kubectl_for, live, manifest, workplace
 from tests.adapters.kubectl.test_diff_output import HEAD, hunk
 
 CANARY = "c4n4ry-v4lue"
@@ -55,16 +52,13 @@ def objects(*found: Any) -> Outcome:
     return Outcome("exited", 0, json.dumps({"kind": "List", "items": [dict(item.tree) for item in found]}).encode())
 
 
-def take(answers: Answers, conceal: Any = lambda _values: None) -> Taken | Failure:
-    place = Workplace(
-        Stack("web", "web", "kubectl"), Path("/repo"), answers, Path("/private"), conceal=conceal, seal_key="own"
-    )
-    return readings.take(Session.at(place), (manifest(),))
+def take(answers: Answers, conceal: Any = lambda _values: None) -> Readings | Failure:
+    return take_readings(kubectl_for(workplace(answers, conceal=conceal, seal_key="own"), manifest()))
 
 
-def taken(answers: Answers) -> Taken:
+def taken(answers: Answers) -> Readings:
     result = take(answers)
-    assert isinstance(result, Taken)
+    assert isinstance(result, Readings)
     return result
 
 
@@ -131,8 +125,8 @@ def test_the_diff_and_the_live_objects_are_read_side_by_side() -> None:
     answers = Answers([changed()], objects(live(data={"k": "v"})))
     result = taken(answers)
     assert answers.asked == ["diff", "get"]
-    assert [found.either.address for found in result.readings.diffs] == ["ConfigMap/t/a"]
-    assert [found.address for found in result.readings.live] == ["ConfigMap/t/a"]
+    assert [found.either.address for found in result.diffs] == ["ConfigMap/t/a"]
+    assert [found.address for found in result.live] == ["ConfigMap/t/a"]
     assert result.notes == ()
 
 
@@ -155,7 +149,7 @@ def test_what_live_secrets_hold_is_concealed() -> None:
         concealed.update(values)
 
     found = objects(live("Secret", data={"k": "Zmlyc3Q="}), live(data={"k": "open"}))
-    assert isinstance(take(Answers([NOTHING], found), conceal), Taken)
+    assert isinstance(take(Answers([NOTHING], found), conceal), Readings)
     assert {"Zmlyc3Q=", "first"} <= concealed
     assert "open" not in concealed
 
@@ -209,5 +203,5 @@ def test_a_change_between_the_diff_and_the_get_has_both_read_again(version: str,
 
 
 def test_nothing_that_differs_is_no_race() -> None:
-    assert Readings().raced == ()
-    assert taken(Answers([NOTHING], objects(live()))).readings.raced == ()
+    assert Readings().raced == []
+    assert taken(Answers([NOTHING], objects(live()))).raced == []

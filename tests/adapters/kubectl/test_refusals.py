@@ -1,17 +1,15 @@
 from dataclasses import dataclass, replace
-from pathlib import Path
 from typing import Any
 
 import pytest
 
-from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.kubectl.cluster.client import Session, with_set
+from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.refusals import of_apply, of_diff
+from sluiceway.adapters.kubectl.manifests.locating import locate
+from sluiceway.adapters.kubectl.refusals import explain_apply, explain_diff
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
-from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome
-from tests.adapters.kubectl.made import Answered, applied, entry, held_by, live, manifest
+from tests.adapters.kubectl.made import Answered, applied, entry, held_by, kubectl_for, live, manifest, workplace
 from tests.adapters.kubectl.test_errors import TEXTS, reason_of
 
 SET = (manifest(name="a"), replace(manifest(name="copy"), line=7))
@@ -35,8 +33,8 @@ class DryRun:
         return Answered(self.run(command))
 
 
-def session(dry_run: Outcome | None = None) -> Session:
-    return Session.at(Workplace(Stack("web", "web", "kubectl", {"prune": True}), Path(), DryRun(dry_run), Path()))
+def kubectl(dry_run: Outcome | None = None, manifests: tuple[Manifest, ...] = SET) -> Kubectl:
+    return kubectl_for(workplace(DryRun(dry_run)), *manifests, inventory="sluiceway-fe2582ff40821a0e")
 
 
 def took(stderr: str, *names: str) -> Outcome:
@@ -53,7 +51,7 @@ def took(stderr: str, *names: str) -> Outcome:
 )
 def test_what_a_webhook_denies_is_the_first_object_that_is_not_applied(taken: list[str], names: dict[str, str]) -> None:
     outcome = took(DENIED, *taken)
-    previewed, deployed = of_diff(session(outcome), reason_of(DENIED), SET), of_apply(session(), outcome, SET)
+    previewed, deployed = explain_diff(kubectl(outcome), reason_of(DENIED)), explain_apply(kubectl(), outcome)
     assert (previewed.exit_code, deployed.exit_code) == (2, 1)
     for reason in (previewed, deployed):
         assert names.items() <= reason.names.items()
@@ -63,11 +61,11 @@ def test_what_a_webhook_denies_is_the_first_object_that_is_not_applied(taken: li
 @pytest.mark.parametrize("said", [DENIED, TEXTS["webhook-conflict.diff"]])
 @pytest.mark.parametrize("dry_run", [Outcome("exited", 0), Outcome("timed-out"), took(TEXTS["refused.apply"])])
 def test_no_object_is_guessed_where_the_dry_run_ends_otherwise(said: str, dry_run: Outcome) -> None:
-    assert of_diff(session(dry_run), reason_of(said), SET) == reason_of(said)
+    assert explain_diff(kubectl(dry_run), reason_of(said)) == reason_of(said)
 
 
 def test_a_diff_that_crashed_is_explained_by_the_dry_run() -> None:
-    reason = of_diff(session(took(TEXTS["uid.apply"], "a")), reason_of(TEXTS["webhook-conflict.diff"]), SET)
+    reason = explain_diff(kubectl(took(TEXTS["uid.apply"], "a")), reason_of(TEXTS["webhook-conflict.diff"]))
     assert "web/a.yaml:7: the manifest of copy (configmaps) states the metadata.uid" in reason.text
 
 
@@ -89,7 +87,7 @@ def test_the_way_out_is_told_by_who_holds_what(said: str, holder: dict[str, Any]
     metadata = held_by(holder, annotations={LAST_APPLIED: "{}"})
     there = live(kind, name, metadata=metadata, spec={"strategy": {"rollingUpdate": {"maxSurge": 1}}})
     code = manifest(kind, name, spec={"strategy": {"rollingUpdate": stated}})
-    assert of_diff(session(), reason, (code,), [there]).next_step.endswith(ending)
+    assert explain_diff(kubectl(None, (code,)), reason, [there]).next_step.endswith(ending)
 
 
 @pytest.mark.parametrize(
@@ -104,4 +102,4 @@ def test_the_way_out_is_told_by_who_holds_what(said: str, holder: dict[str, Any]
 )
 def test_the_manifest_is_found(said: str, odd: Manifest, words: str) -> None:
     manifests = (*SET, manifest("Secret", "pol"), replace(odd, line=9))
-    assert f"web/a.yaml:9: {words}" in with_set(reason_of(TEXTS[said]), manifests).what
+    assert f"web/a.yaml:9: {words}" in locate(reason_of(TEXTS[said]), manifests).what

@@ -4,7 +4,6 @@ from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import Preview, Workplace
-from sluiceway.adapters.kubectl.cluster.client import Session
 from sluiceway.adapters.kubectl.preview.row import preview
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
 from sluiceway.model.results import Failure
@@ -29,7 +28,7 @@ def previewed(tmp_path: Path, equal: str) -> Preview | Failure:
     (directory / "a.yaml").write_text("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: t}\n")
     answers = Answers([Outcome("exited", 1, shown)], objects(found))
     place = Workplace(Stack("web", "web", "kubectl"), tmp_path, answers, tmp_path)
-    return preview(Session.at(place), keep=False)
+    return preview(place, keep=False)
 
 
 def test_an_equal_part_of_a_diff_that_cannot_be_read_fails_the_preview(tmp_path: Path) -> None:

@@ -1,16 +1,13 @@
 import base64
 import errno
-import hashlib
 import os
-import stat
 from collections.abc import Mapping
 from contextlib import suppress
 from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.kubectl import parts
-from sluiceway.adapters.kubectl.manifests import rendering
+from sluiceway.adapters.kubectl.manifests import documents, rendering
 from sluiceway.adapters.kubectl.manifests.documents import RefusedManifest
 from sluiceway.adapters.kubectl.manifests.rendering import Rendered
 from sluiceway.adapters.kubernetes import goyaml
@@ -117,9 +114,9 @@ def test_however_objects_are_saved_the_trees_the_set_and_its_parts_hold_them(tmp
     content = result.content.decode()
     assert saved.spelled(manifest.tree for manifest in result.manifests) == stated
     assert saved.spelled(kubectl_objects(content)) == stated
-    assert sorted(saved.spelled(tree for part in parts.split(content, 3) for tree in kubectl_objects(part))) == sorted(
-        stated
-    )
+    assert sorted(
+        saved.spelled(tree for part in documents.deal(content, 3) for tree in kubectl_objects(part))
+    ) == sorted(stated)
     assert not {"\r", "\ufeff"} & set(content)
 
 
@@ -314,36 +311,6 @@ def test_what_can_be_no_key_is_told_as_a_value(tmp_path: Path) -> None:
 def test_the_items_of_a_list_of_secrets_are_secrets(tmp_path: Path) -> None:
     listed = "apiVersion: v1\nkind: SecretList\nitems: [{metadata: {name: a}, stringData: {k: second}}]\n"
     assert "second" in set(rendering.secret_values(render(tmp_path, {"a.yaml": listed}).manifests))
-
-
-# on disk
-
-
-def test_a_private_file_is_for_its_owner_alone_and_its_digest_is_kept(tmp_path: Path) -> None:
-    path = tmp_path / "manifests.yaml"
-    for content in (b"longer than the next", b"a: 1\n"):
-        digest = rendering.write_private(path, content)
-        assert digest == hashlib.sha256(content).hexdigest() == rendering.digest(content)
-        assert stat.S_IMODE(path.stat().st_mode) == 0o600
-        assert path.read_bytes() == content
-        assert rendering.still_holds(path, digest)
-
-
-def test_a_file_that_changed_or_is_gone_does_not_hold_its_digest_any_more(tmp_path: Path) -> None:
-    path = tmp_path / "manifests.yaml"
-    digest = rendering.write_private(path, b"a: 1\n")
-    path.write_bytes(b"a: 1\n\n")
-    assert not rendering.still_holds(path, digest)
-    path.unlink()
-    assert not rendering.still_holds(path, digest)
-
-
-def test_a_private_file_is_never_written_through_a_link(tmp_path: Path) -> None:
-    target = tmp_path / "target"
-    link(tmp_path / "manifests.yaml", target)
-    with pytest.raises(OSError, match="symbolic link"):
-        rendering.write_private(tmp_path / "manifests.yaml", b"a")
-    assert not target.exists()
 
 
 def test_files_that_hold_no_object_are_named(tmp_path: Path) -> None:

@@ -1,4 +1,4 @@
-"""What objects need of their set, its pieces, and our forecast of an apply. Real servers: ``live/test_order.py``."""
+"""What objects need of their set, its pieces, and our forecast of an apply. Real servers: ``live/test_stages.py``."""
 
 import json
 
@@ -7,8 +7,8 @@ import pytest
 from sluiceway.adapters.kubectl.manifests import documents
 from sluiceway.adapters.kubectl.manifests.rendering import from_kustomize
 from sluiceway.adapters.kubectl.stages.forecast import applied
-from sluiceway.adapters.kubectl.stages.misfits import misfit
 from sluiceway.adapters.kubectl.stages.needs import Needs
+from sluiceway.adapters.kubectl.stages.validation import schema_error
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.trees import same
 
@@ -55,8 +55,9 @@ def test_the_pieces_of_a_set_keep_their_bytes():
         f"apiVersion: v1 # why\nkind: ConfigMap\nmetadata: {{name: {name}}}\ndata:\n  k: |+\n    x\n\n" for name in "ab"
     ]
     content = f"# nothing\n---\n{texts[0]}--- # next\n{texts[1]}".encode()
-    assert [text for _, text in documents.of_set(content)] == texts
-    assert [text for _, text in documents.of_set(documents.as_set(texts[::-1]))] == texts[::-1]
+    manifests = from_kustomize(content, "set").manifests
+    assert [each.text for each in manifests] == texts
+    assert [each.text for each in from_kustomize(documents.as_set(manifests[::-1]), "set").manifests] == texts[::-1]
 
 
 SET = {"x-kubernetes-list-type": "set"}
@@ -125,6 +126,6 @@ def test_what_no_order_mends(stated, live, strategy, said):
     kind["spec"]["conversion"] = {"strategy": strategy}
     there = LiveObject({"metadata": {"managedFields": [{"apiVersion": "example.com/v0"}]}, "spec": live})
 
-    reason = misfit(manifest("Gear", "g", "example.com/v1", spec=stated), there, LiveObject(kind))
+    reason = schema_error(manifest("Gear", "g", "example.com/v1", spec=stated), there, LiveObject(kind))
 
     assert said in reason.what if said else reason is None

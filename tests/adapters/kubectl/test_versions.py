@@ -5,10 +5,11 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl import versions
+from sluiceway.adapters.kubectl.adapter import KubectlAdapter
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command, Outcome, Running
 
+adapter = KubectlAdapter()
 CANARY = "c4n4ry-v4lue"
 
 
@@ -31,7 +32,7 @@ class Answering:
 
 
 def check(outcome: Outcome) -> Reason | None:
-    return versions.check(Answering(outcome), Path("/repo"))
+    return adapter.check_version(Answering(outcome), Path("/repo"))
 
 
 def printed(version: Any) -> Outcome:
@@ -112,6 +113,6 @@ def test_a_tool_that_does_not_answer_in_time() -> None:
 
 def test_it_is_asked_once_and_reaches_no_cluster() -> None:
     runner = Answering(printed("v1.37.1"))
-    versions.check(runner, Path("/repo"))
+    adapter.check_version(runner, Path("/repo"))
     assert [command.argv for command in runner.asked] == [("kubectl", "version", "--client", "--output=json")]
     assert runner.asked[0].cwd == Path("/repo")

@@ -1,22 +1,22 @@
-"""What the dry run hides: fields that ``kubectl apply --server-side`` takes out while it migrates an object.
+"""What is left of one object after ``kubectl apply --server-side`` has migrated it from client-side apply.
 
 An object that was once applied client-side has an ``Update`` entry that owns the last-applied annotation. After its
 first server-side apply, kubectl moves what that entry holds to its own ``Apply`` entry and applies again: what the
 manifest does not state is then removed, or goes back to its default. ``kubectl diff --server-side`` shows none of it.
-This module says what the second apply leaves.
 """
 
 import json
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
+from functools import reduce
 from typing import Any
 
+from sluiceway.adapters.kubectl.commands import DEFAULT_MANAGER
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.target import DEFAULT_MANAGER
+from sluiceway.adapters.kubernetes.field_managers import is_client_side
 from sluiceway.adapters.kubernetes.managed_fields import (
     KEY_DEFAULTS,
     Counterparts,
-    Entry,
     Held,
     entries_of,
     read_element,
@@ -96,10 +96,14 @@ def _without_default(live: LiveObject, path: Path) -> bool:
 def migration_of(live: LiveObject, manifest: Manifest, manager: str) -> Migration | None:
     """Return what the deploy would migrate of ``live``, or None. Raises :class:`~.managed_fields.UnreadableFields`."""
     entries = entries_of(live)
-    names = {entry.manager for entry in entries if _migrates(entry, live)}
+    names = {entry.manager for entry in entries if is_client_side(entry) and entry.subresource is None}
     if not names:
         return None
-    moved = [entry for entry in entries if _client_side(entry, names)]
+    moved = [
+        entry
+        for entry in entries
+        if entry.operation == "Update" and entry.subresource is None and entry.manager in names
+    ]
     same_version = [Held.of(entry, live) for entry in moved if entry.api_version == manifest.api_version]
     others = [Held.of(entry, live) for entry in entries if entry not in moved and not entry.applied_by(manager)]
     stated = with_string_data(manifest.tree) if live.is_secret else manifest.tree
@@ -127,16 +131,6 @@ def _below_metadata(tree: Any) -> Iterable[Path]:
     return (path for path in tree_leaves(comparable(tree)) if path[0] not in _IDENTITY)
 
 
-def _migrates(entry: Entry, live: LiveObject) -> bool:
-    return (
-        entry.operation == "Update" and entry.subresource is None and LAST_APPLIED_PATH in Held.of(entry, live).explicit
-    )
-
-
-def _client_side(entry: Entry, names: set[str]) -> bool:
-    return entry.operation == "Update" and entry.subresource is None and entry.manager in names
-
-
 def after_migration(migration: Migration, merged: Any, probe: Any) -> Any:
     """Return ``merged`` (the dry run's result) as the second apply leaves it.
 
@@ -160,7 +154,9 @@ def after_migration(migration: Migration, merged: Any, probe: Any) -> Any:
             retyped.add(place[:-1])
     if retyped:
         actions.update(_consequences(migration, merged, probe))
-    after = _with_defaults(_rebuilt(merged, (), actions), probe, retyped, fields)
+    after = _rebuilt(merged, (), actions)
+    for path in retyped:  # the server sets more along with such a default: a rolling update, node ports
+        _fill(at_path(after, path), at_path(probe, path), reduce(_below, path, fields))
     return _counted(after, merged) if (migration.live.group, migration.live.kind) == _DAEMON_SET else after
 
 
@@ -206,40 +202,29 @@ def _filled_in(node: Any, others: list[Any], fields: _Fields, at: Path = ()) -> 
     if isinstance(node, dict):
         for key, child in node.items():
             there = [other[key] for other in others if isinstance(other, dict) and key in other]
-            yield from _filled_in(child, there, _of_field(fields, key), (*at, key)) if there else [(*at, key)]
+            yield from _filled_in(child, there, _below(fields, key), (*at, key)) if there else [(*at, key)]
     elif isinstance(node, list) and (keys := _keys_of_items(fields)):
         for number, item in enumerate(node):
             there = [match for other in others if (match := _same_item(item, other, keys)) is not None]
-            yield from _filled_in(item, there, _of_items(fields), (*at, number)) if there else ()
-
-
-def _with_defaults(tree: Any, probe: Any, retyped: set[Path], fields: _Fields) -> Any:
-    """Add what the API server sets along with a default that took another's place (a rolling update, node ports)."""
-    for path in retyped:
-        below = fields
-        for step in path:
-            below = _of_field(below, step) if isinstance(step, str) else _of_items(below)
-        _fill(at_path(tree, path), at_path(probe, path), below)
-    return tree
+            yield from _filled_in(item, there, _below(fields, 0), (*at, number)) if there else ()
 
 
 def _fill(node: Any, defaults: Any, fields: _Fields) -> None:
     if isinstance(node, dict) and isinstance(defaults, dict):
         for key, value in defaults.items():
             if key in node:
-                _fill(node[key], value, _of_field(fields, key))
+                _fill(node[key], value, _below(fields, key))
             else:
                 node[key] = value
     elif isinstance(node, list) and (keys := _keys_of_items(fields)):
         for item in node:
-            _fill(item, _same_item(item, defaults, keys), _of_items(fields))
+            _fill(item, _same_item(item, defaults, keys), _below(fields, 0))
 
 
-def _of_field(fields: _Fields, name: str) -> _Fields:
-    return [dict(mapping(known[f"f:{name}"])) for known in fields if f"f:{name}" in known]
-
-
-def _of_items(fields: _Fields) -> _Fields:
+def _below(fields: _Fields, step: str | int) -> _Fields:
+    """Return the managed fields below a field, or below any item of a list."""
+    if isinstance(step, str):
+        return [dict(mapping(known[f"f:{step}"])) for known in fields if f"f:{step}" in known]
     return [dict(mapping(below)) for known in fields for name, below in known.items() if name.startswith("k:")]
 
 

@@ -1,14 +1,14 @@
-"""What the API server makes of manifests alone: asked by a dry run under other names (decision 0071)."""
+"""Asking the API server for the defaults of manifests, by a dry run of copies under other names (decision 0071)."""
 
 import json
 import re
 from typing import Any
 
 from sluiceway.adapters.kubectl.client_side.migration import Migration
-from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.json_output import read_stream
+from sluiceway.adapters.kubectl.commands import PROBE
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.manifests.rendering import write_private
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping
 from sluiceway.model.trees import with_numbers
 
@@ -19,7 +19,7 @@ _NAME = "sluiceway-probe-"
 _NUMBERED = re.compile(rf"{_NAME}(\d{{1,9}})")
 
 
-def ask_defaults(session: Session, migrations: list[Migration]) -> dict[str, LiveObject]:
+def ask_defaults(kubectl: Kubectl, migrations: list[Migration]) -> dict[str, LiveObject]:
     """Return, by address, what the API server makes of the manifests alone; what it refuses is left out.
 
     kubectl prints nothing at all when one object is refused (a quota is full, say). The others are asked again then,
@@ -31,7 +31,7 @@ def ask_defaults(session: Session, migrations: list[Migration]) -> dict[str, Liv
         if not waiting:
             break
         group = waiting.pop(0)
-        found, refused = _asked(session, [item.manifest for item in group])
+        found, refused = _asked(kubectl, [item.manifest for item in group])
         answers |= {item.live.address: found[number] for number, item in enumerate(group) if number in found}
         if not found and len(group) > 1:
             others, half = [item for number, item in enumerate(group) if number not in refused], len(group) // 2
@@ -39,17 +39,17 @@ def ask_defaults(session: Session, migrations: list[Migration]) -> dict[str, Liv
     return answers
 
 
-def are_valid_alone(session: Session, manifests: list[Manifest]) -> bool:
+def are_valid_alone(kubectl: Kubectl, manifests: list[Manifest]) -> bool:
     """Tell whether the API server would take the manifests as new objects."""
-    return len(_asked(session, manifests)[0]) == len(manifests)
+    return len(_asked(kubectl, manifests)[0]) == len(manifests)
 
 
-def _asked(session: Session, manifests: list[Manifest]) -> tuple[dict[int, LiveObject], set[int]]:
+def _asked(kubectl: Kubectl, manifests: list[Manifest]) -> tuple[dict[int, LiveObject], set[int]]:
     """Return the answers by the numbers of their probes, and the numbers that an error names."""
     documents = (json.dumps(probe_of(manifest, number)) + "\n" for number, manifest in enumerate(manifests))
-    write_private(session.commands.probe, "---\n".join(documents).encode())
-    outcome = session.place.runner.run(session.commands.probe_defaults())
-    session.commands.probe.unlink(missing_ok=True)
+    kubectl.commands.write(PROBE, "---\n".join(documents).encode())
+    outcome = kubectl.run(kubectl.commands.probe_defaults())
+    kubectl.commands.remove(PROBE)
     found = {int(name[1]): live for live in read_stream(outcome.stdout) if (name := _NUMBERED.match(live.name))}
     errors = (line for line in outcome.stderr.splitlines() if not line.startswith("Warning:"))
     return found, {int(number) for line in errors for number in _NUMBERED.findall(line)}

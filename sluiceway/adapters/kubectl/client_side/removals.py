@@ -1,16 +1,15 @@
-"""What the dry run hides of objects that were once applied client-side, found for a whole set (decision 0071)."""
+"""The fields that a deploy removes from client-side-applied objects, although the dry run hides it (decision 0071)."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 
 from sluiceway.adapters.kubectl.client_side import migration
 from sluiceway.adapters.kubectl.client_side.migration import Migration
 from sluiceway.adapters.kubectl.client_side.probes import ask_defaults
-from sluiceway.adapters.kubectl.cluster.client import Session
-from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
-from sluiceway.adapters.kubectl.cluster.readings import diff_with_managed_fields
-from sluiceway.adapters.kubectl.pairing import Pair, Pairing
+from sluiceway.adapters.kubectl.cluster.client import Kubectl
+from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff, UnreadableDiff
+from sluiceway.adapters.kubectl.cluster.readings import Pair, Pairing, run_diff
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.managed_fields import (
     MADE_UP,
@@ -23,12 +22,11 @@ from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED, LAST_APPL
 from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in, items, mapping
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import Path
-from sluiceway.model.reasons import Reason
+from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import Failure
 from sluiceway.model.trees import MISSING, at_path, same
 
 _CLIENT_SIDE = "kubectl-client-side-apply"
-
 _INTERTWINED = frozenset({"Job", "ReplicationController", "StatefulSet"})
 """Kinds whose defaults follow from other fields: what was filled in once need not be what is filled in now."""
 
@@ -37,47 +35,54 @@ _FIXED = frozenset({("", "PersistentVolumeClaim"), ("", "Pod"), ("batch", "Job")
 
 
 @dataclass
-class Hidden:
-    """What the deploy really leaves, by address.
+class Removals:
+    """By address, each such object whole, before and after the deploy.
 
-    ``after``: of objects that the diff shows, both sides whole, in place of what it shows. ``alone``: of objects that
-    it does not show. ``more``: paths to add to what the diff shows (a Secret, whose values the diff masks).
+    The diff masks the values of a Secret, so its own sides can't be replaced: ``secret_paths`` are added to them.
     """
 
-    after: dict[str, tuple[Any, Any]] = field(default_factory=dict)
-    alone: dict[str, Any] = field(default_factory=dict)
-    more: dict[str, list[Path]] = field(default_factory=dict)
+    sides: dict[str, tuple[Any, Any]] = field(default_factory=dict, repr=False)
+    secret_paths: dict[str, list[Path]] = field(default_factory=dict, repr=False)
     notes: list[str] = field(default_factory=list)
 
+    def sides_of(self, live: LiveObject, diff: ObjectDiff | None) -> tuple[Any, Any]:
+        """Return any object before and after the deploy, with the removals."""
+        if diff is None or diff.live is None:
+            return live.tree, self.sides[live.address][1] if live.address in self.sides else live.tree
+        shown = (diff.live.tree, diff.either.tree)
+        return shown if live.is_secret else self.sides.get(live.address, shown)
 
-def find_hidden(session: Session, pairing: Pairing) -> Hidden | Failure:
-    """Find what the deploy takes out although the dry run does not show it; one dry run more where defaults matter."""
-    hidden = Hidden()
-    pairs = _with_managed_fields(session, pairing)
+
+def find_removals(kubectl: Kubectl, pairing: Pairing) -> Removals | Failure:
+    """Find the removals of a set. That takes one more dry run where a default may take a field's place."""
+    result = Removals()
+    if not any(map(was_applied, pairing.live)):
+        return result
+    kubectl = kubectl.forcing() if pairing.readings.forced else kubectl
+    pairs = _with_managed_fields(kubectl, [each for each in pairing.pairs if not each.unchecked])
     if isinstance(pairs, Failure):
         return pairs
-    migrations = _migrations(session, pairs, hidden)
-    stuck = [item.live.address for item in migrations if _would_jam(item)]
-    if stuck:
-        return Failure(_jammed(listed(stuck)))
-    shown = {diff.live.address: diff for diff in pairing.readings.diffs if diff.live and diff.merged}
-    migrations = [_without_what_comes_back(item, shown.get(item.live.address)) for item in migrations]
-    probes = ask_defaults(session, [item for item in migrations if item.open_to_defaults])
-    for item in migrations:
-        _settle(item, shown.get(item.live.address), probes, hidden)
-    return hidden
+    found = list(_migrations(pairs, kubectl.target.manager, result.notes))
+    if stuck := listed([item.live.address for item, _ in found if _would_jam(item)]):
+        return Failure(_jammed(stuck))
+    found = [(_without_what_comes_back(item, shown), shown) for item, shown in found]
+    probes = ask_defaults(kubectl, [item for item, _ in found if item.open_to_defaults])
+    try:
+        for item, shown in found:
+            _settle(item, shown, probes, result)
+    except UnreadableDiff as error:
+        return Failure(unreadable(error.place, error.expected))
+    return result
 
 
-def _with_managed_fields(session: Session, pairing: Pairing) -> list[Pair] | Failure:
+def _with_managed_fields(kubectl: Kubectl, pairs: list[Pair]) -> list[Pair] | Failure:
     """Give each object that has no managed fields the entry that the API server makes up at its first apply.
 
     That entry holds all of the object, the last-applied annotation too, so kubectl migrates it. Only the server knows
     which lists and maps it holds item by item: a dry run tells.
     """
-    bare = {p.live.address for p in pairing.pairs if p.live and was_applied(p.live) and not entries_of(p.live)}
-    if not bare:
-        return list(pairing.pairs)
-    diffs = diff_with_managed_fields(session, tuple(pair.manifest for pair in pairing.pairs))
+    bare = {p.address for p in pairs if p.live and was_applied(p.live) and not entries_of(p.live)}
+    diffs = run_diff(kubectl, kubectl.commands.diff(managed_fields=True)) if bare else []
     if isinstance(diffs, Failure):
         return diffs
     entries = {diff.merged.address: diff.merged.metadata.get("managedFields") for diff in diffs if diff.merged}
@@ -86,23 +91,20 @@ def _with_managed_fields(session: Session, pairing: Pairing) -> list[Pair] | Fai
         made_up = [entry for entry in items(entries.get(live.address)) if mapping(entry).get("manager") == MADE_UP]
         return with_entries(live, made_up)
 
-    return [replace(p, live=tracked(p.live)) if p.live and p.live.address in bare else p for p in pairing.pairs]
+    return [replace(p, live=tracked(p.live)) if p.live and p.address in bare else p for p in pairs]
 
 
-def _migrations(session: Session, pairs: list[Pair], hidden: Hidden) -> list[Migration]:
-    found = []
-    for pair in pairs:
-        if pair.live is None:
-            continue
+def _migrations(pairs: list[Pair], manager: str, notes: list[str]) -> Iterator[tuple[Migration, ObjectDiff | None]]:
+    """Yield each object that the deploy migrates, with its diff where that has both sides."""
+    for each in pairs:
         try:
-            item = migration.migration_of(pair.live, pair.manifest, session.target.manager)
+            if each.live and (item := migration.migration_of(each.live, each.manifest, manager)):
+                yield item, each.diff if each.diff and each.diff.live and each.diff.merged else None
         except UnreadableFields:
-            hidden.notes.append(f"{pair.live.address}: its managed fields can't be read, so what a deploy takes out of "
-                                "an object that was applied client-side can't be told")  # fmt: skip
-            continue
-        if item is not None:
-            found.append(item)
-    return found
+            notes.append(
+                f"{each.address}: its managed fields can't be read, so what a deploy takes out of "
+                "an object that was applied client-side can't be told"
+            )
 
 
 def _without_what_comes_back(item: Migration, shown: ObjectDiff | None) -> Migration:
@@ -112,16 +114,10 @@ def _without_what_comes_back(item: Migration, shown: ObjectDiff | None) -> Migra
         item.managers == {_CLIENT_SIDE}  # another one may hold what somebody wrote and the annotation lacks
         and is_built_in(live.group)
         and live.kind not in _INTERTWINED
-        and not _changes_below_metadata(shown)
+        and not (shown and any(path[0] != "metadata" for path in shown.changed_paths()))
         and not _may_lose(item, live.tree)
     )
     return item.only(item.doomed - item.open_to_defaults) if known else item
-
-
-def _changes_below_metadata(shown: ObjectDiff | None) -> bool:
-    if shown is None or shown.live is None or shown.merged is None:
-        return False
-    return any(path[0] != "metadata" for path in differing(shown.live, shown.merged.tree))
 
 
 def _may_lose(item: Migration, merged: Any) -> bool:
@@ -156,29 +152,24 @@ def _jammed(objects: str) -> Reason:
     )
 
 
-def _settle(item: Migration, shown: ObjectDiff | None, probes: Mapping[str, LiveObject], hidden: Hidden) -> None:
-    address = item.live.address
-    probe = probes[address].tree if address in probes else MISSING
-    by_others = _added_by_others(item)
+def _settle(item: Migration, shown: ObjectDiff | None, probes: Mapping[str, LiveObject], result: Removals) -> None:
+    live, by_others = item.live, _added_by_others(item)
+    probe = probes[live.address].tree if live.address in probes else MISSING
+    before, merged = shown.whole() if shown and not live.is_secret else (live.tree, live.tree)
     if item.open_to_defaults and probe is MISSING:
-        if _may_lose(item, shown.whole()[1] if shown else item.live.tree):
-            hidden.notes.append(
-                f"{address} was applied client-side before: the deploy takes out what its manifest no longer states. "
-                "Defaults may take its place: the cluster refused the dry run of a copy, which would have shown them"
+        if _may_lose(item, merged):
+            result.notes.append(
+                f"{live.address} was applied client-side before: the deploy takes out what its manifest no longer "
+                "states. Defaults may take its place: the cluster refused the dry run of a copy, which would have "
+                "shown them"
             )
         item = item.only(migration.was_stated(item) | by_others | {LAST_APPLIED_PATH})
-    if item.live.is_secret:
-        after = migration.after_migration(item, item.live.tree, MISSING)
-        hidden.alone[address] = after
-        hidden.more[address] = differing(item.live, after)
-    elif shown is not None:
-        before, merged = shown.whole()
-        hidden.after[address] = (before, migration.after_migration(item, merged, probe))
-    else:
-        hidden.alone[address] = migration.after_migration(item, item.live.tree, probe)
-    left = hidden.alone[address] if address in hidden.alone else hidden.after[address][1]
-    if any(not same(at_path(item.live.tree, path), at_path(left, path)) for path in by_others):
-        hidden.notes.append(
-            f"{address} has no managed fields, so the deploy takes out what others added to it too. To keep that, "
+    after = migration.after_migration(item, merged, probe)
+    result.sides[live.address] = before, after
+    if live.is_secret:
+        result.secret_paths[live.address] = differing(live, after)
+    if any(not same(at_path(live.tree, path), at_path(after, path)) for path in by_others):
+        result.notes.append(
+            f"{live.address} has no managed fields, so the deploy takes out what others added to it too. To keep that, "
             f"state it, or take the annotation {LAST_APPLIED} off the object first"
         )

@@ -1,30 +1,23 @@
-"""Objects that were applied client-side, and whose manifests now replace a thing: a probe's type, a port's number.
+"""Client-side-applied objects whose manifests now replace something, such as a probe's type or a port's number.
 
 A server-side apply keeps the old beside the new, which is invalid, until the stack holds the old. So the row comes from
 a client-side dry run, and the deploy first gives the stack the client-side entry (decision 0131).
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 
-from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.cluster.json_output import read_stream
-from sluiceway.adapters.kubectl.cluster.readings import diff_with_managed_fields
+from sluiceway.adapters.kubectl.cluster.live_objects import patch_managed_fields
+from sluiceway.adapters.kubectl.cluster.readings import Pair, run_diff
+from sluiceway.adapters.kubectl.commands import DEFAULT_MANAGER
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.ownership.patching import patch_entries
-from sluiceway.adapters.kubectl.pairing import Pair
-from sluiceway.adapters.kubectl.pieces import Pieces
-from sluiceway.adapters.kubectl.plan import KubectlPlan
-from sluiceway.adapters.kubectl.target import DEFAULT_MANAGER
 from sluiceway.adapters.kubernetes.field_managers import deploys, is_client_side
 from sluiceway.adapters.kubernetes.field_sets import compare
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of
-from sluiceway.adapters.kubernetes.object_changes import (
-    FOLLOWERS,
-    LAST_APPLIED,
-    differing,
-)
+from sluiceway.adapters.kubernetes.object_changes import FOLLOWERS, LAST_APPLIED
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import write_path
@@ -38,33 +31,32 @@ _KEEPS_THE_ANNOTATION: Tree = {
 """The entry that kubectl adds when it moves a client-side one to its own name."""
 
 
-def replacing(session: Session, pieces: Pieces, refused: tuple[Pair, ...]) -> Iterator[tuple[Manifest, ObjectDiff]]:
+def find_replacements(kubectl: Kubectl, refused: Iterable[Pair]) -> Iterator[tuple[Manifest, ObjectDiff]]:
     """Yield those of the refused objects that only their client-side entry makes invalid, each with its diff."""
-    manager = session.target.manager
+    manager = kubectl.target.manager
     asked = [(it.manifest, it.live) for it in refused if it.live and not it.live.is_secret and _moved(it.live, manager)]
     if not asked:
         return
-    command = pieces.only(session, (manifest for manifest, _ in asked)).commands.apply_dry_client_side()
-    answers = {it.address: it for it in read_stream(session.place.runner.run(command).stdout)}
+    command = kubectl.only(manifest for manifest, _ in asked).commands.apply_dry_client_side()
+    answers = {it.address: it for it in read_stream(kubectl.run(command).stdout)}
     for manifest, live in asked:
         with suppress(UnreadableFields):
             if (after := answers.get(live.address)) and not _others_keep_more(live, after):
                 yield manifest, ObjectDiff(live, after, forced=True)
 
 
-def move_entries(session: Session, plan: KubectlPlan, shown: Mapping[str, frozenset[str]]) -> Reason | None:
-    """Give the stack the client-side entries, and hold the diff that is possible then against the fields ``shown``."""
-    if reason := patch_entries(session, plan.replacing, lambda live: _moved(live, session.target.manager)):
+def move_entries(kubectl: Kubectl, manifests: Sequence[Manifest], shown: Mapping[str, frozenset[str]]) -> Reason | None:
+    """Give the stack the client-side entries, and compare the diff that is possible then with the fields ``shown``."""
+    if reason := patch_managed_fields(kubectl, manifests, lambda live: _moved(live, kubectl.target.manager)):
         return reason
-    pieces = Pieces(plan.commands.manifests.read_bytes(), plan.manifests)
-    diffs = diff_with_managed_fields(pieces.only(session.forcing(), plan.replacing), plan.replacing)
+    kubectl = kubectl.only(manifests)
+    diffs = run_diff(kubectl, kubectl.commands.diff(managed_fields=True))
     if isinstance(diffs, Failure):
         return diffs.reason
-    followers = set(map(write_path, FOLLOWERS))
     for diff in diffs:
-        address, real = diff.either.address, differing(diff.live, diff.either.tree) if diff.live else []
+        address, real = diff.either.address, set(map(write_path, diff.changed_paths()))
         if fields := listed(
-            sorted(set(map(write_path, real)).symmetric_difference(shown.get(address, ())) - followers)
+            sorted(real.symmetric_difference(shown.get(address, ())) - set(map(write_path, FOLLOWERS)))
         ):
             return Reason(
                 "preparation-failed",

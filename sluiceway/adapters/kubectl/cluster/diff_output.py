@@ -1,4 +1,4 @@
-"""What ``kubectl diff`` prints with the adapter's diff program, read back into whole objects."""
+"""Parsing the output of ``kubectl diff`` back into objects: with our diff program one hunk holds a whole object."""
 
 import re
 from collections.abc import Iterator
@@ -7,7 +7,9 @@ from typing import Any
 
 from sluiceway.adapters.kubectl.cluster.diff_sides import load_sides, load_whole
 from sluiceway.adapters.kubernetes import goyaml
+from sluiceway.adapters.kubernetes.object_changes import differing
 from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.model.paths import Path
 
 _HUNK = re.compile(r"@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@")
 _NO_NEWLINE = "\\ "
@@ -36,7 +38,7 @@ class Hunk:
 class ObjectDiff:
     """One object on both sides; None for a side that has none.
 
-    Where both are there, blocks that are equal on both are left out of the trees (see ``both_sides.py``).
+    Where both are there, blocks that are equal on both are left out of the trees (see ``diff_sides.py``).
     """
 
     live: LiveObject | None
@@ -45,7 +47,7 @@ class ObjectDiff:
     unchecked: bool = False
     """The cluster can't dry-run the object yet: ``merged`` is our own forecast."""
     forced: bool = False
-    """Whether it is of the second look after a conflict, which has the managed fields on both sides."""
+    """Whether it is from the forced diff after a conflict, which has the managed fields on both sides."""
 
     def whole(self) -> tuple[Any, Any]:
         """Return both trees whole, equal blocks included, which ``read_diff`` has not read.
@@ -58,6 +60,10 @@ class ObjectDiff:
             return load_whole(self.hunk.live), load_whole(self.hunk.merged)
         except goyaml.UnreadableYAML as error:
             raise _unreadable(self.hunk, error) from None
+
+    def changed_paths(self) -> list[Path]:
+        """Return the paths that differ; none of an object that is created."""
+        return differing(self.live, self.either.tree) if self.live else []
 
     @property
     def either(self) -> LiveObject:

@@ -1,70 +1,52 @@
-"""What kubectl answers, read."""
+"""Parsing what ``kubectl get`` and ``kubectl apply`` print."""
 
 import re
+from contextlib import suppress
 from typing import Any
 
 from sluiceway.adapters.kubernetes.goscalars import JSON
-from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping, text
+from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
 from sluiceway.model.reasons import Reason, unreadable
 
 # A role's name may hold a space.
 _APPLIED = re.compile(r"^([^\s/]+/.+) serverside-applied(?: \(server dry run\))?\r?$", re.MULTILINE)
+_NO_SPACE = re.compile(r"\S")
 
 
 def read_objects(output: bytes, place: str) -> list[LiveObject] | Reason:
     """Return the objects of ``kubectl get --output=json``: one object, a ``List``, or nothing."""
     content = output.decode("utf-8", "surrogateescape").strip()
-    if not content:
-        return []
-    trees = _trees(content)
-    if trees is None:
+    try:
+        tree = JSON.decode(content) if content else {"items": []}
+    except (ValueError, RecursionError):
+        tree = None
+    if not isinstance(tree, dict):
         return unreadable(place, "one JSON object or a List")
-    objects = [LiveObject(tree) for tree in trees if isinstance(tree, dict)]
-    if len(objects) != len(trees) or not all(item.is_object for item in objects):
-        return unreadable(place, "objects with apiVersion, kind and name")
+    objects = [LiveObject(mapping(node)) for node in _unlisted(tree)]
+    return (
+        objects
+        if all(live.is_object for live in objects)
+        else unreadable(place, "objects with apiVersion, kind and name")
+    )
+
+
+def read_stream(output: bytes) -> list[LiveObject]:
+    """Return the JSON objects that kubectl printed one after the other, as far as they can be read."""
+    content = output.decode("utf-8", "surrogateescape")
+    objects: list[LiveObject] = []
+    position = 0
+    with suppress(ValueError, RecursionError):
+        while start := _NO_SPACE.search(content, position):
+            tree, position = JSON.raw_decode(content, start.start())
+            objects.extend(LiveObject(node) for node in _unlisted(tree) if isinstance(node, dict))
     return objects
 
 
-def _trees(content: str) -> list[Any] | None:
-    try:
-        tree = JSON.decode(content)
-    except (ValueError, RecursionError):
-        return None
-    if not isinstance(tree, dict):
-        return None
-    return tree["items"] if isinstance(tree.get("items"), list) else [tree]
+def _unlisted(tree: Any) -> list[Any]:
+    found = mapping(tree).get("items")
+    return found if isinstance(found, list) else [tree]
 
 
 def applied_words(output: bytes) -> list[str]:
     """Return what an apply, or its dry run, says it took, in order: ``deployment.apps/web``."""
     return _APPLIED.findall(output.decode("utf-8", "replace"))
-
-
-def read_versions(output: bytes) -> list[str]:
-    """Return the versions of an ``APIGroup``, each with its group (``apps/v1``)."""
-    trees = _trees(output.decode("utf-8", "surrogateescape")) or [{}]
-    return [text(mapping(version).get("groupVersion")) for version in items(mapping(trees[0]).get("versions"))]
-
-
-def read_kinds(output: bytes) -> frozenset[str]:
-    """Return the kinds of an ``APIResourceList``."""
-    trees = _trees(output.decode("utf-8", "surrogateescape")) or [{}]
-    return frozenset(text(mapping(resource).get("kind")) for resource in items(mapping(trees[0]).get("resources")))
-
-
-def read_stream(output: bytes) -> list[LiveObject]:
-    """Return the objects that ``kubectl apply --output=json`` printed one after the other, as far as it can be read."""
-    content = output.decode("utf-8", "surrogateescape")
-    objects: list[LiveObject] = []
-    position = 0
-    while position < len(content):
-        if content[position].isspace():
-            position += 1
-            continue
-        try:
-            tree, position = JSON.raw_decode(content, position)
-        except (ValueError, RecursionError):
-            break
-        found = tree["items"] if isinstance(tree, dict) and isinstance(tree.get("items"), list) else [tree]
-        objects.extend(LiveObject(node) for node in found if isinstance(node, dict))
-    return objects

@@ -1,4 +1,4 @@
-"""The live objects of a set, read while the diff runs: one by one, or as a list where many are of one kind.
+"""Reading the live objects of a set, and patching their managed fields.
 
 ``kubectl get -f`` asks for one object at a time. Of a kind that a set holds many of in one namespace, all are read with
 one request and those of the set picked out, where the job may list them (decision 0071). Secrets are never listed: a
@@ -7,21 +7,22 @@ list would bring the values of everybody else's.
 
 import json
 import re
-from collections.abc import Iterable
-from dataclasses import dataclass, field, replace
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
 
-from sluiceway.adapters.kubectl.cluster.client import Session, with_set
+from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.json_output import read_objects
-from sluiceway.adapters.kubectl.commands import KEY_DENIED
+from sluiceway.adapters.kubectl.cluster.readings import Readings
+from sluiceway.adapters.kubectl.commands import KEY, KEY_DENIED, NAMED, PATCH
 from sluiceway.adapters.kubectl.errors import failed
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.manifests.rendering import write_private
+from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
+from sluiceway.adapters.kubectl.manifests.locating import locate
 from sluiceway.adapters.kubernetes.digests import KEY_OBJECT, is_key
 from sluiceway.adapters.kubernetes.errors.exits import succeeded
-from sluiceway.adapters.kubernetes.objects import LiveObject, is_of_the_cluster
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, is_of_the_cluster
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
-from sluiceway.processes import Outcome, Running
+from sluiceway.processes import Command, Outcome
 
 MANY = 50
 """From how many objects of one kind in one namespace on a list is asked for. One more kubectl costs as much processor
@@ -30,132 +31,107 @@ time as about fifty requests. Where the diff asks side by side, requests in turn
 _LISTABLE = re.compile(r"(?!Secret\.v1\.\Z)[A-Za-z][A-Za-z0-9]*\.v[a-z0-9]+\.[a-z0-9.-]*")
 """What may stand on a command line, and is no Secret."""
 
-_Named = tuple[str, str, str]
-_Manifests = tuple[Manifest, ...]
+PATCH_TRIES = 5
+"""Right after an apply controllers write the status, and each write makes the cluster refuse a patch."""
 
 
-@dataclass(frozen=True, slots=True)
-class Shares:
-    """A set, shared out: what is listed, by the namespace as written, and what is asked for one by one."""
-
-    listed: dict[str | None, list[Manifest]]
-    alone: list[Manifest]
-
-    @classmethod
-    def of(cls, manifests: _Manifests, concurrency: int = 1) -> "Shares":
-        """Share out a set, of which the diff asks about ``concurrency`` objects at once.
-
-        One with an object that says no name is read from its own file, and nothing is listed.
-        """
-        groups: dict[tuple[str | None, str], list[Manifest]] = {}
-        for manifest in manifests:
-            groups.setdefault((manifest.namespace, _resource(manifest)), []).append(manifest)
-        shares = cls({}, [])
-        for (namespace, resource), group in groups.items():
-            many = len(group) >= max(2, MANY // concurrency) and _LISTABLE.fullmatch(resource)
-            (shares.listed.setdefault(namespace, []) if many else shares.alone).extend(group)
-        return shares if all(manifest.readable for manifest in manifests) else cls({}, list(manifests))
-
-
-@dataclass(frozen=True, slots=True)
-class Live:
-    """The live objects of a set, and the key of its seals: empty where there is none, or it may not be read."""
-
-    objects: list[LiveObject]
-    key: str = field(default="", repr=False)
-
-
-@dataclass(frozen=True, slots=True)
-class LiveSet:
-    """The reading of a set's live objects, which runs: the lists with what is wanted of each, and the others."""
-
-    session: Session
-    manifests: _Manifests
-    lists: list[tuple[Running, set[_Named]]]
-    alone: Running | None
-
-    @classmethod
-    def start(cls, session: Session, manifests: _Manifests) -> "LiveSet":
-        """Begin to read."""
-        shares = Shares.of(manifests, session.target.concurrency or 1)
-        if _wants_key(session):
-            write_private(session.commands.key, key_file(session.target.namespace, manifests))
-        return cls(session, manifests, _start_lists(session, shares), _start_alone(session, shares))
-
-    def wait(self) -> Live | Failure:
-        """Return the live objects. Where a list is refused, all of the set are asked for one by one."""
-        found: list[LiveObject] = []
-        for running, wanted in self.lists:
-            objects = _answer(running.wait())
-            if isinstance(objects, Reason):
-                whole = self.session.place.runner.run(self.session.commands.live_set(key=_wants_key(self.session)))
-                return self._read(whole, [])
-            found.extend(item for item in objects if (item.api_version, item.kind, item.name) in wanted)
-        return self._read(self.alone.wait(), found) if self.alone else Live(found)
-
-    def _read(self, outcome: Outcome, listed: list[LiveObject]) -> Live | Failure:
-        others = read_live_outcome(outcome, self.manifests)
-        if isinstance(others, Failure):
-            return others
-        keys = [live for live in others if is_key(live)] if _wants_key(self.session) else []
-        stated = sum(is_key(LiveObject(manifest.tree)) for manifest in self.manifests)
-        own = others[:-1] if len(keys) > stated else others  # the key is named last
-        return Live([*listed, *own], keys[-1].uid if keys else "")
-
-
-def _wants_key(session: Session) -> bool:
-    return not session.place.seal_key
-
-
-def _start_lists(session: Session, shares: Shares) -> list[tuple[Running, set[_Named]]]:
-    lists = []
-    for namespace, group in shares.listed.items():
-        resources = dict.fromkeys(map(_resource, group))
-        running = session.place.runner.start(session.commands.live_list(resources, namespace))
-        lists.append((running, {(m.api_version, m.kind, m.name) for m in group}))
-    return lists
-
-
-def _start_alone(session: Session, shares: Shares) -> Running | None:
-    key = _wants_key(session)
-    if not shares.listed:
-        return session.place.runner.start(session.commands.live_set(key=key))
-    if not shares.alone and not key:
-        return None
-    write_private(session.commands.alone, names_file(shares.alone))
-    return session.place.runner.start(session.commands.live_alone(named=bool(shares.alone), key=key))
-
-
-def read_named(
-    session: Session, named: Iterable[Manifest], *, tried: bool = False, newer: bool = False
-) -> list[LiveObject] | Failure:
-    """Read some objects, and conceal what the Secrets among them hold. ``tried`` and ``newer``: see ``Command``."""
-    manifests = tuple(named)
-    if not manifests:
-        return []
-    write_private(session.commands.alone, names_file(manifests))
-    command = session.commands.live_alone(named=True, key=False)
-    command = replace(command, tried=tried, newer=command.argv if newer else ())
-    found = read_live_outcome(session.place.runner.run(command), manifests)
-    session.conceal_live(() if isinstance(found, Failure) else found)
+def to_list(manifests: Iterable[Manifest], concurrency: int | None = None) -> dict[str | None, list[Manifest]]:
+    """Return the objects that are read by listing their kinds, by the namespace as written."""
+    groups: dict[tuple[str | None, str], list[Manifest]] = {}
+    for manifest in manifests:
+        groups.setdefault((manifest.namespace, _resource(manifest)), []).append(manifest)
+    found: dict[str | None, list[Manifest]] = {}
+    for (namespace, resource), group in groups.items():
+        if len(group) >= max(2, MANY // (concurrency or 1)) and _LISTABLE.fullmatch(resource):
+            found.setdefault(namespace, []).extend(group)
     return found
 
 
-def read_live_outcome(outcome: Outcome, manifests: _Manifests) -> list[LiveObject] | Failure:
-    """Read the live objects of a set: what ``kubectl get`` ended with."""
-    objects = _answer(outcome)
-    return Failure(with_set(objects, manifests)) if isinstance(objects, Reason) else objects
+def read_set(kubectl: Kubectl) -> Readings | Failure:
+    """Read the live objects of the set and the key of its seals. Where a list is refused, each object is asked for."""
+    commands, start, key = kubectl.commands, kubectl.place.runner.start, not kubectl.place.seal_key
+    if key:
+        commands.write(KEY, key_file(kubectl.target.namespace, kubectl.manifests))
+    groups = to_list(kubectl.manifests, kubectl.target.concurrency)
+    if not groups:
+        return _with_key(kubectl, kubectl.run(commands.get_set(key=key)), [])
+    lists = [start(commands.get_list(dict.fromkeys(map(_resource, group)), at)) for at, group in groups.items()]
+    in_lists = {manifest.identity for group in groups.values() for manifest in group}
+    others = [manifest for manifest in kubectl.manifests if manifest.identity not in in_lists]
+    commands.write(NAMED, names_file(others))
+    rest = start(commands.get_files(*([NAMED] if others else []), key=key)) if others or key else None
+    found: list[LiveObject] = []
+    for running, group in zip(lists, groups.values(), strict=True):
+        objects = _objects(running.wait())
+        if isinstance(objects, Reason):
+            return _with_key(kubectl, kubectl.run(commands.get_set(key=key)), [])
+        wanted = {(m.api_version, m.kind, m.name) for m in group}
+        found.extend(live for live in objects if (live.api_version, live.kind, live.name) in wanted)
+    return _with_key(kubectl, rest.wait(), found) if rest else Readings(live=tuple(found))
 
 
-def names_file(manifests: Iterable[Manifest]) -> bytes:
+def _with_key(kubectl: Kubectl, outcome: Outcome, listed: list[LiveObject]) -> Readings | Failure:
+    others = _objects(outcome)
+    if isinstance(others, Reason):
+        return Failure(locate(others, kubectl.manifests))
+    keys = [] if kubectl.place.seal_key else [live for live in others if is_key(live)]
+    stated = sum(is_key(LiveObject(manifest.tree)) for manifest in kubectl.manifests)
+    own = others[:-1] if len(keys) > stated else others  # the key is named last
+    return Readings(live=(*listed, *own), key=keys[-1].uid if keys else "")
+
+
+def read_named(
+    kubectl: Kubectl, named: Sequence[ObjectRef], *, tried: bool = False, newer: bool = False
+) -> list[LiveObject] | Failure:
+    """Read some objects, and conceal what the Secrets among them hold. ``tried`` and ``newer``: see ``Command``."""
+    if not named:
+        return []
+    kubectl.commands.write(NAMED, names_file(named))
+    command = kubectl.commands.get_files(NAMED)
+    return read_live(kubectl, replace(command, tried=tried, newer=command.argv if newer else ()))
+
+
+def read_live(kubectl: Kubectl, command: Command) -> list[LiveObject] | Failure:
+    """Run a ``get`` of objects of the set, and conceal what the Secrets among them hold."""
+    found = _objects(kubectl.run(command))
+    if isinstance(found, Reason):
+        return Failure(locate(found, kubectl.manifests))
+    kubectl.conceal_live(found)
+    return found
+
+
+def patch_managed_fields(
+    kubectl: Kubectl, named: Sequence[ObjectRef], wanted: Callable[[LiveObject], list[Tree] | None]
+) -> Reason | None:
+    """Give each object the entries that are ``wanted`` for it as it is now (None: leave it). No value changes."""
+    for _ in range(PATCH_TRIES):
+        found = read_named(kubectl, named, tried=True, newer=True)
+        if isinstance(found, Failure):
+            return found.reason
+        refused = [(live, why) for live in found if (why := _patch(kubectl, live, wanted(live)))]
+        if not refused:
+            return None
+        named = [ObjectRef.of(live) for live, _ in refused]
+    return refused[0][1]
+
+
+def _patch(kubectl: Kubectl, live: LiveObject, entries: list[Tree] | None) -> Reason | None:
+    if entries is None:
+        return None
+    values = {"managedFields": entries, "resourceVersion": live.resource_version}
+    patch = [{"op": "replace", "path": f"/metadata/{key}", "value": value} for key, value in values.items()]
+    kubectl.commands.write(NAMED, names_file([ObjectRef.of(live)]))
+    kubectl.commands.write(PATCH, json.dumps(patch).encode())
+    outcome = kubectl.run(kubectl.commands.patch_named())
+    return None if succeeded(outcome) else failed(outcome, "kubectl patch")
+
+
+def names_file(named: Iterable[ObjectRef]) -> bytes:
     """Return a file that names objects and says nothing else of them."""
-    items = [
-        {"apiVersion": m.api_version, "kind": m.kind, "metadata": {"name": m.name, **_namespace(m)}} for m in manifests
-    ]
-    return json.dumps({"apiVersion": "v1", "kind": "List", "items": items}).encode()
+    return json.dumps({"apiVersion": "v1", "kind": "List", "items": list(map(_stub, named))}).encode()
 
 
-def key_file(namespace: str | None, manifests: _Manifests) -> bytes:
+def key_file(namespace: str | None, manifests: Iterable[Manifest]) -> bytes:
     """Return a file that names the object whose uid is the key of the seals.
 
     It is the one of the stack's ``namespace``, else of the first that the manifests write: the context's, which may be
@@ -163,24 +139,24 @@ def key_file(namespace: str | None, manifests: _Manifests) -> bytes:
     """
     written = (m.namespace for m in manifests if m.namespace and not is_of_the_cluster(m.group, m.kind))
     found = None if namespace else min(written, default=None)
-    place = {"namespace": found} if found else {}
-    return json.dumps({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": KEY_OBJECT, **place}}).encode()
+    return json.dumps(_stub(ObjectRef("v1", "ConfigMap", found, KEY_OBJECT))).encode()
 
 
-def _answer(outcome: Outcome) -> list[LiveObject] | Reason:
+def _stub(ref: ObjectRef) -> Tree:
+    place = {"namespace": ref.namespace} if ref.namespace else {}
+    return {"apiVersion": ref.api_version, "kind": ref.kind, "metadata": {"name": ref.name, **place}}
+
+
+def _objects(outcome: Outcome) -> list[LiveObject] | Reason:
     if not succeeded(outcome) and not _lacks_only_the_key(outcome):
         return failed(outcome, "kubectl get")
     return read_objects(outcome.stdout, "the live objects of the set")
 
 
 def _lacks_only_the_key(outcome: Outcome) -> bool:
-    """Tell whether kubectl read all but the key of the seals, which this account may not read: it goes on behind it."""
+    """Tell whether kubectl read all but the key of the seals, which this account may not read."""
     errors = [line for line in outcome.stderr.splitlines() if line.startswith(("Error", "error", "Unable", "The "))]
     return outcome.exit_code == 1 and bool(errors) and all(line.startswith(KEY_DENIED) for line in errors)
-
-
-def _namespace(manifest: Manifest) -> dict[str, str]:
-    return {"namespace": manifest.namespace} if manifest.namespace else {}
 
 
 def _resource(manifest: Manifest) -> str:

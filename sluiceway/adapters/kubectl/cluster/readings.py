@@ -1,76 +1,54 @@
-"""One reading of the cluster for a preview: the diff, and side by side with it the live objects of the set."""
+"""What the cluster says of a set: the diff and the live objects, paired with the manifests."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field, replace
 
-from sluiceway.adapters.kubectl.cluster.client import Session, with_set
+from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff, UnreadableDiff, read_diff
-from sluiceway.adapters.kubectl.cluster.live_objects import LiveSet
 from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.parts import in_parts
-from sluiceway.adapters.kubectl.refusals import of_diff
-from sluiceway.adapters.kubernetes.managed_fields import with_entries
+from sluiceway.adapters.kubectl.manifests.locating import locate
 from sluiceway.adapters.kubernetes.object_changes import differing
-from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.objects import LiveObject, address_of
 from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import Failure
-from sluiceway.processes import Outcome
-
-RETAKES = 3
-"""How often a raced preview is taken again."""
+from sluiceway.processes import Command, Outcome
 
 
 @dataclass(frozen=True, slots=True)
 class Readings:
-    """What kubectl printed, read: the objects that differ, every live object of the set, and the key of its seals."""
+    """The objects that differ, every live object of the set, and the key of its seals (empty where there is none)."""
 
     diffs: tuple[ObjectDiff, ...] = ()
     live: tuple[LiveObject, ...] = ()
     key: str = field(default="", repr=False)
+    notes: tuple[str, ...] = ()
 
     @property
-    def raced(self) -> tuple[str, ...]:
-        """The objects that differ and were written between two of the reads: that write would read as ours.
+    def raced(self) -> list[str]:
+        """The objects that differ and were written between two of the reads: that write would count as the code's.
 
         A write that leaves no difference (a status, a heartbeat) changes nothing of the row.
         """
         read = {live.address: live for live in self.live}
-        return tuple(
+        return [
             diff.live.address
             for diff in self.diffs
-            if diff.live is not None
-            and diff.merged is not None
+            if diff.live
+            and diff.merged
             and (diff.raced or _written_between(diff, read.get(diff.live.address)))
-            and differing(diff.live, diff.merged.tree)
-        )
+            and diff.changed_paths()
+        ]
 
     @property
     def forced(self) -> bool:
         """Whether the diff met a conflict, and was taken again with ``--force-conflicts``."""
         return any(diff.forced for diff in self.diffs)
 
-    def with_managed_fields(self) -> Iterator[ObjectDiff]:
-        """Yield the objects that differ, with who holds what on the live side."""
-        entries = {live.address: live.metadata.get("managedFields") for live in self.live}
-        for diff in self.diffs:
-            yield replace(diff, live=with_entries(diff.live, entries.get(diff.live.address))) if diff.live else diff
-
     def with_unchecked(self, diffs: Collection[ObjectDiff]) -> "Readings":
         """Return these readings with our own diffs of objects that kubectl was not asked about."""
-        return replace(
-            self, diffs=(*self.diffs, *diffs), live=(*self.live, *(diff.live for diff in diffs if diff.live))
-        )
-
-    def shown_twice(self) -> str | None:
-        """Return the address of an object that the diff shows twice: two changes at one address can't be read."""
-        seen: set[str] = set()
-        for diff in self.diffs:
-            address = diff.either.address
-            if address in seen:
-                return address
-            seen.add(address)
-        return None
+        live = (diff.live for diff in diffs if diff.live)
+        return replace(self, diffs=(*self.diffs, *diffs), live=(*self.live, *live))
 
 
 def _written_between(diff: ObjectDiff, read: LiveObject | None) -> bool:
@@ -83,66 +61,16 @@ def _written_between(diff: ObjectDiff, read: LiveObject | None) -> bool:
         return True
 
 
-@dataclass(frozen=True, slots=True)
-class Taken:
-    """The readings that count, and a note for each object that was still being written."""
-
-    readings: Readings
-    notes: tuple[str, ...] = ()
-
-
-def take(session: Session, manifests: tuple[Manifest, ...]) -> Taken | Failure:
-    """Read the cluster; again, at once, while someone writes to an object in between."""
-    readings = _once(session, manifests)
-    for _retake in range(RETAKES):
-        if isinstance(readings, Failure) or not readings.raced:
-            break
-        readings = _once(session, manifests)
-    if isinstance(readings, Failure):
-        return readings
-    notes = tuple(
-        f"{address} was written by someone else while the preview ran, {1 + RETAKES} times: "
-        "a change of theirs may read as one of this row"
-        for address in readings.raced
-    )
-    return Taken(readings, notes)
-
-
-def _once(session: Session, manifests: tuple[Manifest, ...]) -> Readings | Failure:
-    with in_parts(session.commands):
-        diff, live = session.place.runner.start(session.commands.diff()), LiveSet.start(session, manifests)
-        found = live.wait()
-        objects = () if isinstance(found, Failure) else found.objects
-        session.conceal_live(objects)  # before what the diff wrote is relayed: a refusal can quote an old value
-        diffs = read_diff_outcome(diff.wait(), manifests)
-        if isinstance(diffs, Failure) and diffs.reason.detail == "conflict":
-            session = session.forcing()
-            diffs = _forced_diff(session, manifests) or diffs
-    if isinstance(diffs, Failure):
-        return Failure(of_diff(session, diffs.reason, manifests, objects))
-    if isinstance(found, Failure):
-        return found
-    return Readings(tuple(diffs), tuple(found.objects), found.key)
-
-
-def _forced_diff(session: Session, manifests: tuple[Manifest, ...]) -> list[ObjectDiff] | Failure:
-    """Look past a conflict. The managed fields on both sides tell who loses what, also where no value differs."""
-    command = session.commands.diff(managed_fields=True)
-    diffs = read_diff_outcome(session.place.runner.run(replace(command, newer=command.argv)), manifests)
-    return diffs if isinstance(diffs, Failure) else [replace(diff, forced=True) for diff in diffs]
-
-
-def diff_with_managed_fields(session: Session, manifests: tuple[Manifest, ...]) -> list[ObjectDiff] | Failure:
-    """Diff the written set once more, with who holds what on both sides."""
-    with in_parts(session.commands):
-        outcome = session.place.runner.run(session.commands.diff(managed_fields=True))
-    return read_diff_outcome(outcome, manifests)
+def run_diff(kubectl: Kubectl, command: Command) -> list[ObjectDiff] | Failure:
+    """Run a ``kubectl diff`` of the set, and parse it."""
+    with kubectl.in_parts():
+        return read_diff_outcome(kubectl.run(command), kubectl.manifests)
 
 
 def read_diff_outcome(outcome: Outcome, manifests: tuple[Manifest, ...]) -> list[ObjectDiff] | Failure:
     """Read what ``kubectl diff`` ended with: 0 no differences, 1 differences, above 1 an error."""
     if outcome.ended != "exited" or outcome.exit_code not in (0, 1) or (outcome.exit_code == 1 and not outcome.stdout):
-        return Failure(with_set(failed(outcome, "kubectl diff"), manifests))
+        return Failure(locate(failed(outcome, "kubectl diff"), manifests))
     if outcome.exit_code == 0:
         return Failure(unreadable("kubectl diff exited 0", "no output")) if outcome.stdout else []
     try:
@@ -150,3 +78,76 @@ def read_diff_outcome(outcome: Outcome, manifests: tuple[Manifest, ...]) -> list
     except UnreadableDiff as error:
         return Failure(unreadable(error.place, error.expected))
     return diffs or Failure(unreadable("kubectl diff exited 1", "at least one object"))
+
+
+@dataclass(frozen=True, slots=True)
+class Pair:
+    """One manifest with its live object, the object that the diff creates, and its diff; None where there is none."""
+
+    manifest: Manifest
+    live: LiveObject | None
+    created: LiveObject | None = None
+    address: str = ""
+    diff: ObjectDiff | None = None
+
+    @property
+    def unchecked(self) -> bool:
+        """Whether the diff is our own forecast, and not the API server's."""
+        return self.diff is not None and self.diff.unchecked
+
+
+@dataclass(frozen=True, slots=True)
+class Pairing:
+    """Every object of the set, in the set's order. ``home`` is the namespace of those that state none."""
+
+    pairs: tuple[Pair, ...]
+    readings: Readings
+    home: str | None
+
+    @property
+    def live(self) -> list[LiveObject]:
+        """The objects that the cluster has."""
+        return [each.live for each in self.pairs if each.live]
+
+    def doubled(self) -> tuple[Manifest, Manifest] | None:
+        """Return an object that the set holds twice, the later one first: with and without its namespace written."""
+        seen: dict[str, Manifest] = {}
+        for each in self.pairs:
+            if (each.live or each.created) and seen.setdefault(each.address, each.manifest) is not each.manifest:
+                return each.manifest, seen[each.address]
+        return None
+
+
+def pair(manifests: Sequence[Manifest], readings: Readings, home: str | None) -> Pairing:
+    """Pair manifests with what was read. Where ``home`` is None only kubectl knows it, and its answers tell."""
+    new = tuple(diff.merged for diff in readings.diffs if diff.live is None and diff.merged is not None)
+    home = home or _home(manifests, _by_name((*readings.live, *new)))
+    sides, diffs = (_by_name(readings.live), _by_name(new)), {diff.either.address: diff for diff in readings.diffs}
+    pairs = []
+    for manifest in manifests:
+        named = (side.get((manifest.group, manifest.kind, manifest.name), []) for side in sides)
+        live, created = (next((each for each in alike if manifest.matches(each, home)), None) for alike in named)
+        address = address_of(manifest.group, manifest.kind, manifest.namespace or home, manifest.name)
+        address = found.address if (found := live or created) else address
+        pairs.append(Pair(manifest, live, created, address, diffs.get(address)))
+    return Pairing(tuple(pairs), readings, home)
+
+
+_Named = dict[tuple[str, str, str], list[LiveObject]]
+
+
+def _by_name(objects: tuple[LiveObject, ...]) -> _Named:
+    named: _Named = {}
+    for live in objects:
+        named.setdefault((live.group, live.kind, live.name), []).append(live)
+    return named
+
+
+def _home(manifests: Sequence[Manifest], named: _Named) -> str | None:
+    """Return the namespace in which kubectl found an object that writes none, beside those that write one."""
+    written = {(m.group, m.kind, m.name, m.namespace) for m in manifests}
+    silent = [live for m in manifests if not m.namespace for live in named.get((m.group, m.kind, m.name), [])]
+    found = [live for live in silent if live.namespace]
+    free = [live for live in found if (live.group, live.kind, live.name, live.namespace) not in written]
+    places = {live.namespace for live in free or found}
+    return places.pop() if len(places) == 1 else None

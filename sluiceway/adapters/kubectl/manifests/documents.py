@@ -1,7 +1,4 @@
-"""Manifests: a stream of documents split and read as kubectl splits and reads it (decision 0119).
-
-Whether a document holds an object is the parser's to say, never a look at its lines.
-"""
+"""Parsing manifest files exactly as kubectl does, and refusing what it would lose in silence (decision 0119)."""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -11,7 +8,12 @@ from typing import Any
 
 from sluiceway import yaml_errors
 from sluiceway.adapters.kubernetes import gojson, goyaml
-from sluiceway.adapters.kubernetes.objects import group_of, mapping, text
+from sluiceway.adapters.kubernetes.objects import LiveObject, group_of, mapping, text
+from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
+
+SIZE_LIMIT = 64 * 2**20
+"""Bytes of manifests in one stack; more is refused before it is read into memory."""
 
 SEPARATOR = "---"
 _MARK = "\ufeff"
@@ -42,19 +44,27 @@ class RefusedManifest(Exception):
         self.line = line
         self.problem = problem
 
+    def as_failure(self) -> Failure:
+        """Return the failure of a preview that met it."""
+        names = {"file": self.file, **({"line": str(self.line)} if self.line else {})}
+        return Failure(
+            Reason("preparation-failed", str(self), "Mend the file; nothing was sent anywhere.", names=names)
+        )
+
 
 @dataclass(frozen=True, slots=True)
-class Manifest:
-    """One object of the rendered set, and where it stands. ``namespace`` is as written, None where none is."""
+class ObjectRef:
+    """The name of an object. ``namespace`` is as a manifest writes it, None where it writes none."""
 
-    file: str
-    line: int
     api_version: str
     kind: str
     namespace: str | None
     name: str
-    generated_name: bool
-    tree: dict[str, Any] = field(repr=False)
+
+    @staticmethod
+    def of(found: "ObjectRef | LiveObject") -> "ObjectRef":
+        """Return the name of a manifest or a live object."""
+        return ObjectRef(found.api_version, found.kind, found.namespace, found.name)
 
     @property
     def group(self) -> str:
@@ -62,19 +72,49 @@ class Manifest:
         return group_of(self.api_version)
 
     @property
+    def identity(self) -> tuple[str, str, str | None, str]:
+        """Group, kind, namespace as written and name: a new API version is the same object."""
+        return (self.group, self.kind, self.namespace, self.name)
+
+    @property
+    def resource(self) -> str:
+        """``<Kind>.<group>``, as ``kubectl get`` takes it whatever version is served."""
+        return f"{self.kind}.{self.group}" if self.group else self.kind
+
+    @property
+    def word(self) -> str:
+        """How kubectl names the object when it has applied it: ``deployment.apps/web``."""
+        return f"{self.resource.lower()}/{self.name}"
+
+    def matches(self, live: LiveObject, home: str | None) -> bool:
+        """Tell whether this names ``live``, where objects that write no namespace go to ``home``."""
+        alike = self.name == live.name and self.kind == live.kind and self.group == live.group
+        return alike and live.namespace in (None, self.namespace or home)
+
+
+@dataclass(frozen=True, slots=True)
+class Manifest(ObjectRef):
+    """One object of the set, where it stands in the repo, and its ``text`` in the set once that is rendered."""
+
+    file: str
+    line: int
+    tree: dict[str, Any] = field(repr=False)
+    text: str = field(default="", repr=False)
+
+    @property
     def readable(self) -> bool:
-        """Whether the object says who it is; kubectl refuses one that does not."""
+        """Whether it has an apiVersion, a kind and a name; kubectl refuses one that does not."""
         return bool(self.api_version and self.kind and self.name)
+
+    @property
+    def generated_name(self) -> bool:
+        """Whether it has a ``generateName`` in the place of a name."""
+        return not self.name and bool(text(mapping(self.tree.get("metadata")).get("generateName")))
 
     @property
     def is_secret(self) -> bool:
         """Whether this is a v1 Secret."""
         return self.kind == "Secret" and not self.group
-
-    @property
-    def identity(self) -> tuple[str, str, str | None, str]:
-        """Group, kind, namespace as written and name: a new API version is the same object."""
-        return (self.group, self.kind, self.namespace, self.name)
 
     @property
     def place(self) -> str:
@@ -165,15 +205,23 @@ def split(file: str, content: str) -> Iterator[Document]:
         line += chunk.count("\n")
 
 
-def of_set(content: bytes) -> Iterator[tuple[Manifest, str]]:
-    """Yield each object of a rendered set with its text. A document there holds one at most: lists are written out."""
-    for document in split("the set", content.decode()):
-        yield from ((manifest, document.text) for manifest in read(document).manifests)
+def as_set(manifests: Iterable[Manifest]) -> bytes:
+    """Return a set of rendered objects, each byte for byte as it stood."""
+    return "".join(f"{SEPARATOR}\n{manifest.text}" for manifest in manifests).encode()
 
 
-def as_set(texts: Iterable[str]) -> bytes:
-    """Return a set of such texts."""
-    return "".join(f"{SEPARATOR}\n{text}" for text in texts).encode()
+def deal(content: str, count: int) -> list[str]:
+    """Deal the documents of a set out to at most ``count`` files. Every byte is in one of them.
+
+    A document of comments alone goes with the one before it, so that the files hold equally many objects.
+    """
+    parts: list[list[str]] = [[] for _ in range(count)]
+    turn = -1
+    first, *others = chunks(content)
+    for chunk in [f"{SEPARATOR}\n{first}", *others] if first else others:
+        turn += comments_end(chunk, len(SEPARATOR)) < len(chunk)
+        parts[max(turn, 0) % count].append(chunk)
+    return ["".join(part) for part in parts if part]
 
 
 def _separator(file: str, line: int, written: str) -> str:
@@ -253,7 +301,7 @@ def _read_yaml(document: Document) -> Reading:
     try:
         tree: Any = goyaml.load(content, repeated=repeated, alone=True) if content else None
     except goyaml.UnreadableYAML as error:
-        raise unreadable(document, error) from None
+        raise unparsable(document, error) from None
     if isinstance(tree, str) and (cause := yaml_errors.foreign(content)):
         raise RefusedManifest(document.file, document.line + cause.line - 1, f"{_NO_OBJECT}: {cause.words}")
     manifests = _objects(document.file, document.line_at(begin), tree)
@@ -281,7 +329,7 @@ def _without_end(document: Document) -> str:
     return _END.sub("# ...", document.text)
 
 
-def unreadable(document: Document, error: goyaml.UnreadableYAML) -> RefusedManifest:
+def unparsable(document: Document, error: goyaml.UnreadableYAML) -> RefusedManifest:
     """Return the refusal of a document that the parser did not read, with the line of the file and the cause."""
     begin = comments_end(document.text)
     if document.text.startswith("%", begin):
@@ -330,13 +378,5 @@ def _item(file: str, line: int, item: Any, whole: dict[str, Any]) -> Manifest:
 
 def _manifest(file: str, line: int, tree: dict[str, Any]) -> Manifest:
     metadata = mapping(tree.get("metadata"))
-    return Manifest(
-        file=file,
-        line=line,
-        api_version=text(tree.get("apiVersion")),
-        kind=text(tree.get("kind")),
-        namespace=text(metadata.get("namespace")) or None,
-        name=text(metadata.get("name")),
-        generated_name=bool(text(metadata.get("generateName"))) and not text(metadata.get("name")),
-        tree=tree,
-    )
+    namespace, name = text(metadata.get("namespace")) or None, text(metadata.get("name"))
+    return Manifest(text(tree.get("apiVersion")), text(tree.get("kind")), namespace, name, file, line, tree)

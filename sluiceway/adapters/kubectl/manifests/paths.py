@@ -1,4 +1,4 @@
-"""The files of a stack: which ones kubectl reads, and in what order."""
+"""Which files of a stack kubectl reads and in what order, and what ``sluiceway check`` says about them."""
 
 import os
 import stat
@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from sluiceway.adapters.base import FileProblem
-from sluiceway.adapters.kubectl.target import Target
+from sluiceway.adapters.kubectl.commands import Target
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.stacks import Stack
 
@@ -41,7 +41,7 @@ def manifest_names(directory: Path, root: Path, *, recursive: bool) -> list[str]
         return list(_walk(directory, ""))
     own = _OWN_FILES if directory.resolve() == root.resolve() else frozenset[str]()
     with os.scandir(directory) as entries:
-        names = [e.name for e in entries if _is_manifest(e.name) and not e.is_dir(follow_symlinks=False)]
+        names = [e.name for e in entries if e.name.endswith(_EXTENSIONS) and not e.is_dir(follow_symlinks=False)]
     return by_code_unit(name for name in names if name not in own)
 
 
@@ -52,12 +52,8 @@ def _walk(directory: Path, below: str) -> Iterator[str]:
         name = f"{below}{entry.name}"
         if entry.is_dir(follow_symlinks=False):
             yield from _walk(directory, f"{name}/")
-        elif _is_manifest(entry.name):
+        elif entry.name.endswith(_EXTENSIONS):
             yield name
-
-
-def _is_manifest(name: str) -> bool:
-    return name.endswith(_EXTENSIONS)
 
 
 def outside(path: Path, root: Path) -> bool:
@@ -83,8 +79,12 @@ def check(stack: Stack, root: Path) -> list[FileProblem]:
     directory, target = root / stack.path, Target.of(stack)
     try:
         if kustomization_in(directory):
-            return _check_kustomization(stack, target)
-        return [*_check_recursive(stack, directory, target), *_check_manifests(stack, directory, root, target)]
+            wrong = f"{stack.path} holds a kustomization, which lists its own files: leave recursive out"
+            return [FileProblem("options.recursive", wrong)] if target.recursive else []
+        if target.recursive and stack.path == ".":
+            return [FileProblem("options.recursive", "would read every file of the repo: give the stack a directory")]
+        nested = _nested_kustomizations(stack, directory) if target.recursive else []
+        return [*nested, *_check_manifests(stack, directory, root, target)]
     except OSError as error:
         return [FileProblem("path", f"can't be read ({error.strerror}): see who may read it")]
 
@@ -103,21 +103,7 @@ def check_path(stack: Stack, root: Path) -> list[FileProblem]:
     return [FileProblem("path", problem)] if problem else []
 
 
-def _check_kustomization(stack: Stack, target: Target) -> list[FileProblem]:
-    if not target.recursive:
-        return []
-    return [
-        FileProblem(
-            "options.recursive", f"{stack.path} holds a kustomization, which lists its own files: leave recursive out"
-        )
-    ]
-
-
-def _check_recursive(stack: Stack, directory: Path, target: Target) -> list[FileProblem]:
-    if not target.recursive:
-        return []
-    if stack.path == ".":
-        return [FileProblem("options.recursive", "would read every file of the repo: give the stack a directory")]
+def _nested_kustomizations(stack: Stack, directory: Path) -> list[FileProblem]:
     found = (
         os.path.relpath(Path(at, name), directory)
         for at, _folders, names in os.walk(directory)
@@ -134,8 +120,6 @@ def _check_recursive(stack: Stack, directory: Path, target: Target) -> list[File
 
 
 def _check_manifests(stack: Stack, directory: Path, root: Path, target: Target) -> list[FileProblem]:
-    if target.recursive and stack.path == ".":
-        return []
     names = manifest_names(directory, root, recursive=target.recursive)
     if not names and not target.allow_empty:
         where = "and below " if target.recursive else ""

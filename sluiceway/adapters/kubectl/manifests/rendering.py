@@ -1,19 +1,22 @@
-"""The rendered set: what the preview diffs and the deploy applies, as one YAML stream."""
+"""Rendering a stack: its files, or kustomize's output, joined into the one YAML stream that is diffed and applied."""
 
-import hashlib
-import os
-from collections.abc import Iterator
-from dataclasses import dataclass, field
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
+from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.kubectl.commands import Commands, Target
+from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests import documents
-from sluiceway.adapters.kubectl.manifests.documents import Document, Manifest, RefusedManifest
-from sluiceway.adapters.kubectl.manifests.paths import file_problem, manifest_files
+from sluiceway.adapters.kubectl.manifests.documents import SIZE_LIMIT, Document, Manifest, RefusedManifest
+from sluiceway.adapters.kubectl.manifests.kustomize import KustomizeFiles
+from sluiceway.adapters.kubectl.manifests.paths import file_problem, kustomization_in, manifest_files
 from sluiceway.adapters.kubernetes import gojson
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.secrets import values_of_secret
-
-SIZE_LIMIT = 64 * 2**20
-"""Bytes of manifests in one stack; more is refused before it is read into memory."""
+from sluiceway.git_checkout import is_sparse, lacks_submodule
+from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
 
 _BREAK = documents.SEPARATOR + "\n"
 
@@ -29,6 +32,44 @@ class Rendered:
     manifests: tuple[Manifest, ...]
     notes: tuple[str, ...] = ()
     empty_files: tuple[str, ...] = ()
+
+
+def render(place: Workplace, commands: Commands) -> Rendered | Failure:
+    """Render the stack, and conceal what its Secrets hold. Reaches no cluster."""
+    try:
+        result = _kustomized(place, commands) or from_files(
+            place.directory, place.root, recursive=commands.target.recursive
+        )
+        if isinstance(result, Failure):
+            return result
+        place.conceal(secret_values(result.manifests))
+        _refuse_repeats(result.manifests, commands.target.namespace)
+        _refuse_nameless(result.manifests)
+    except RefusedManifest as error:
+        return error.as_failure()
+    except OSError as error:
+        path = place.stack.path
+        what = f"{path} can't be read ({error.strerror})"
+        return Failure(Reason("preparation-failed", what, "Check that it is there.", names={"path": path}))
+    return result if result.manifests else _empty(place, commands.target, result)
+
+
+def _kustomized(place: Workplace, commands: Commands) -> Rendered | Failure | None:
+    """Run kustomize; None where the directory holds no kustomization."""
+    kustomization = kustomization_in(place.directory)
+    if kustomization is None:
+        return None
+    files = KustomizeFiles(place.root)
+    files.follow(place.directory)
+    place.conceal(files.secrets)
+    outcome = place.runner.run(commands.kustomize())
+    if not succeeded(outcome):
+        if outcome.ended == "exited":
+            files.refuse_syntax()
+        return Failure(failed(outcome, "kubectl kustomize"))
+    result = from_kustomize(outcome.stdout, f"{place.stack.path}/{kustomization}")
+    notes = tuple(f"{where} reads a remote base: what it holds is not in this repo" for where in files.remote)
+    return replace(result, notes=(*result.notes, *notes), empty_files=tuple(files.empty_files))
 
 
 def from_files(path: Path, root: Path, *, recursive: bool) -> Rendered:
@@ -89,13 +130,14 @@ class _Collected:
     def _take(self, document: Document) -> str:
         """Keep what a document holds, and return it as it stands in the set."""
         reading = documents.read(document)
-        self.manifests.extend(reading.manifests)
         self._notes.extend(
             f"{document.file}:{line}: a key stands twice in one map; the last one counts, as for kubectl, which does "
             "not say so"
             for line in reading.repeated
         )
         texts = [self._written(document, tree) for tree in reading.anew]
+        anew = dict(zip(map(id, reading.anew), texts, strict=True))
+        self.manifests.extend(replace(each, text=anew.get(id(each.tree), reading.kept)) for each in reading.manifests)
         return document.separator + _BREAK.join(filter(None, [*texts, reading.kept]))
 
     def _written(self, document: Document, tree: object) -> str:
@@ -116,14 +158,22 @@ class _Collected:
         return Rendered(content.encode("utf-8"), tuple(self.manifests), tuple(self._notes), tuple(self.empty_files))
 
 
-def _refuse_repeats(manifests: list[Manifest]) -> None:
+def _refuse_repeats(manifests: Iterable[Manifest], namespace: str | None = None) -> None:
+    """Refuse an object that stands twice; with ``namespace``, also once with it written and once without."""
     seen: dict[tuple[str, str, str | None, str], Manifest] = {}
-    for manifest in manifests:
-        if not manifest.readable:
-            continue
-        first = seen.setdefault(manifest.identity, manifest)
+    for manifest in (each for each in manifests if each.readable):
+        first = seen.setdefault(
+            (manifest.group, manifest.kind, manifest.namespace or namespace, manifest.name), manifest
+        )
         if first is not manifest:
             raise documents.stands_twice(manifest, first)
+
+
+def _refuse_nameless(manifests: Iterable[Manifest]) -> None:
+    """Refuse an object without a name: kubectl does too, but does not say where it stands."""
+    if found := next((each for each in manifests if not each.readable), None):
+        lacks = "has a generateName and no name, which no apply takes" if found.generated_name else "lacks one of them"
+        raise RefusedManifest(found.file, found.line, f"an object needs its apiVersion, kind and name: this {lacks}")
 
 
 def secret_values(manifests: tuple[Manifest, ...]) -> Iterator[str]:
@@ -133,22 +183,39 @@ def secret_values(manifests: tuple[Manifest, ...]) -> Iterator[str]:
             yield from values_of_secret(manifest.tree)
 
 
-def write_private(path: Path, content: bytes) -> str:
-    """Write a file of mode 0600 and return the SHA-256 of its bytes, in hex."""
-    descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_NOFOLLOW | os.O_CLOEXEC, 0o600)
-    with os.fdopen(descriptor, "wb") as file:
-        file.write(content)
-    return digest(content)
+def _empty(place: Workplace, target: Target, rendered: Rendered) -> Rendered | Failure:
+    """Accept a set without objects. With ``prune`` it deletes everything, so it must be meant and be what Git has."""
+    path, shown = place.directory, place.stack.path
+    if not target.allow_empty:
+        return Failure(_not_allowed(shown))
+    if rendered.empty_files or kustomization_in(path):
+        return rendered
+    found = f"{shown} holds no manifest" if path.exists() else f"{shown} is not there"
+    if lacks_submodule(path):
+        return Failure(_in_doubt(shown, "its submodule is not checked out", "Run `git submodule update --init`"))
+    if is_sparse(path):
+        return Failure(_in_doubt(shown, "the checkout is sparse", "Run it in a full checkout"))
+    if shown != "." and manifest_files(path, place.root, recursive=True):
+        found += " (those in its subdirectories are read only with recursive: true)"
+    effect = "a deploy prunes what it had" if target.prune else "without prune, what it deployed stays in the cluster"
+    return replace(rendered, notes=(f"{found}, so the stack is empty (allowEmpty): {effect}",))
 
 
-def digest(content: bytes) -> str:
-    """Return the SHA-256 of ``content``, in hex. It never leaves the process."""
-    return hashlib.sha256(content).hexdigest()
+def _not_allowed(path: str) -> Reason:
+    return Reason(
+        "preparation-failed",
+        f"{path} holds no object at all",
+        "If that is meant, set allowEmpty: true; with prune, everything the stack deployed is then deleted.",
+        detail="empty-set",
+        names={"path": path},
+    )
 
 
-def still_holds(path: Path, expected: str) -> bool:
-    """Tell whether the file at ``path`` still has the digest that was taken when it was written."""
-    try:
-        return digest(path.read_bytes()) == expected
-    except OSError:
-        return False
+def _in_doubt(path: str, why: str, way: str) -> Reason:
+    return Reason(
+        "preparation-failed",
+        f"{path} has no manifests here, but Git may hold some: {why}",
+        f"{way}; until then nothing is deleted.",
+        detail="empty-set",
+        names={"path": path},
+    )

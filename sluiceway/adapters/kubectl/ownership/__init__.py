@@ -1,1 +1,1 @@
-"""Who holds the fields of a stack's objects: takeovers, drift and conflicts."""
+"""Field ownership, read from managed fields: takeovers, drift and conflicts."""

@@ -1,4 +1,4 @@
-"""What other field managers hold of the fields that a deploy changes in one object."""
+"""Which other field managers own the fields that a deploy changes in one object."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
@@ -65,7 +65,7 @@ def losing(diff: ObjectDiff | None) -> list[Entry]:
 def claims_on(
     live: LiveObject, sides: tuple[Any, Any], diff: ObjectDiff | None, manager: str, *, taken_over: bool
 ) -> Claims:
-    """Judge an object that changes. Its ``sides`` may have more than the ``diff``: what the dry run hides."""
+    """Return the claims on an object that changes. Unlike the ``diff``, ``sides`` have what the dry run hides."""
     tracked = diff.live if diff and diff.live and diff.forced else live
     before, after = with_entries(LiveObject(sides[0]), tracked.metadata.get("managedFields")), LiveObject(sides[1])
     result = Claims(before, after, taken_over)
@@ -77,8 +77,8 @@ def claims_on(
         return result
     try:
         held = _resolved(entries, before)
-        judge = _Judge(result, live, changed, next((it for it in held if it.entry is own), None), diff)
-        found = [claim for it in held if it.entry is not own and (claim := judge.claim(it)).paths]
+        changing = _ChangingObject(result, live, changed, next((it for it in held if it.entry is own), None), diff)
+        found = [claim for it in held if it.entry is not own and (claim := changing.claim(it)).paths]
     except UnreadableFields:
         found = [Claim(entry, changed, contested=changed) for entry in losing(diff) if entry in others]
         return replace(result, claims=tuple(found), doubt=f"its managed fields can't be read, {_UNTOLD}")
@@ -108,7 +108,7 @@ def _doubt(live: LiveObject, own: Entry | None, others: list[Entry]) -> str | No
 
 
 @dataclass(frozen=True, slots=True)
-class _Judge:
+class _ChangingObject:
     sides: Claims
     live: LiveObject
     changed: tuple[Path, ...]
@@ -123,12 +123,9 @@ class _Judge:
             return Claim(entry, paths)
         alone = self._not_ours(paths)
         readable = all(it.api_version == self.live.api_version for it in (entry, own) if it)
+        unchecked = self.diff is not None and self.diff.unchecked  # then the server could name no conflict
         # The server itself lets kubectl override a client-side apply, also one of a controller.
-        conflicts = (
-            not person
-            if field_managers.is_client_side(entry)
-            else entry in losing(self.diff) or is_unchecked(self.diff)
-        )
+        conflicts = not person if field_managers.is_client_side(entry) else entry in losing(self.diff) or unchecked
         contested = (alone if person else paths) if conflicts else ()
         return Claim(entry, paths, alone if readable else (), contested)
 
@@ -153,8 +150,3 @@ class _Judge:
         if not any(isinstance(step, int) for step in path) or before is MISSING:
             return True
         return not same(before, after.node(path))
-
-
-def is_unchecked(diff: ObjectDiff | None) -> bool:
-    """Tell whether a diff is not the server's, which therefore could not say whether there is a conflict."""
-    return diff is not None and diff.unchecked

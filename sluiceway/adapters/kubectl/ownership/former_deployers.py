@@ -1,11 +1,15 @@
-"""What helm and ``kubectl create`` keep of an object once the stack has taken it over (decision 0131).
+"""Ending the share that helm and ``kubectl create`` keep of an object after the stack took it over (decision 0131).
 
 An apply shares equal values with them, and a shared field stays when it leaves the manifests.
 """
 
+from collections.abc import Iterable
 from typing import Any
 
-from sluiceway.adapters.kubectl.target import DEFAULT_MANAGER
+from sluiceway.adapters.kubectl.cluster.client import Kubectl
+from sluiceway.adapters.kubectl.cluster.live_objects import patch_managed_fields
+from sluiceway.adapters.kubectl.cluster.readings import Pair
+from sluiceway.adapters.kubectl.commands import DEFAULT_MANAGER
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.field_managers import deploys, is_client_side, is_taken_over
 from sluiceway.adapters.kubernetes.field_sets import compare
@@ -21,6 +25,19 @@ from sluiceway.adapters.kubernetes.object_changes import was_applied
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, is_built_in, items, mapping
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, at_path
+
+
+def hand_over(kubectl: Kubectl, pairs: Iterable[Pair]) -> tuple[str, ...]:
+    """After an apply, patch the managed fields so that the stack alone holds what it states. A failure is a note."""
+    manager = kubectl.target.manager
+    shared = [each.manifest for each in pairs if each.live and will_share(each.manifest.tree, each.live, manager)]
+    if reason := patch_managed_fields(kubectl, shared, lambda live: unshared(live, manager)):
+        note = (
+            f"the takeover is not complete ({reason.what}). Deploy again before you take a field out of the manifests: "
+            "the former deployer would keep it"
+        )
+        return (note,)
+    return ()
 
 
 def is_former(entry: Entry, manager: str) -> bool:

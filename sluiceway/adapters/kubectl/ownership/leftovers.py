@@ -1,7 +1,7 @@
-"""Who holds what: the stack should hold all that its manifests state, and nobody what they no longer do.
+"""Fields that the stack states and does not own yet, and fields that nobody states and a former owner keeps.
 
-kubectl's diff shows neither. But a field that the stack does not hold stays when it leaves the manifests, and an object
-of which it holds nothing is never pruned (decision 0121).
+kubectl's diff shows neither. But a field that the stack does not own stays when it leaves the manifests, and an object
+of which it owns nothing is never pruned (decision 0121).
 """
 
 import re
@@ -9,11 +9,10 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
 
+from sluiceway.adapters.kubectl.cluster.readings import Pair
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.pairing import Pair
-from sluiceway.adapters.kubectl.string_data import stranded_keys
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
-from sluiceway.adapters.kubernetes.field_managers import LIKE_A_CONTROLLER, is_client_side, is_taken_over
+from sluiceway.adapters.kubernetes.field_managers import LIKE_A_CONTROLLER, deploys, is_client_side, is_taken_over
 from sluiceway.adapters.kubernetes.field_sets import compare
 from sluiceway.adapters.kubernetes.helm_ownership import MARKS
 from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoredPaths, IgnoreRules
@@ -33,17 +32,15 @@ from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import at_path
 
-_DEPLOYERS = re.compile(
-    r"kubectl-(?:create|replace|client-side-apply)|before-first-apply|helm|(?:helm|kustomize)-controller|argocd.*"
-    r"|kapp|HashiCorp|Terraform|pulumi.*"
+_OTHER_DEPLOYERS = re.compile(
+    r"kubectl-client-side-apply|(?:helm|kustomize)-controller|argocd.*|kapp|HashiCorp|Terraform|pulumi.*"
 )
-"""Field managers that put out whole objects."""
+"""Field managers that deploy whole objects, beside those that a person runs (``field_managers.deploys``)."""
 
 _CONTROLLERS = frozenset(
     {"kube-controller-manager", "kube-scheduler", "clusterrole-aggregation-controller", "cert-manager-cainjector"}
 )
-"""Field managers that only ever add to what others put out."""
-
+"""Field managers that only ever add to what others deploy."""
 
 _BOUND = frozenset({("spec", "storageClassName"), ("spec", "volumeName"), ("spec", "claimRef")})
 """What ties a claim to its volume: nobody should be told to take it out."""
@@ -53,7 +50,7 @@ _UNTRACKED = ("certificates.k8s.io", "CertificateSigningRequest")
 
 
 @dataclass(slots=True)
-class Holding:
+class Leftovers:
     """The addresses of objects, by what is said of them: ``unheld`` a deploy puts in order, ``left`` it does not.
 
     ``taken_over`` are the objects that a person deployed, of which no value changes.
@@ -64,15 +61,17 @@ class Holding:
     taken_over: list[LiveObject] = field(default_factory=list)
 
 
-def told(objects: dict[str, list[str]]) -> Iterator[str]:
+def grouped_notes(objects: dict[str, list[str]]) -> Iterator[str]:
     """Yield one sentence for all objects of which the same is said."""
     for said, addresses in objects.items():
         yield f"{'each of ' if len(addresses) > 1 else ''}{listed(sorted_unique(addresses), most=10)}: {said}"
 
 
-def holding(pairs: Iterable[Pair], manager: str, changing: set[str], ignored: IgnoreRules = NO_IGNORE_RULES) -> Holding:
+def find_leftovers(
+    pairs: Iterable[Pair], manager: str, changing: set[str], ignored: IgnoreRules = NO_IGNORE_RULES
+) -> Leftovers:
     """Look at the managed fields of the live objects; of those that are ``changing`` only at what others keep."""
-    result = Holding()
+    result = Leftovers()
     for pair in pairs:
         live = pair.live
         if live is None or (live.group, live.kind) == _UNTRACKED:
@@ -115,7 +114,7 @@ def _left(
     manifest: Manifest, live: LiveObject, own: Entry | None, others: list[Entry], theirs: IgnoredPaths
 ) -> Iterator[str]:
     if live.is_secret and own:
-        yield from stranded_keys(manifest, live, own, others, theirs)
+        yield from _stranded_keys(manifest, live, own, others, theirs)
     for entry in others:
         if entry.manager in _CONTROLLERS or migrates(entry, manifest):
             continue
@@ -145,7 +144,7 @@ def _kept_by(entry: Entry, manifest: Manifest, live: LiveObject, own: Entry | No
     made = entry.operation == "Update" and any(
         "." in mapping(entry.fields.get(f"f:{key}")) for key in stated if stated[key]
     )
-    if not paths or found.shared or made or _DEPLOYERS.fullmatch(entry.manager):
+    if not paths or found.shared or made or deploys(entry) or _OTHER_DEPLOYERS.fullmatch(entry.manager):
         return paths
     leaving = set(compare(stated, own.fields_in(live), live.tree, built_in=False).unstated) if own else set()
     applies = entry.operation == "Apply" and not LIKE_A_CONTROLLER.search(entry.manager)
@@ -160,3 +159,21 @@ def _paths(live: LiveObject, paths: list[Path]) -> str:
     """Write paths, those of the metadata last: every tool leaves its labels there."""
     written = keys_of(live, TreeDiff(live).named(paths))
     return listed(sorted(written, key=lambda path: path.startswith("metadata")), most=10)
+
+
+def _stranded_keys(
+    manifest: Manifest, live: LiveObject, own: Entry, others: list[Entry], theirs: IgnoredPaths
+) -> Iterator[str]:
+    """Count the keys that stay in a Secret: the server merges ``stringData`` into ``data``, which nobody owns."""
+    if not manifest.tree.get("data") and own.fields.get("f:data") and not any("f:data" in e.fields for e in others):
+        return  # the deploy takes out the last key that anybody holds, and the whole map goes with it
+    holders = (own.fields, *(entry.fields_in(live) for entry in others))
+    held = {name for fields in holders for name in mapping(fields.get("f:data"))}
+    unstated = mapping(live.tree.get("data")).keys() - with_string_data(manifest.tree)["data"].keys()
+    count = sum(f"f:{key}" not in held and not theirs.cover(("data", key)) for key in unstated)
+    if count:
+        keys, stay, them = ("key", "stays", "it") if count == 1 else ("keys", "stay", "them")
+        yield (
+            f"{count} {keys} that the manifest no longer states {stay} in the cluster: no deploy removes what was "
+            f"written as stringData. Take {them} out with `kubectl edit secret`"
+        )

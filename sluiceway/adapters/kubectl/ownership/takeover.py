@@ -1,4 +1,4 @@
-"""What a row says of the objects that a person deployed before the stack did."""
+"""How a row shows takeovers: objects that a person deployed with kubectl or helm before the stack did."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence

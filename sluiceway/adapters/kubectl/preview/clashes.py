@@ -1,27 +1,25 @@
-"""Changes by hand that no apply can undo: merged with the manifest, they make an object that the cluster refuses.
+"""Edits by hand that no apply can undo: merged with the manifest, they make an object that the cluster refuses.
 
 A port with another number is one, or an env ``value`` in the place of a ``valueFrom``. Such objects are left out of the
 diff and compared here, so that the stack keeps its row.
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from copy import deepcopy
 from dataclasses import dataclass, replace
 from typing import Any
 
 from sluiceway.adapters.kubectl.client_side.probes import are_valid_alone
-from sluiceway.adapters.kubectl.client_side.replacements import replacing
-from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.client_side.replacements import find_replacements
+from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.cluster.json_output import applied_words
 from sluiceway.adapters.kubectl.cluster.live_objects import read_named
-from sluiceway.adapters.kubectl.cluster.readings import Readings
+from sluiceway.adapters.kubectl.cluster.readings import Pair, Readings, pair
 from sluiceway.adapters.kubectl.errors import ERRORS, each_error, failed
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.pairing import Pair, pair
-from sluiceway.adapters.kubectl.pieces import Pieces
 from sluiceway.adapters.kubernetes.field_managers import came_before, is_a_person, is_taken_over
 from sluiceway.adapters.kubernetes.field_sets import compare
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of
@@ -36,49 +34,38 @@ from sluiceway.model.trees import MISSING, without_paths
 
 @dataclass(frozen=True, slots=True)
 class Clashes:
-    """``session`` has the other objects, the ``checked`` ones, as its set; None where it would be empty."""
+    """Our own ``diffs`` of the refused objects, by identity. ``reason`` is about those that are not ``replacing``."""
 
-    session: Session | None
-    checked: tuple[Manifest, ...]
-    diffs: tuple[ObjectDiff, ...]
+    diffs: dict[tuple[str, str, str | None, str], ObjectDiff]
     reason: Reason | None
     replacing: tuple[Manifest, ...]
-    """Those that a deploy can put out all the same (see ``client_side.py``); the ``reason`` is about the rest."""
 
 
-def find_clashes(session: Session, manifests: tuple[Manifest, ...], refusal: Reason) -> Clashes | None:
-    """Return the objects of the session's set that are invalid only by what a person did to them."""
+def find_clashes(kubectl: Kubectl, refusal: Reason) -> Clashes | None:
+    """Return the objects of the set that are invalid only by what a person did to them."""
     if not _refused_places(refusal) and refusal.next_step != ERRORS["same-node-port"].next:
         return None
-    outcome = session.place.runner.run(session.forcing().commands.apply_dry())
+    outcome = kubectl.run(kubectl.forcing().commands.apply_dry())
     reasons = [failed(error, "kubectl apply") for error in each_error(outcome)]
     places = {(it.names["kind"], it.names["object"]): at for it in reasons if (at := _refused_places(it))}
     if any(it.next_step == ERRORS["same-node-port"].next for it in reasons):  # that error names no object
         taken = set(applied_words(outcome.stdout))
-        services = (it.name for it in manifests if it.kind == "Service" and f"service/{it.name}" not in taken)
+        services = (it.name for it in kubectl.manifests if it.kind == "Service" and f"service/{it.name}" not in taken)
         places = {("Service", name): {"spec.ports"} for name in services} | places
-    named = tuple(it for it in manifests if (it.kind, it.name) in places)
-    live = read_named(session, named)
+    named = [it for it in kubectl.manifests if (it.kind, it.name) in places]
+    live = read_named(kubectl, named)
     if isinstance(live, Failure) or not live:
         return None
-    pairs = pair(named, Readings(live=tuple(live)), session.target.namespace).pairs
-    pieces = Pieces(session.commands.manifests.read_bytes(), manifests)
-    found, moving = list(_clashing(session, pairs, places)), list(replacing(session, pieces, pairs))
+    pairs = pair(named, Readings(live=tuple(live)), kubectl.target.namespace).pairs
+    found, moving = list(_clashing(pairs, places, kubectl.target.manager)), list(find_replacements(kubectl, pairs))
     diffs = {manifest.identity: diff for manifest, diff in (*moving, *found)}
-    if not diffs or (found and not are_valid_alone(session, [manifest for manifest, _ in found])):
+    if not diffs or (found and not are_valid_alone(kubectl, [manifest for manifest, _ in found])):
         return None
-    rest = [each for each in pieces.manifests if each.identity not in diffs]
     step = (
         f"No apply can undo what was changed by hand in {listed([diff.either.address for _, diff in found])}: "
         "put it back with `kubectl edit`, or state it in the manifests."
     )
-    return Clashes(
-        pieces.only(session, rest) if rest else None,
-        tuple(each for each in manifests if each.identity not in diffs),
-        tuple(diffs.values()),
-        replace(refusal, next_step=step) if found else None,
-        tuple(manifest for manifest, _ in moving),
-    )
+    return Clashes(diffs, replace(refusal, next_step=step) if found else None, tuple(each for each, _ in moving))
 
 
 def _refused_places(reason: Reason) -> set[str]:
@@ -90,16 +77,16 @@ def _refused_places(reason: Reason) -> set[str]:
 
 
 def _clashing(
-    session: Session, pairs: tuple[Pair, ...], places: dict[tuple[str, str], set[str]]
+    pairs: Iterable[Pair], places: dict[tuple[str, str], set[str]], manager: str
 ) -> Iterator[tuple[Manifest, ObjectDiff]]:
     for each in pairs:
         with suppress(UnreadableFields):
             at = places[each.manifest.kind, each.manifest.name]
-            if each.live and (after := as_stated(each.manifest, each.live, at, session.target.manager)):
+            if each.live and (after := _as_stated(each.manifest, each.live, at, manager)):
                 yield each.manifest, ObjectDiff(each.live, after, unchecked=True)
 
 
-def as_stated(manifest: Manifest, live: LiveObject, places: set[str], manager: str) -> LiveObject | None:
+def _as_stated(manifest: Manifest, live: LiveObject, places: set[str], manager: str) -> LiveObject | None:
     """Return an object as its manifest has it; None unless a person has written within the refused ``places``."""
     if live.is_secret or is_taken_over(manifest.tree, live, manager):
         return None

@@ -1,234 +1,222 @@
-"""The preview: what a deploy of the rendered set would change now."""
+"""Building a stack's row from what the cluster said: its changes, notes, drift and seals, and the plan to deploy."""
 
 import shlex
+from collections import Counter
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
-from sluiceway.adapters.base import Preview
-from sluiceway.adapters.kubectl.changes import changes_of
-from sluiceway.adapters.kubectl.cluster.client import Session, refused
-from sluiceway.adapters.kubectl.cluster.diff_output import UnreadableDiff
-from sluiceway.adapters.kubectl.cluster.readings import Readings
+from sluiceway.adapters.base import Preview, Workplace
+from sluiceway.adapters.kubectl.client_side.removals import Removals, find_removals
+from sluiceway.adapters.kubectl.cluster.client import Kubectl
+from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
+from sluiceway.adapters.kubectl.cluster.readings import Pairing, Readings, pair
+from sluiceway.adapters.kubectl.commands import PRUNE, digest
 from sluiceway.adapters.kubectl.manifests.documents import stands_twice
-from sluiceway.adapters.kubectl.manifests.rendering import write_private
-from sluiceway.adapters.kubectl.ownership import forced_apply, former_deployers, takeover
-from sluiceway.adapters.kubectl.ownership.leftovers import Holding, holding, told
-from sluiceway.adapters.kubectl.ownership.verdict import Verdict, judge
-from sluiceway.adapters.kubectl.pairing import Pairing, pair
-from sluiceway.adapters.kubectl.plan import Applied, KubectlPlan, word_of
-from sluiceway.adapters.kubectl.preview.survey import Survey, survey
-from sluiceway.adapters.kubectl.pruning.inventory import is_inventory
-from sluiceway.adapters.kubectl.saved_set import SavedSet, save_set, shape_of
+from sluiceway.adapters.kubectl.ownership import takeover
+from sluiceway.adapters.kubectl.ownership.drift import Ownership, ownership_of
+from sluiceway.adapters.kubectl.ownership.former_deployers import unshared
+from sluiceway.adapters.kubectl.ownership.leftovers import find_leftovers, grouped_notes
+from sluiceway.adapters.kubectl.plan import KubectlPlan
+from sluiceway.adapters.kubectl.preview.survey import Survey, disagreement_on_names, survey
+from sluiceway.adapters.kubectl.pruning.candidates import delete_file
+from sluiceway.adapters.kubectl.pruning.planning import settle_deletes
+from sluiceway.adapters.kubectl.saved_set import SavedSet, save_set
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.digests import Stated, cluster_of, seal
+from sluiceway.adapters.kubernetes.managed_fields import with_entries
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, differing
 from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change, Diff, repeated_address
-from sluiceway.model.reasons import unreadable
+from sluiceway.model.order import sorted_unique
+from sluiceway.model.paths import write_path
+from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import Footprint
 from sluiceway.model.sealing import Seals
 
-if TYPE_CHECKING:
-    from sluiceway.adapters.kubectl.client_side.removals import Hidden
-    from sluiceway.adapters.kubectl.pruning.rules import Candidate
 
-
-def preview(session: Session, *, keep: bool) -> Preview | Failure:
+def preview(place: Workplace, *, keep: bool) -> Preview | Failure:
     """Return what a deploy would change; with ``keep`` the set stays on disk as the saved plan."""
-    saved = save_set(session)
+    saved = save_set(Kubectl.at(place))
     if isinstance(saved, Failure):
         return saved
-    try:
-        result = _previewed(session, saved, keep=keep)
-    except BaseException:
-        session.commands.remove_files()
-        raise
-    if not keep or isinstance(result, Failure):
-        session.commands.remove_files()
+    with ExitStack() as cleanup:
+        cleanup.callback(saved.kubectl.commands.remove)
+        result = _preview(saved, keep=keep)
+        if keep and not isinstance(result, Failure):
+            cleanup.pop_all()
     return result
 
 
-def _previewed(session: Session, saved: SavedSet, *, keep: bool) -> Preview | Failure:
-    if not saved.rendered.manifests and saved.stock is None:
-        return Preview(Diff(session.place.stack.id), notes=saved.notes, fingerprint=saved.digest)
-    taken = survey(session, saved.written.manifests, saved.inventory)
-    if isinstance(taken, Failure):
-        return taken
-    readings, name = taken.readings, saved.inventory
-    pairing = pair(saved.written.manifests, readings, _home(session, saved, readings, name))
-    doubled = pairing.doubled()
-    if doubled is not None:
-        return refused(stands_twice(*doubled))
-    twice = readings.shown_twice()
-    if twice is not None:
+def _preview(saved: SavedSet, *, keep: bool) -> Preview | Failure:
+    kubectl = saved.kubectl
+    if not kubectl.objects:
+        return Preview(Diff(kubectl.place.stack.id), notes=saved.rendered.notes, fingerprint=digest(saved.content))
+    surveyed = survey(kubectl)
+    if isinstance(surveyed, Failure):
+        return surveyed
+    readings = surveyed.readings
+    pairing = pair(kubectl.manifests, readings, _home(saved, readings))
+    if doubled := pairing.doubled():
+        return stands_twice(*doubled).as_failure()
+    removals = find_removals(surveyed.kubectl, pairing)
+    if isinstance(removals, Failure):
+        return removals
+    changes = _changes(kubectl, readings, removals)
+    pruning = saved.pruning and settle_deletes(kubectl, saved.pruning, pairing, changes=bool(changes))
+    if isinstance(pruning, Reason):
+        return Failure(pruning)
+    saved = replace(saved, pruning=pruning)
+    if saved.deletes and (differs := disagreement_on_names(kubectl, readings)):
+        return Failure(differs)
+    changes += map(object_changes.delete, saved.deletes)
+    shown = Counter(diff.either.address for diff in readings.diffs)
+    if twice := next((address for address in shown if shown[address] > 1), None) or repeated_address(changes):
         return Failure(unreadable("the diff", f"{twice} once"))
-    hidden = _hidden(taken.session, pairing)
-    if isinstance(hidden, Failure):
-        return hidden
-    changes = changes_of(session, readings, hidden, name)
-    settled = _with_deletes(session, saved, pairing, changes=bool(changes))
-    if isinstance(settled, Failure):
-        return settled
-    saved = settled
-    changes += _deletes(saved)
-    twice = repeated_address(changes)
-    if twice is not None:
-        return Failure(unreadable("the diff", f"{twice} once"))
-    verdict = judge(session, changes, pairing, hidden, saved.stock.inventory if saved.stock else None)
-    verdict = verdict.blocked_by(taken.clash) if taken.clash else verdict
-    held = holding(pairing.pairs, session.target.manager, {change.address for change in changes}, session.target.left)
-    stale = any(is_inventory(diff.either, name) for diff in readings.diffs)
-    behind = stale and saved.stock is not None and saved.stock.lacks_some
-    notes = (*_notes(session, saved, taken, pairing), *(hidden.notes if hidden else ()), *told(held.left))
-    deploy = "the deploy" if changes or keep else f"`sluiceway deploy {shlex.quote(session.place.stack.id)}`"
-    notes += (*verdict.notes, *takeover.notes(verdict.changes, readings.live, held.taken_over, deploy))
-    if not keep:  # a deploy sees to these
-        notes += _upkeep(held, deploy, behind=behind and not changes)
-    unfinished = keep and any(
-        former_deployers.unshared(it.live, session.target.manager) for it in pairing.pairs if it.live
-    )
+    owners = ownership_of(kubectl, changes, pairing, removals, pruning.inventory.listed if pruning else None)
+    owners = owners.blocked_by(surveyed.clash) if surveyed.clash else owners
+    upkeep, upkeep_notes = _upkeep(saved, pairing, owners, keep=keep)
     return Preview(
-        Diff(session.place.stack.id, verdict.changes),
-        notes=tuple(dict.fromkeys(notes)),
-        fingerprint=saved.digest,
-        plan=_plan(session, saved, pairing, taken, verdict) if keep else None,
-        upkeep=bool(held.unheld or held.taken_over or unfinished) or (stale if keep else behind),
-        shape=shape_of(saved),
+        Diff(kubectl.place.stack.id, owners.changes),
+        notes=tuple(dict.fromkeys((*_notes(saved, pairing), *removals.notes, *upkeep_notes))),
+        fingerprint=digest(saved.content),
+        plan=_plan(saved, pairing, surveyed, owners) if keep else None,
+        upkeep=upkeep,
+        shape=_shape(saved),
         footprint=Footprint(
-            cluster_of(session.place, session.target.context),
-            tuple(map(pairing.address, range(len(pairing.pairs)))),
+            cluster_of(kubectl.place, kubectl.target.context), tuple(it.address for it in pairing.pairs)
         ),
-        seals=_seals(session, saved, pairing, changes),
-        hindrance=verdict.hindrance,
-        drift=verdict.drift,
+        seals=_seals(saved, pairing, changes),
+        hindrance=owners.hindrance,
+        drift=owners.drift,
     )
 
 
-def _upkeep(held: Holding, deploy: str, *, behind: bool) -> tuple[str, ...]:
-    """Return the notes on what a deploy puts in order although no object changes by it."""
-    notes = [f"{said}; {deploy} puts that in order" for said in told(held.unheld)]
-    if behind:
-        notes.append(f"the stack's inventory is behind: {deploy} brings it up to date")
-    return tuple(notes)
+def _home(saved: SavedSet, readings: Readings) -> str | None:
+    """Return the namespace of the objects that state none, as far as the options or the inventory tell."""
+    if saved.kubectl.target.namespace or saved.pruning is None:
+        return saved.kubectl.target.namespace
+    shown = (diff.either.namespace for diff in readings.diffs if saved.kubectl.is_inventory(diff.either))
+    return next(shown, saved.pruning.inventory.home)
 
 
-def _seals(session: Session, saved: SavedSet, pairing: Pairing, changes: list[Change]) -> Seals:
-    """Seal what the manifests state of the objects on the row, and which ones are deleted."""
-    key = session.place.seal_key or pairing.readings.key
-    session.place.conceal([key])
-    going = {
-        live.address: live for live in (each.live for each in (saved.stock.judgement.deletes if saved.stock else ()))
-    }
-    numbers = {pairing.address(number): number for number in range(len(pairing.pairs))}
+def _changes(kubectl: Kubectl, readings: Readings, removals: Removals) -> list[Change]:
+    """Return the creates and updates: the diff, what it hides, and the objects that are being deleted."""
+    diffs = {diff.either.address: diff for diff in readings.diffs}
+    objects = {live.address: live for live in readings.live}
+    changes = []
+    for address in diffs | objects:
+        diff, live = diffs.get(address), objects.get(address)
+        if kubectl.is_inventory(diff.either if diff else objects[address]):
+            continue
+        change = _change(diff, live, removals, kubectl.place.shows)
+        if live and live.deletion_time:
+            change = _being_deleted(live, change)
+        # The server's copy of what was applied follows the ignored fields.
+        if change and not (
+            live and change.changed_keys == (write_path(LAST_APPLIED_PATH),) and kubectl.target.ignored.of(live)
+        ):
+            changes.append(change)
+    return changes
 
-    def stated(address: str) -> Stated:
-        if address in going:
-            return Stated(address, going[address].uid)
-        manifest, live = saved.rendered.manifests[numbers[address]], pairing.pairs[numbers[address]].live
-        return Stated(address, manifest.tree, manifest.is_secret, live.uid if live else "")
 
-    return seal(key, [stated(change.address) for change in changes])
-
-
-def _hidden(session: Session, pairing: Pairing) -> "Hidden | Failure | None":
-    """Look for what the dry run hides, where an object was ever applied client-side."""
-    if not any(pair.live and object_changes.was_applied(pair.live) for pair in pairing.pairs):
+def _change(
+    diff: ObjectDiff | None, live: LiveObject | None, removals: Removals, shows: Callable[[str], bool]
+) -> Change | None:
+    unchecked = diff is not None and diff.unchecked
+    if diff and diff.live is None:
+        return replace(object_changes.create(diff.either), unchecked=unchecked)
+    if diff and diff.merged is None:
+        return object_changes.delete(diff.either)
+    known = diff.live if diff else live
+    if known is None or (diff is None and known.address not in removals.sides):
         return None
-    from sluiceway.adapters.kubectl.client_side.removals import find_hidden  # noqa: PLC0415 - rare, and it needs a lot
-
-    forecast = {diff.either.address for diff in pairing.readings.diffs if diff.unchecked}
-    pairs = tuple(pair for number, pair in enumerate(pairing.pairs) if pairing.address(number) not in forecast)
-    try:
-        return find_hidden(session.forcing() if pairing.readings.forced else session, replace(pairing, pairs=pairs))
-    except UnreadableDiff as error:
-        return Failure(unreadable(error.place, error.expected))
+    before, after = removals.sides_of(known, diff)
+    tracked = with_entries(LiveObject(before), live.metadata.get("managedFields") if live else None)
+    paths = [*differing(tracked, after), *(removals.secret_paths.get(known.address, ()) if diff else ())]
+    return replace(object_changes.update(tracked, after, paths, shows), unchecked=unchecked) if paths else None
 
 
-def _with_deletes(session: Session, saved: SavedSet, pairing: Pairing, *, changes: bool) -> SavedSet | Failure:
-    if saved.stock is None or not (saved.stock.judgement.deletes or saved.stock.generated):
-        return saved
-    from sluiceway.adapters.kubectl.deletes import settled  # noqa: PLC0415 - only a stack that prunes needs it
-
-    stock = settled(session, saved.stock, saved.rendered, pairing, changes=changes)
-    return stock if isinstance(stock, Failure) else replace(saved, stock=stock)
-
-
-def _home(session: Session, saved: SavedSet, readings: Readings, name: str) -> str | None:
-    """Return the namespace in which objects that write none are, as far as it can be known."""
-    if session.target.namespace:
-        return session.target.namespace
-    if saved.stock is not None:
-        found = [diff.either for diff in readings.diffs if is_inventory(diff.either, name)]
-        return found[0].namespace if found else saved.stock.inventory.home
-    return None
+def _being_deleted(live: LiveObject, change: Change | None) -> Change:
+    """Return the change of an object that is being deleted: never in sync, although kubectl finds nothing to do."""
+    if change is None:
+        change = Change(live.address, live.kind, live.place, "update")
+    if change.op != "update":
+        return change
+    return replace(change, changed_keys=sorted_unique([*change.changed_keys, "metadata.deletionTimestamp"]))
 
 
-def _deletes(saved: SavedSet) -> list[Change]:
-    return [object_changes.delete(candidate.live) for candidate in saved.stock.judgement.deletes] if saved.stock else []
+def _upkeep(saved: SavedSet, pairing: Pairing, owners: Ownership, *, keep: bool) -> tuple[bool, list[str]]:
+    """Tell whether a deploy has work even where no object changes (decision 0121), and give the notes on ownership."""
+    kubectl, target = saved.kubectl, saved.kubectl.target
+    found = find_leftovers(pairing.pairs, target.manager, {change.address for change in owners.changes}, target.ignored)
+    deploy = "the deploy" if owners.changes or keep else f"`sluiceway deploy {shlex.quote(kubectl.place.stack.id)}`"
+    notes = [*grouped_notes(found.left), *owners.notes]
+    notes += takeover.notes(owners.changes, pairing.readings.live, found.taken_over, deploy)
+    unowned = bool(found.unheld or found.taken_over)
+    stale = any(kubectl.is_inventory(diff.either) for diff in pairing.readings.diffs)
+    if keep:  # this deploy sees to the rest
+        return unowned or stale or any(unshared(live, target.manager) for live in pairing.live), notes
+    notes += (f"{said}; {deploy} puts that in order" for said in grouped_notes(found.unheld))
+    behind = stale and saved.pruning is not None and saved.pruning.behind
+    if behind and not owners.changes:
+        notes.append(f"the stack's inventory is behind: {deploy} brings it up to date")
+    return unowned or behind, notes
 
 
-def _notes(session: Session, saved: SavedSet, taken: Survey, pairing: Pairing) -> tuple[str, ...]:
-    notes = [*saved.notes, *taken.notes]
-    notes.extend(session.target.left.unmatched(it for pair in pairing.pairs if (it := pair.live or pair.created)))
-    if session.target.prune and not session.place.repository:
-        notes.append(
+def _notes(saved: SavedSet, pairing: Pairing) -> Iterator[str]:
+    kubectl = saved.kubectl
+    yield from (*saved.rendered.notes, *(saved.pruning.notes if saved.pruning else ()))
+    if saved.deletes and (empty := listed(saved.rendered.empty_files)):
+        yield f"{empty}: empty, no object in it. If that is a mistake, this row deletes what it held"
+    yield from pairing.readings.notes
+    yield from kubectl.target.ignored.unmatched(it for each in pairing.pairs if (it := each.live or each.created))
+    if saved.pruning and not kubectl.place.repository:
+        yield (
             "the repository has no name, so prune can't tell its objects from those of another repo with this stack. "
             "Before you deploy, set `repository: OWNER/NAME` in sluiceway.yaml"
         )
-        if _deletes(saved):
-            notes.append("the deletes on this row may be objects of another repo that was deployed without a name")
-    notes.extend(_deletion_note(live) for live in taken.readings.live if live.deletion_time)
-    notes.extend(
-        f"{pair.created.address} deletes itself when it is done (ttlSecondsAfterFinished): from then on it is a create "
-        "on the row, and each deploy runs it again"
-        for pair in pairing.pairs
-        if pair.created and pair.created.deletes_itself
-    )
-    return tuple(notes)
+        if saved.deletes:
+            yield "the deletes on this row may be objects of another repo that was deployed without a name"
+    for live in (live for live in pairing.readings.live if live.deletion_time):
+        waits = f" and waits for its finalizers ({', '.join(live.finalizers)})" if live.finalizers else ""
+        yield (
+            f"{live.address} is being deleted since {live.deletion_time}{waits}; no deploy can take that back, "
+            "and the first one after it is gone makes it anew"
+        )
+    for new in (each.created for each in pairing.pairs if each.created and each.created.deletes_itself):
+        yield (
+            f"{new.address} deletes itself when it is done (ttlSecondsAfterFinished): from then on it is a create "
+            "on the row, and each deploy runs it again"
+        )
 
 
-def _deletion_note(live: LiveObject) -> str:
-    waits = f" and waits for its finalizers ({', '.join(live.finalizers)})" if live.finalizers else ""
+def _seals(saved: SavedSet, pairing: Pairing, changes: list[Change]) -> Seals:
+    """Seal what the code states of the objects on the row, and which ones are deleted."""
+    key = saved.kubectl.place.seal_key or pairing.readings.key
+    saved.kubectl.place.conceal([key])
+    stated = {
+        each.address: Stated(each.address, manifest.tree, manifest.is_secret, each.live.uid if each.live else "")
+        for each, manifest in zip(pairing.pairs, saved.rendered.manifests, strict=True)
+    }
+    stated |= {live.address: Stated(live.address, live.uid) for live in saved.deletes}
+    return seal(key, [stated[change.address] for change in changes])
+
+
+def _shape(saved: SavedSet) -> tuple[str, ...]:
+    """Return what the set and its prune file hold, names only."""
     return (
-        f"{live.address} is being deleted since {live.deletion_time}{waits}; no deploy can take that back, "
-        "and the first one after it is gone makes it anew"
+        *(f"{m.api_version} {m.kind} {m.namespace or '-'} {m.name}" for m in saved.rendered.manifests),
+        *(f"inventory {line}" for line in (saved.pruning.objects.splitlines() if saved.pruning else ())),
+        *(f"prune {live.api_version} {live.kind} {live.place}" for live in saved.deletes),
     )
 
 
-def _plan(session: Session, saved: SavedSet, pairing: Pairing, taken: Survey, verdict: Verdict) -> KubectlPlan:
-    deletes = saved.stock.judgement.deletes if saved.stock else ()
-    session.commands.prune.unlink(missing_ok=True)
-    prune_digest = _write_prune_file(session, deletes) if deletes else None
-    applied = [
-        Applied(word_of(manifest.group, manifest.kind, manifest.name), pairing.address(number), pairing.is_new(number))
-        for number, manifest in enumerate(saved.rendered.manifests)
-    ]
-    if saved.stock is not None:
-        applied.append(Applied(word_of("", "ConfigMap", saved.stock.inventory.name), "", created=False))
-    return KubectlPlan(
-        (session.forcing() if verdict.force else session).commands,
-        saved.written.digest,
-        tuple(applied),
-        saved.rendered.manifests,
-        saved.stock.inventory.home if saved.stock else None,
-        saved.stock.inventory.name if saved.stock else None,
-        saved.stock.objects if saved.stock else "",
-        saved.stock.going if saved.stock else "",
-        deletes,
-        prune_digest,
-        saved.content if session.target.left else None,
-        split=taken.split,
-        replacing=taken.replacing,
-        shared=tuple(
-            it.manifest
-            for it in pairing.pairs
-            if it.live and former_deployers.will_share(it.manifest.tree, it.live, session.target.manager)
-        ),
-        watched=forced_apply.watched(pairing, verdict.changes) if verdict.force else None,
-    )
-
-
-def _write_prune_file(session: Session, deletes: "tuple[Candidate, ...]") -> str:
-    from sluiceway.adapters.kubectl.pruning.rules import delete_file  # noqa: PLC0415 - only a stack that prunes needs it
-
-    return write_private(session.commands.prune, delete_file(deletes))
+def _plan(saved: SavedSet, pairing: Pairing, surveyed: Survey, owners: Ownership) -> KubectlPlan:
+    commands = saved.kubectl.commands
+    commands.remove(PRUNE)
+    prune_digest = commands.write(PRUNE, delete_file(saved.deletes)) if saved.deletes else None
+    shown = {change.address: frozenset(change.changed_keys) for change in owners.changes}
+    return KubectlPlan(saved, pairing.pairs, shown, owners.force, prune_digest, surveyed.split, surveyed.replacing)

@@ -1,92 +1,168 @@
-"""The readings of a whole set, also where the cluster refuses to dry-run some of its objects."""
+"""Reading the cluster for a preview. For most sets that is one diff, and beside it one read of the live objects."""
 
+from collections import Counter
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
 
-from sluiceway.adapters.kubectl import agreement
-from sluiceway.adapters.kubectl.cluster.client import Session
-from sluiceway.adapters.kubectl.cluster.live_objects import LiveSet
-from sluiceway.adapters.kubectl.cluster.readings import RETAKES, Readings, Taken, take
+from sluiceway.adapters.kubectl.cluster.client import Kubectl
+from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
+from sluiceway.adapters.kubectl.cluster.live_objects import read_set, to_list
+from sluiceway.adapters.kubectl.cluster.readings import Readings, read_diff_outcome, run_diff
+from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.preview.clashes import find_clashes
+from sluiceway.adapters.kubectl.refusals import explain_diff
 from sluiceway.adapters.kubectl.stages.needs import expecting
-from sluiceway.adapters.kubernetes import crd
+from sluiceway.adapters.kubectl.stages.split import Split, split_set
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 
-if TYPE_CHECKING:
-    from sluiceway.adapters.kubectl.stages.split import Split
+RETAKES = 3
+"""How often a raced preview is taken again."""
 
 
 @dataclass(frozen=True, slots=True)
 class Survey:
-    """``session`` has as its set the objects that kubectl could be asked about.
+    """The ``readings`` of the whole set; ``kubectl`` is for those of its objects that the cluster could check.
 
     With a ``split`` the others wait for an earlier apply. With a ``clash`` no deploy of some can succeed.
+    ``replacing`` are those that a deploy can apply all the same (see ``client_side/replacements.py``).
     """
 
-    session: Session
+    kubectl: Kubectl
     readings: Readings
-    notes: tuple[str, ...]
-    split: "Split | None" = None
+    split: Split | None = None
     clash: Reason | None = None
     replacing: tuple[Manifest, ...] = ()
 
 
-def survey(session: Session, manifests: tuple[Manifest, ...], inventory: str) -> Survey | Failure:
-    """Read the cluster for the written set. For most sets that is one diff and one read of the live objects."""
-    taken = _agreed(expecting(session, manifests), manifests, inventory)
-    split = _split(session, manifests, taken)
-    if split is None or isinstance(split, Failure):
-        return split or _around_clashes(session, manifests, inventory, taken)
-    rest = _around_clashes(split.session, split.checked, inventory, _agreed(split.session, split.checked, inventory))
-    if isinstance(rest, Failure):
-        return rest
-    return replace(rest, readings=split.completed(rest.readings), notes=(split.note, *rest.notes), split=split)
+def survey(kubectl: Kubectl) -> Survey | Failure:
+    """Read the cluster for the written set, also where it refuses to dry-run some of its objects."""
+    readings = _agreed(expecting(kubectl))
+    split = split_set(kubectl, readings)
+    if not isinstance(split, Split):
+        return split or _around_clashes(kubectl, readings)
+    rest = _around_clashes(split.checked, _agreed(split.checked))
+    return rest if isinstance(rest, Failure) else replace(rest, readings=split.completed(rest.readings), split=split)
 
 
-def _split(session: Session, manifests: tuple[Manifest, ...], taken: Taken | Failure) -> "Split | Failure | None":
-    if isinstance(taken, Taken) and not crd.by_kind(diff.live for diff in taken.readings.diffs):
-        return None
-    from sluiceway.adapters.kubectl.stages.split import is_outdated, split_set  # noqa: PLC0415 - rare, and needs a lot
-
-    if isinstance(taken, Failure):
-        return split_set(session, manifests, taken)
-    return split_set(session, manifests, None) if is_outdated(session, manifests, taken.readings) else None
-
-
-def _around_clashes(
-    session: Session, manifests: tuple[Manifest, ...], inventory: str, taken: Taken | Failure
-) -> Survey | Failure:
-    if not isinstance(taken, Failure):
-        return Survey(session, taken.readings, taken.notes)
-    from sluiceway.adapters.kubectl.preview.clashes import find_clashes  # noqa: PLC0415 - likewise
-
-    clashes = find_clashes(session, manifests, taken.reason)
+def _around_clashes(kubectl: Kubectl, tried: Readings | Failure) -> Survey | Failure:
+    if not isinstance(tried, Failure):
+        return Survey(kubectl, tried)
+    clashes = find_clashes(kubectl, tried.reason)
     if clashes is None:
-        return taken
-    rest = _agreed(clashes.session, clashes.checked, inventory) if clashes.session else Taken(Readings())
+        return tried
+    if others := [each for each in kubectl.objects if each.identity not in clashes.diffs]:
+        kubectl = kubectl.only(others)
+        rest = _agreed(kubectl)
+    else:  # nothing is left to diff, and the seals of a row that can be deployed still need their key
+        live = read_set(kubectl) if clashes.replacing else Readings()
+        rest = live if isinstance(live, Failure) else Readings(key=live.key)
     if isinstance(rest, Failure):
         return rest
-    readings = rest.readings.with_unchecked(clashes.diffs)
-    if clashes.replacing and not clashes.session:  # nothing was left to read, and the seals still need their key
-        live = LiveSet.start(session, manifests).wait()
-        if isinstance(live, Failure):
-            return live
-        readings = replace(readings, key=live.key)
-    return Survey(clashes.session or session, readings, rest.notes, clash=clashes.reason, replacing=clashes.replacing)
+    return Survey(kubectl, rest.with_unchecked(clashes.diffs.values()), None, clashes.reason, clashes.replacing)
 
 
-def _agreed(session: Session, manifests: tuple[Manifest, ...], inventory: str) -> Taken | Failure:
+def _agreed(kubectl: Kubectl) -> Readings | Failure:
     """Read the cluster, and fail where kubectl finds other objects in the set than we do.
 
     An object that is made or deleted between the diff and the read beside it is in neither, so that is tried again.
     """
     for _attempt in range(RETAKES):
-        taken = take(session, manifests)
-        if isinstance(taken, Failure):
-            return taken
-        differs = agreement.in_answers(manifests, taken.readings, inventory)
-        if differs is None:
-            return taken
+        readings = take_readings(kubectl)
+        if isinstance(readings, Failure) or (differs := disagreement(kubectl, readings)) is None:
+            return readings
         failure = Failure(differs)
     return failure
+
+
+def take_readings(kubectl: Kubectl) -> Readings | Failure:
+    """Read the diff and the live objects; both again while somebody writes in between (decision 0073)."""
+    for _attempt in range(1 + RETAKES):
+        readings = _once(kubectl)
+        if isinstance(readings, Failure) or not (raced := readings.raced):
+            break
+        notes = tuple(
+            f"{address} was written by someone else while the preview ran, {1 + RETAKES} times: "
+            "a change of theirs may read as one of this row"
+            for address in raced
+        )
+        readings = replace(readings, notes=notes)
+    return readings
+
+
+def _once(kubectl: Kubectl) -> Readings | Failure:
+    with kubectl.in_parts():
+        running = kubectl.place.runner.start(kubectl.commands.diff())
+        found = read_set(kubectl)
+        live = () if isinstance(found, Failure) else found.live
+        kubectl.conceal_live(live)  # before what the diff wrote is relayed: a refusal can quote an old value
+        diffs = read_diff_outcome(running.wait(), kubectl.manifests)
+    if isinstance(diffs, Failure) and diffs.reason.detail == "conflict":
+        kubectl = kubectl.forcing()
+        diffs = _forced_diff(kubectl) or diffs
+    if isinstance(diffs, Failure):
+        return Failure(explain_diff(kubectl, diffs.reason, live))
+    return found if isinstance(found, Failure) else replace(found, diffs=tuple(diffs))
+
+
+def _forced_diff(kubectl: Kubectl) -> list[ObjectDiff] | Failure:
+    """Look past a conflict. The managed fields on both sides tell who loses what, also where no value differs."""
+    command = kubectl.commands.diff(managed_fields=True)
+    diffs = run_diff(kubectl, replace(command, newer=command.argv))
+    return diffs if isinstance(diffs, Failure) else [replace(diff, forced=True) for diff in diffs]
+
+
+def disagreement(kubectl: Kubectl, readings: Readings) -> Reason | None:
+    """Compare the manifests with the objects that kubectl found live or showed in its diff (decision 0120).
+
+    What our parser misses in the manifests would be pruned, and what only it sees would be called in sync.
+    """
+    manifests = kubectl.manifests
+    found = {each.address: each for each in (*readings.live, *(diff.either for diff in readings.diffs))}
+    ours = {manifest.identity for manifest in manifests}
+    anywhere = {(m.group, m.kind, m.name) for m in manifests}
+    silent = {(m.group, m.kind, m.name) for m in manifests if m.namespace is None}
+    unknown, answers = [], set()
+    for live in found.values():
+        name = (live.group, live.kind, live.name)
+        answers |= {(*name, live.namespace), (*name, "")}
+        if kubectl.is_inventory(live) or (live.group, live.kind, live.namespace, live.name) in ours:
+            continue
+        if name not in (anywhere if live.namespace is None else silent):
+            unknown.append(live.address)
+        silent.discard(name)  # a manifest that writes no namespace stands for one object
+    unnamed = [
+        m for m in manifests if not any((m.group, m.kind, m.name, at) in answers for at in (m.namespace or "", None))
+    ]
+    return _disagreed(unknown, (f"{m.kind} {m.name} ({m.place})" for m in unnamed))
+
+
+def disagreement_on_names(kubectl: Kubectl, readings: Readings) -> Reason | None:
+    """Have kubectl name all objects of the set, where the readings have some only because we picked them by name."""
+    if not to_list(kubectl.manifests, kubectl.target.concurrency) and not any(
+        diff.unchecked for diff in readings.diffs
+    ):
+        return None
+    outcome = kubectl.run(kubectl.commands.names())
+    if not succeeded(outcome):
+        return failed(outcome, "kubectl annotate --local")
+    # By lines on both sides: the name of a role may hold a line break.
+    ours = Counter("".join(f"{each.word}\n" for each in kubectl.objects).split("\n"))
+    theirs = Counter(outcome.stdout.decode("utf-8", "surrogateescape").split("\n"))
+    return _disagreed(filter(None, theirs - ours), ours - theirs)
+
+
+def _disagreed(unknown: Iterable[str], unnamed: Iterable[str]) -> Reason | None:
+    theirs, ours = listed(list(unknown)), listed(list(unnamed))
+    if not theirs and not ours:
+        return None
+    objects, reader = (theirs, "kubectl") if theirs else (ours, "Sluiceway")
+    return Reason(
+        "unreadable-output",
+        f"kubectl and Sluiceway read the manifests differently: only {reader} finds {objects} in them",
+        "Nothing was changed. Save that manifest as plain YAML, in UTF-8 with LF, and please report how it stood.",
+        names={"objects": objects},
+    )

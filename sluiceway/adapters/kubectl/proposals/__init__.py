@@ -7,7 +7,7 @@ from sluiceway.adapters.kubectl.proposals.choosing import choose
 from sluiceway.adapters.kubectl.proposals.overlays import Kustomizations
 from sluiceway.adapters.kubectl.proposals.plain import plain_sets
 from sluiceway.adapters.kubectl.proposals.readme import Instructions, instructions
-from sluiceway.adapters.kubectl.proposals.scanner import Skimmer
+from sluiceway.adapters.kubectl.proposals.scanner import Scanner
 from sluiceway.adapters.kubernetes.source_tree import directories
 from sluiceway.adapters.layout import SAMPLES, and_above, is_go_source, samples_above
 
@@ -23,18 +23,18 @@ def propose(root: Path) -> list[Proposal]:
         for path, names in found.items()
         if names and charts.isdisjoint(and_above(path)) and not is_go_source(path, names)
     }
-    skimmer, told = Skimmer(root), instructions(root, found)
-    proposals = _among([path for path, above in samples.items() if not above], skimmer, told)
+    scanner, told = Scanner(root), instructions(root, found)
+    proposals = _among([path for path, above in samples.items() if not above], scanner, told)
     if all(proposal.left_out for proposal in proposals):
-        return _among(list(samples), skimmer, told)
+        return _among(list(samples), scanner, told)
     skipped: set[str] = set()
     for path, above in samples.items():
-        if above and above not in skipped and any(skimmer.read(file).objects for file in skimmer.files(path)):
+        if above and above not in skipped and any(scanner.read(file).objects for file in scanner.files(path)):
             skipped.add(above)
     return [*proposals, *(Proposal(path, {}, left_out=SAMPLES) for path in sorted(skipped))]
 
 
-def _among(paths: list[str], skimmer: Skimmer, told: Instructions) -> list[Proposal]:
-    kustomizations = Kustomizations(paths, skimmer, told.paths)
+def _among(paths: list[str], scanner: Scanner, told: Instructions) -> list[Proposal]:
+    kustomizations = Kustomizations(paths, scanner, told.paths)
     plain = [path for path in paths if not kustomizations.use(path)]
-    return choose([*kustomizations.sets(), *plain_sets(plain, skimmer)], told)
+    return choose([*kustomizations.sets(), *plain_sets(plain, scanner)], told)

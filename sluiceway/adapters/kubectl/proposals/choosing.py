@@ -1,4 +1,4 @@
-"""From sets to proposals: one of several ways to deploy the same thing, every environment, and what each needs."""
+"""Choosing the stacks to propose: every environment, but only one of several ways to deploy the same objects."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator

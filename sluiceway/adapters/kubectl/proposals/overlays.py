@@ -5,10 +5,10 @@ import posixpath
 from collections.abc import Iterator
 from dataclasses import replace
 
-from sluiceway.adapters.kubectl.inputs import kustomization_of, named_by
+from sluiceway.adapters.kubectl.manifests.inputs import kustomization_of, named_by
 from sluiceway.adapters.kubectl.manifests.kustomize import looks_remote
 from sluiceway.adapters.kubectl.manifests.paths import kustomization_in, outside
-from sluiceway.adapters.kubectl.proposals.scanner import RETIRED, Skimmer
+from sluiceway.adapters.kubectl.proposals.scanner import RETIRED, Scanner
 from sluiceway.adapters.kubectl.proposals.sets import DEFINITION, Form, Identity, ObjectSet
 from sluiceway.adapters.kubernetes.objects import Tree, items, mapping, text
 from sluiceway.adapters.layout import and_above, environment_of, is_base, words_of
@@ -21,10 +21,10 @@ _GENERATORS = {"configMapGenerator": "ConfigMap", "secretGenerator": "Secret"}
 class Kustomizations:
     """The kustomizations among some directories, followed through their bases. The README names ``documented``."""
 
-    def __init__(self, directories: list[str], skimmer: Skimmer, documented: tuple[str, ...]) -> None:
+    def __init__(self, directories: list[str], scanner: Scanner, documented: tuple[str, ...]) -> None:
         self._documented = documented
-        self._skimmer = skimmer
-        self._root = skimmer.root
+        self._scanner = scanner
+        self._root = scanner.root
         self._built: dict[str, ObjectSet] = {}
         self._parts: set[str] = set()
         self._used: set[str] = set()
@@ -70,7 +70,7 @@ class Kustomizations:
             remote = looks_remote(entry)
             return ObjectSet(place, Form.FILE, left_out="" if remote else _MISSING, remote=remote)
         if not (self._root / place).is_dir():
-            file = self._skimmer.read(place)
+            file = self._scanner.read(place)
             # Whatever else is wrong with a file, an overlay may mend it.
             return replace(file, left_out=f"{place} {RETIRED}" if file.left_out == RETIRED else "")
         if not kustomization_in(self._root / place):

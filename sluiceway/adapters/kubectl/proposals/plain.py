@@ -1,11 +1,11 @@
-"""Plain manifests: whether a tree of directories, one directory or a single file is what people apply."""
+"""Grouping plain manifests into stacks: a tree of directories, one directory, or single files."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import PurePosixPath
 
-from sluiceway.adapters.kubectl.proposals.scanner import NO_MANIFEST, Skimmer
+from sluiceway.adapters.kubectl.proposals.scanner import NO_MANIFEST, Scanner
 from sluiceway.adapters.kubectl.proposals.sets import DEFINITION, WORKLOADS, Form, ObjectSet
 from sluiceway.adapters.kubernetes.objects import is_built_in
 from sluiceway.adapters.layout import and_above, environment_of, words_of
@@ -17,16 +17,16 @@ _FEW = 5
 """So many manifests among other files are each a stack; more are better moved into a directory."""
 
 
-def plain_sets(directories: list[str], skimmer: Skimmer) -> Iterator[ObjectSet]:
+def plain_sets(directories: list[str], scanner: Scanner) -> Iterator[ObjectSet]:
     """Yield the sets of directories that no kustomization uses."""
-    files = {path: [skimmer.read(file) for file in skimmer.files(path)] for path in directories}
+    files = {path: [scanner.read(file) for file in scanner.files(path)] for path in directories}
     found = {path: _joined(path, Form.DIRECTORY, held) for path, held in files.items() if _are_meant(path, held)}
     below = defaultdict[str, list[ObjectSet]](list)
     for path, directory in found.items():
         for above in and_above(path)[:-1]:
             below[above].append(directory)
     for path, parts in sorted(below.items()):
-        if all(part.path in found for part in parts) and (tree := _tree(path, parts, skimmer)):
+        if all(part.path in found for part in parts) and (tree := _tree(path, parts, scanner)):
             yield tree
             for part in parts:
                 del found[part.path]
@@ -66,14 +66,14 @@ def _joined(path: str, form: Form, files: list[ObjectSet]) -> ObjectSet:
     return ObjectSet(path, form, objects, _TWICE if len(set(objects)) < len(objects) else flaw, doubts=doubts)
 
 
-def _tree(path: str, parts: list[ObjectSet], skimmer: Skimmer) -> ObjectSet | None:
+def _tree(path: str, parts: list[ObjectSet], scanner: Scanner) -> ObjectSet | None:
     """Return the directories below ``path`` as one set, where they are one application and ``-R`` reads no more."""
     branches = {PurePosixPath(part.path).relative_to(path).parts[:1] for part in parts}
     if len(branches) == 1 or len({part.environment for part in parts}) > 1 or any(part.left_out for part in parts):
         return None
     if not (_share_a_namespace(parts) or all(_is_named_by_kind(part) for part in parts if part.path != path)):
         return None
-    tree = _joined(path, Form.TREE, [skimmer.read(file) for file in skimmer.files(path, recursive=True)])
+    tree = _joined(path, Form.TREE, [scanner.read(file) for file in scanner.files(path, recursive=True)])
     return tree if not tree.left_out and len(tree.objects) == sum(len(part.objects) for part in parts) else None
 
 

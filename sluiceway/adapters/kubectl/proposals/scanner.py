@@ -1,4 +1,4 @@
-"""A quick look at files: which objects each holds, and what would keep kubectl from applying it."""
+"""Scanning files without a tool: which objects each holds, and what would keep kubectl from applying it."""
 
 import posixpath
 import re
@@ -33,7 +33,7 @@ _MEANT = re.compile(rb"^kind:", re.MULTILINE)
 _SPEC = re.compile(r"^spec:\n(?:(?:[ #].*+)?+\n)*+", re.MULTILINE)
 
 
-class Skimmer:
+class Scanner:
     """Reads the files below ``root``, each once. All paths are relative to it."""
 
     def __init__(self, root: Path) -> None:
@@ -53,11 +53,11 @@ class Skimmer:
         if file not in self._read:
             # Of a file that can't be opened the check of the stack tells.
             unread = file_problem(self.root / file, self.root)
-            self._read[file] = ObjectSet(file, Form.FILE) if unread else _skim(file, self.root / file)
+            self._read[file] = ObjectSet(file, Form.FILE) if unread else _scan(file, self.root / file)
         return self._read[file]
 
 
-def _skim(file: str, path: Path) -> ObjectSet:
+def _scan(file: str, path: Path) -> ObjectSet:
     no_manifest = ObjectSet(file, Form.FILE, left_out=NO_MANIFEST)
     try:
         if path.stat().st_size > _LARGEST:

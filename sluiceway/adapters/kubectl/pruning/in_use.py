@@ -1,28 +1,25 @@
-"""What left the manifests while pods may still need it (decision 0122).
+"""ConfigMaps, Secrets and claims that left the manifests while pods may still need them (decision 0122).
 
 A generator gives a ConfigMap or Secret a new name with each change, and the old pods read the old one until their
 rollout is over. So that one goes with a later deploy.
 """
 
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
-from sluiceway.adapters.kubectl.cluster.client import Session
-from sluiceway.adapters.kubectl.cluster.json_output import read_objects
-from sluiceway.adapters.kubectl.errors import failed
-from sluiceway.adapters.kubectl.manifests.rendering import Rendered
-from sluiceway.adapters.kubectl.pairing import Pairing
-from sluiceway.adapters.kubectl.pruning import rules
-from sluiceway.adapters.kubectl.pruning.candidates import Stocktaking, read_holders, surroundings
-from sluiceway.adapters.kubectl.pruning.rules import Candidate, Judgement, generated_from
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
+from sluiceway.adapters.kubectl.cluster.client import Kubectl
+from sluiceway.adapters.kubectl.cluster.readings import Pairing
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.pruning.rules import Candidate
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping, text
 from sluiceway.model.reasons import Reason
-from sluiceway.model.results import Failure
+
+_HASHED = re.compile(r"(.+)-(?:([2456789bcdfghkmt]{10})|(?=\d*[a-f])[0-9a-f]{8,64})")
+"""A name that ends in a hash, as kustomize and ``kubectl create --append-hash`` write one, or in hex."""
 
 _LATER = "It goes with the next deploy that has something else to do"
 _AFTERWARDS = "It goes with a later deploy, when nothing does"
-
 _REFERENCES = {
     **dict.fromkeys(("configMap", "configMapRef", "configMapKeyRef"), "ConfigMap"),
     **dict.fromkeys(("secret", "secretRef", "secretKeyRef", "secretName", "imagePullSecrets"), "Secret"),
@@ -33,14 +30,27 @@ _REFERENCES = {
 """The fields of a pod that name an object of its namespace, themselves or in their ``name``, and its kind."""
 
 
-def judge_generated(
-    session: Session, stock: Stocktaking, rendered: Rendered, pairing: Pairing, *, busy: bool
-) -> Judgement | Failure:
-    """Tell which generated objects go with this deploy. None does unless it is ``busy`` with something else."""
-    users = _users(pair.live for pair in pairing.pairs if pair.live) if busy else {}
-    replaced = _replaced(stock.generated, pairing, users)
+def generated_from(live: LiveObject) -> str | None:
+    """Return the address of a generated ConfigMap or Secret without its hash; None of any other object."""
+    found = _HASHED.fullmatch(live.address) if live.kind in ("ConfigMap", "Secret") and not live.group else None
+    return found[1] if found else None
+
+
+def generated_among(candidates: Iterable[Candidate], manifests: Iterable[Manifest]) -> set[str]:
+    """Return the addresses of the generated ones. People end names in hex too: such a one needs a successor."""
+    stems = {(m.kind, found[1]) for m in manifests if (found := _HASHED.fullmatch(m.name))}
+    hashed = ((c.live, _HASHED.fullmatch(c.live.name)) for c in candidates if generated_from(c.live))
+    return {live.address for live, found in hashed if found and (found[2] or (live.kind, found[1]) in stems)}
+
+
+def generated_due(
+    kubectl: Kubectl, generated: Sequence[Candidate], pairing: Pairing, *, busy: bool
+) -> tuple[list[Candidate], list[str]] | Reason:
+    """Return the generated objects that may go now, and notes on the rest. None does unless the deploy is ``busy``."""
+    users = _users(pairing.live) if busy else {}
+    replaced = _replaced(generated, pairing, users)
     due, notes = [], []
-    for candidate in stock.generated:
+    for candidate in generated:
         if user := users.get(candidate.live.address):
             notes.append(
                 _kept(candidate, f"it is generated, and the pods that {user} had so far read it. {_AFTERWARDS}")
@@ -49,22 +59,29 @@ def judge_generated(
             notes.append(_kept(candidate, f"it is generated, and pods may still read it. {_LATER}"))
         else:
             due.append(candidate)
-    if not due:
-        return Judgement(notes=tuple(notes))
-    # Where the whole stack goes there is no later deploy.
-    unread = _unread(session, due) if rendered.manifests else Judgement(tuple(due))
-    if isinstance(unread, Failure):
-        return unread
-    holders = read_holders(session, stock.inventory, unread.deletes)
-    if isinstance(holders, Failure):
-        return holders
-    judged = rules.judge(unread.deletes, surroundings(session, stock.inventory, rendered, holders))
-    return Judgement(judged.deletes, notes=(*notes, *unread.notes, *holders.notes, *judged.notes))
+    if not kubectl.manifests:  # the whole stack goes, so there is no later deploy
+        return due, notes
+    readers: dict[str, str] = {}  # a rollout can hang for longer than one deploy
+    for namespace in dict.fromkeys(candidate.live.namespace or "" for candidate in due):
+        pods = kubectl.get(kubectl.commands.get_pods(namespace), "the pods", "kubectl get pods")
+        if not isinstance(pods, Reason):
+            readers |= _users(pod for pod in pods if not pod.deletion_time)
+        elif pods.detail == "denied":
+            notes.append(
+                f"the pods of {namespace} can't be listed, so whether one still reads a generated object that goes "
+                "can't be told"
+            )
+        else:
+            return pods
+    notes += (
+        _kept(each, f"{pod} still reads it. {_AFTERWARDS}") for each in due if (pod := readers.get(each.live.address))
+    )
+    return [each for each in due if each.live.address not in readers], notes
 
 
 def still_needed(deletes: Sequence[Candidate], pairing: Pairing) -> Iterator[str]:
     """Yield a warning for each delete that a live object of the set refers to."""
-    users = _users(pair.live for pair in pairing.pairs if pair.live)
+    users = _users(pairing.live)
     for address in (candidate.live.address for candidate in deletes):
         if address in users:
             yield (
@@ -82,30 +99,6 @@ def _replaced(generated: Iterable[Candidate], pairing: Pairing, users: dict[str,
     newest = {generated_from(live): live.address for live in sorted((each.live for each in generated), key=age)}
     made = {generated_from(pair.created) for pair in pairing.pairs if pair.created}
     return {address for generator, address in newest.items() if generator in made}
-
-
-def _unread(session: Session, due: list[Candidate]) -> Judgement | Failure:
-    """Return as deletes those that no pod on a node reads: a rollout can hang for longer than one deploy."""
-    users: dict[str, str] = {}
-    notes = []
-    for namespace in dict.fromkeys(candidate.live.namespace or "" for candidate in due):
-        outcome = session.place.runner.run(session.commands.pods(namespace))
-        pods = read_objects(outcome.stdout, "the pods") if succeeded(outcome) else failed(outcome, "kubectl get pods")
-        if not isinstance(pods, Reason):
-            users |= _users(pod for pod in pods if not pod.deletion_time)
-        elif pods.detail == "denied":
-            notes.append(
-                f"the pods of {namespace} can't be listed, so whether one still reads a generated object that goes "
-                "can't be told"
-            )
-        else:
-            return Failure(pods)
-    notes.extend(
-        _kept(candidate, f"{users[candidate.live.address]} still reads it. {_AFTERWARDS}")
-        for candidate in due
-        if candidate.live.address in users
-    )
-    return Judgement(tuple(each for each in due if each.live.address not in users), notes=tuple(notes))
 
 
 def _kept(candidate: Candidate, why: str) -> str:

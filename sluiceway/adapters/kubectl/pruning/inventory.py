@@ -1,4 +1,4 @@
-"""The inventory: one ConfigMap that lists the objects of a stack."""
+"""The inventory: one ConfigMap that lists the objects of a stack. Its format, and reading it from the cluster."""
 
 import hashlib
 import json
@@ -7,9 +7,12 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubernetes.objects import LiveObject, group_of, mapping, text
+from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.kubectl.cluster.client import Kubectl
+from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, mapping, text
 from sluiceway.model.order import sorted_unique
+from sluiceway.model.reasons import Reason, unreadable
 
 MANAGED_BY = "app.kubernetes.io/managed-by"
 STACK_ANNOTATION = "sluiceway.dev/stack"
@@ -17,6 +20,7 @@ LEAVING_ANNOTATION = "sluiceway.dev/leaving"
 NONE_YET = "1"
 """The resource version to apply an inventory with that is not there yet. No object has it: the API server makes what
 is absent, and refuses to write over what someone made in between (decision 0098)."""
+
 CONFIG_MAP_LIMIT = 2**20
 """Bytes of all values of a ConfigMap; the API server refuses more."""
 
@@ -38,46 +42,26 @@ class UnreadableInventory(Exception):
 
 
 @dataclass(frozen=True, slots=True)
-class Listed:
-    """One object of an inventory. ``namespace`` is as the manifest wrote it, None where it wrote none."""
+class Inventory:
+    """A stack's inventory as it was read; ``live`` is None where there is none yet."""
 
-    api_version: str
-    kind: str
-    namespace: str | None
     name: str
-
-    @classmethod
-    def of(cls, manifest: Manifest) -> "Listed":
-        """Return how a manifest is listed."""
-        return cls(manifest.api_version, manifest.kind, manifest.namespace, manifest.name)
+    live: LiveObject | None = None
+    listed: tuple[ObjectRef, ...] = ()
 
     @property
-    def group(self) -> str:
-        """The API group."""
-        return group_of(self.api_version)
+    def home(self) -> str | None:
+        """The namespace it lives in, which is where the stack's objects without one go."""
+        return self.live.namespace if self.live else None
 
     @property
-    def identity(self) -> tuple[str, str, str | None, str]:
-        """Group, kind, namespace as written and name: a new API version is the same object."""
-        return (self.group, self.kind, self.namespace, self.name)
+    def mark(self) -> str:
+        """The :func:`leaving_mark` of the deploy that wrote it."""
+        return text(self.metadata("annotations").get(LEAVING_ANNOTATION))
 
-    @property
-    def line(self) -> str:
-        """The line of ``data.objects``."""
-        values = zip(_KEYS, (self.api_version, self.kind, self.namespace, self.name), strict=True)
-        fields = {key: value for key, value in values if value is not None}
-        return json.dumps(fields, ensure_ascii=False, separators=(",", ":"))
-
-    @property
-    def resource(self) -> str:
-        """``<Kind>.<group>``, as ``kubectl get`` takes it whatever version is served."""
-        return f"{self.kind}.{self.group}" if self.group else self.kind
-
-    @property
-    def shown(self) -> str:
-        """The object as a person reads it."""
-        place = f"{self.namespace}/{self.name}" if self.namespace else self.name
-        return f"{self.resource} {place}"
+    def metadata(self, part: str) -> Tree:
+        """Return its ``labels`` or ``annotations``."""
+        return mapping(self.live.metadata.get(part)) if self.live else {}
 
 
 def inventory_name(repository: str, stack_id: str) -> str:
@@ -86,14 +70,24 @@ def inventory_name(repository: str, stack_id: str) -> str:
     return f"sluiceway-{digest[:16]}"
 
 
-def is_inventory(live: LiveObject, name: str) -> bool:
-    """Tell whether an object is the stack's own inventory, which is never a change."""
-    return live.kind == "ConfigMap" and live.group == "" and live.name == name
+def own_name(place: Workplace) -> str:
+    """Return the name of the inventory of the stack at ``place``."""
+    return inventory_name(place.repository, place.stack.id)
 
 
-def objects_text(listed: Iterable[Listed]) -> str:
-    """Return ``data.objects``: the lines sorted, a final newline."""
-    return "".join(f"{line}\n" for line in sorted_unique(item.line for item in listed))
+def is_inventory(found: LiveObject | ObjectRef, name: str) -> bool:
+    """Tell whether an object is the inventory of that name."""
+    return (found.group, found.kind, found.name) == ("", "ConfigMap", name)
+
+
+def objects_text(listed: Iterable[ObjectRef]) -> str:
+    """Return ``data.objects``: a line of JSON for each object, sorted."""
+    values = (zip(_KEYS, (ref.api_version, ref.kind, ref.namespace, ref.name), strict=True) for ref in listed)
+    nodes = ({key: value for key, value in pairs if value is not None} for pairs in values)
+    return "".join(
+        f"{line}\n"
+        for line in sorted_unique(json.dumps(node, ensure_ascii=False, separators=(",", ":")) for node in nodes)
+    )
 
 
 def fits(objects: str) -> bool:
@@ -101,7 +95,7 @@ def fits(objects: str) -> bool:
     return len(objects.encode("utf-8", "surrogateescape")) <= CONFIG_MAP_LIMIT
 
 
-def leaving(listed: Iterable[Listed]) -> str:
+def leaving_mark(listed: Iterable[ObjectRef]) -> str:
     """Return what marks the inventory of a deploy that deletes these objects; empty where it deletes none.
 
     A list names what goes and what stays alike: without the mark a deploy that states again what another one is about
@@ -111,44 +105,36 @@ def leaving(listed: Iterable[Listed]) -> str:
     return hashlib.sha256(lines.encode("utf-8", "surrogateescape")).hexdigest()[:16] if lines else ""
 
 
-def document(  # noqa: PLR0913 - the parts of one ConfigMap
-    name: str,
-    stack_id: str,
-    objects: str,
-    version: str = NONE_YET,
-    going: str = "",
-    *,
-    metadata: Mapping[str, Mapping[str, str]] | None = None,
-) -> bytes:
-    """Return the inventory as the last document of a rendered set.
+def inventory_manifest(
+    found: Inventory, stack_id: str, objects: str, mark: str, metadata: Mapping[str, Mapping[str, str]]
+) -> Manifest:
+    """Return the inventory to apply in the place of ``found``; ``metadata`` are the user's labels and annotations.
 
-    ``version`` is the resource version that was read, or :data:`NONE_YET`; the server refuses to write over another
-    one: else of two deploys of one stack the second would list nothing of what the first made, and nobody would ever
-    delete it. ``going`` is what :func:`leaving` returns of the objects that the deploy deletes. ``metadata`` are
-    somebody's own ``labels`` and ``annotations``.
+    It states the resource version that was read, and the server refuses to write over another one. Else the second of
+    two deploys at once would list nothing of what the first made, and nobody would ever delete that.
     """
 
     def given(part: str) -> list[str]:
-        return [f"    {quoted(key)}: {quoted(value)}" for key, value in sorted((metadata or {}).get(part, {}).items())]
+        return [f"    {quoted(key)}: {quoted(value)}" for key, value in sorted(metadata.get(part, {}).items())]
 
     lines = [
-        "---",
         "apiVersion: v1",
         "kind: ConfigMap",
         "metadata:",
-        f"  name: {quoted(name)}",
-        f"  resourceVersion: {quoted(version)}",
+        f"  name: {quoted(found.name)}",
+        f"  resourceVersion: {quoted(found.live.resource_version if found.live else NONE_YET)}",
         "  labels:",
         f"    {MANAGED_BY}: sluiceway",
         *given("labels"),
         "  annotations:",
         *given("annotations"),
         f"    {STACK_ANNOTATION}: {quoted(stack_id)}",
-        *([f"    {LEAVING_ANNOTATION}: {quoted(going)}"] if going else []),
+        *([f"    {LEAVING_ANNOTATION}: {quoted(mark)}"] if mark else []),
         "data:",
         f"  objects: {quoted(objects)}",
     ]
-    return ("\n".join(lines) + "\n").encode("utf-8", "surrogateescape")
+    tree = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": found.name}, "data": {"objects": objects}}
+    return Manifest("v1", "ConfigMap", None, found.name, "the set", 1, tree, "\n".join(lines) + "\n")
 
 
 def quoted(word: str) -> str:
@@ -157,7 +143,7 @@ def quoted(word: str) -> str:
     return _UNPRINTABLE.sub(lambda found: f"\\u{ord(found.group()):04x}", written)
 
 
-def read_inventory(live: LiveObject) -> tuple[Listed, ...]:
+def read_inventory(live: LiveObject) -> tuple[ObjectRef, ...]:
     """Return what a live inventory lists. Raises :class:`UnreadableInventory`."""
     objects = mapping(live.tree.get("data")).get("objects")
     if not isinstance(objects, str):
@@ -168,7 +154,7 @@ def read_inventory(live: LiveObject) -> tuple[Listed, ...]:
     return tuple(_listed(number, line) for number, line in enumerate(lines, start=1))
 
 
-def _listed(number: int, line: str) -> Listed:
+def _listed(number: int, line: str) -> ObjectRef:
     try:
         node: Any = json.loads(line)
     except (ValueError, RecursionError):
@@ -179,4 +165,32 @@ def _listed(number: int, line: str) -> Listed:
         raise UnreadableInventory(number, "texts that are not empty")
     if any(_NO_WORD.search(value) for value in node.values()) or node["kind"].startswith("-"):
         raise UnreadableInventory(number, "the names of an object")
-    return Listed(node["apiVersion"], node["kind"], text(node.get("namespace")) or None, node["name"])
+    return ObjectRef(node["apiVersion"], node["kind"], text(node.get("namespace")) or None, node["name"])
+
+
+def get_inventory(kubectl: Kubectl) -> Inventory | Reason:
+    """Read the stack's inventory from the cluster. One that can't be read is a failure, never an empty one."""
+    name = own_name(kubectl.place)
+    objects = kubectl.get(kubectl.commands.get_inventory(name), f"the inventory {name}", "kubectl get configmap")
+    if isinstance(objects, Reason):
+        return objects
+    if not objects:
+        return Inventory(name)
+    if len(objects) > 1 or not is_inventory(objects[0], name):
+        return unreadable(f"the inventory {name}", "that one ConfigMap")
+    return inventory_of(objects[0])
+
+
+def inventory_of(live: LiveObject) -> Inventory | Reason:
+    """Parse a live inventory."""
+    try:
+        return Inventory(live.name, live, read_inventory(live))
+    except UnreadableInventory as error:
+        line = f" line {error.line}" if error.line else ""
+        return Reason(
+            "unreadable-output",
+            f"The inventory {live.address} can't be read:{line} expected {error.expected}",
+            "Someone edited it. Put the line right; or delete the ConfigMap, and nothing it lists is ever pruned.",
+            detail="inventory-unreadable",
+            names={"inventory": live.address, "line": str(error.line)},
+        )

@@ -1,1 +1,1 @@
-"""Sets that bring what their own objects need, and so go out in several applies (decision 0132)."""
+"""Sets that bring what their own objects need (a Namespace, a CRD) and are applied in stages: decision 0132."""

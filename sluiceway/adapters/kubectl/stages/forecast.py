@@ -1,15 +1,16 @@
-"""What an apply will make of a custom object, where the cluster does not have its new schema yet.
+"""Predicting what an apply will make of an object that the cluster can't dry-run yet.
 
-The deploy holds this against a real dry run before it applies the object.
+The deploy compares this with a real dry run before it applies the object.
 """
 
 from collections.abc import Iterator
 from typing import Any
 
+from sluiceway.adapters.kubectl.cluster.readings import Pair
+from sluiceway.adapters.kubectl.commands import DEFAULT_MANAGER
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.ownership.leftovers import migrates
-from sluiceway.adapters.kubectl.pairing import Pair
-from sluiceway.adapters.kubectl.target import DEFAULT_MANAGER
+from sluiceway.adapters.kubectl.stages.needs import Needs
 from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.field_sets import compare, hashable
 from sluiceway.adapters.kubernetes.managed_fields import Held, UnreadableFields, entries_of
@@ -20,6 +21,15 @@ from sluiceway.model.trees import MISSING, Float, same, without_paths
 
 _LIST_TYPE, _KEYS = "x-kubernetes-list-type", "x-kubernetes-list-map-keys"
 _METADATA = {"properties": {"finalizers": {_LIST_TYPE: "set"}, "ownerReferences": {_LIST_TYPE: "map", _KEYS: ["uid"]}}}
+
+
+def forecast(pair: Pair, needs: Needs, manager: str) -> LiveObject:
+    """Return an object after the apply. Raises :class:`~.managed_fields.UnreadableFields`."""
+    manifest = pair.manifest
+    if pair.live:
+        return applied(manifest, pair.live, needs.definition(manifest), manager)
+    metadata = {**mapping(manifest.tree.get("metadata")), "namespace": needs.namespace(manifest)}
+    return LiveObject({**manifest.tree, "metadata": metadata})
 
 
 def applied(manifest: Manifest, live: LiveObject, definition: LiveObject | None, manager: str) -> LiveObject:

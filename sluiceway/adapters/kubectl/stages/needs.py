@@ -1,12 +1,17 @@
-"""Which objects of a set need which others of it before the API server accepts them."""
+"""Which objects of a set need which others before the API server accepts them, and which of those the cluster lacks."""
 
-from collections.abc import Iterable, Iterator
-from dataclasses import replace
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
 
-from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.cluster.client import Kubectl
+from sluiceway.adapters.kubectl.cluster.json_output import read_stream
+from sluiceway.adapters.kubectl.cluster.live_objects import key_file, read_named
+from sluiceway.adapters.kubectl.commands import NAMED
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.objects import LiveObject, address_of, is_of_the_cluster, mapping, text
+from sluiceway.model.results import Failure
 
 _RBAC = "rbac.authorization.k8s.io"
 
@@ -14,8 +19,8 @@ _RBAC = "rbac.authorization.k8s.io"
 class Needs:
     """The needs within one set. ``home`` is the namespace of objects that write none."""
 
-    def __init__(self, manifests: Iterable[Manifest], home: str | None) -> None:
-        self.manifests = tuple(manifests)
+    def __init__(self, manifests: Sequence[Manifest], home: str | None) -> None:
+        self.manifests = manifests
         self._home = home
         self._definitions = crd.by_kind(LiveObject(manifest.tree) for manifest in self.manifests)
         self._by_address = {self.address(manifest): manifest for manifest in self.manifests}
@@ -77,14 +82,79 @@ def is_namespace(address: str) -> bool:
     return address.startswith(namespace_address(""))
 
 
-def expecting(session: Session, manifests: Iterable[Manifest]) -> Session:
-    """Return a session that does not relay kubectl's complaints about what the set itself brings."""
+def expecting(kubectl: Kubectl) -> Kubectl:
+    """Return a kubectl whose complaints about what the set itself brings stay out of the job log."""
     words = []
-    for manifest in Needs(manifests, session.target.namespace).needed().values():
+    for manifest in Needs(kubectl.manifests, kubectl.target.namespace).needed().values():
         if manifest.kind == crd.KIND:
             _, kind = crd.defined(LiveObject(manifest.tree))
             words += [f'no matches for kind "{kind}"', "ensure CRDs are installed first", f" {manifest.name} "]
             words += [f"Kind={kind}): ", "  .spec."]
         else:
             words += [f'"{manifest.name}" not found', f"with name {manifest.name} was found"]
-    return replace(session, commands=replace(session.commands, expected=tuple(dict.fromkeys(words))))
+    return replace(kubectl, commands=replace(kubectl.commands, expected=tuple(dict.fromkeys(words))))
+
+
+@dataclass(frozen=True)
+class Missing:
+    """``objects`` are not in the cluster, or are definitions with another schema there; ``live`` is what it has."""
+
+    needs: Needs
+    objects: dict[str, Manifest]
+    live: dict[str, LiveObject]
+
+    @classmethod
+    def read(cls, kubectl: Kubectl) -> "Missing | None":
+        """Ask the cluster; None where it lacks nothing, or does not tell."""
+        home = _home(kubectl) if Needs(kubectl.manifests, kubectl.target.namespace).needed() else None
+        if home is None:
+            return None
+        needs = Needs(kubectl.manifests, home)
+        needed = needs.needed()
+        found = read_named(kubectl, list(needed.values()), tried=True)
+        if isinstance(found, Failure):
+            return None
+        live = {each.address: each for each in found}
+        objects = {address: each for address, each in needed.items() if _differs(each, live.get(address))}
+        return cls(needs, objects, live) if objects else None
+
+    @cached_property
+    def names(self) -> set[str]:
+        """The names of what is missing."""
+        return {each.name for each in self.objects.values()}
+
+    @cached_property
+    def kinds(self) -> set[str]:
+        """The kinds whose definitions are missing."""
+        return {kind for _, kind in crd.by_kind(LiveObject(each.tree) for each in self.objects.values())}
+
+    def of(self, manifest: Manifest) -> dict[str, Manifest]:
+        """Return what an object needs and the cluster lacks, by address."""
+        return {address: each for address, each in self.needs.of(manifest).items() if address in self.objects}
+
+    def served_version(self, manifest: Manifest) -> str | None:
+        """Return an apiVersion at which the cluster serves an object's kind now, its own if it can."""
+        stated = self.needs.definition(manifest)
+        if stated is None:
+            return manifest.api_version
+        live = self.live.get(Needs.definition_address(stated))
+        served = crd.schemas(live) if live else {}
+        return manifest.api_version if manifest.api_version in served else next(reversed(served), None)
+
+    def readable(self, manifests: Iterable[Manifest]) -> list[Manifest]:
+        """Return those that may be in the cluster, each at a version at which it can be read now."""
+        placed = (each for each in manifests if not any(map(is_namespace, self.of(each))))
+        return [replace(each, api_version=version) for each in placed if (version := self.served_version(each))]
+
+
+def _home(kubectl: Kubectl) -> str | None:
+    """Ask kubectl where it puts an object that writes no namespace."""
+    kubectl.commands.write(NAMED, key_file(None, ()))
+    found = read_stream(kubectl.run(kubectl.commands.namespace_of_named()).stdout)
+    return found[0].namespace if found else None
+
+
+def _differs(manifest: Manifest, live: LiveObject | None) -> bool:
+    if live is None:
+        return True
+    return manifest.kind == crd.KIND and bool(crd.differences(LiveObject(manifest.tree), live))

@@ -1,117 +1,148 @@
-"""A set, split into what the cluster can check now and what waits for an earlier apply."""
+"""Splitting a set into the objects that the cluster can check now, and those that wait for an earlier apply."""
 
+from collections import Counter
 from dataclasses import dataclass, replace
 
-from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
-from sluiceway.adapters.kubectl.cluster.json_output import read_stream
-from sluiceway.adapters.kubectl.cluster.readings import Readings
+from sluiceway.adapters.kubectl.cluster.json_output import applied_words, read_stream
+from sluiceway.adapters.kubectl.cluster.live_objects import read_named
+from sluiceway.adapters.kubectl.cluster.readings import Pair, Readings, pair
+from sluiceway.adapters.kubectl.errors import each_error, failed
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.pairing import Pair, pair
-from sluiceway.adapters.kubectl.pieces import Pieces
-from sluiceway.adapters.kubectl.stages.forecast import applied, depends_on_schema
-from sluiceway.adapters.kubectl.stages.lacking import Lacking
-from sluiceway.adapters.kubectl.stages.misfits import misfit
-from sluiceway.adapters.kubectl.stages.needs import Needs, is_namespace
-from sluiceway.adapters.kubectl.stages.waiting import waiting
+from sluiceway.adapters.kubectl.manifests.locating import locate
+from sluiceway.adapters.kubectl.stages.forecast import depends_on_schema, forecast
+from sluiceway.adapters.kubectl.stages.needs import Missing, Needs, expecting, is_namespace, namespace_address
+from sluiceway.adapters.kubectl.stages.validation import namespace_error, schema_error
 from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.digests import KEY_OBJECT
+from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
-from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.order import sorted_unique
-from sluiceway.model.reasons import unreadable
+from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import Failure
 
 
 @dataclass(frozen=True, slots=True)
 class Split:
-    """``session`` has the ``checked`` objects as its set. ``unchecked`` are our own diffs of the others, by address."""
+    """``checked`` is kubectl for the objects that need not wait; ``unchecked`` are our own diffs of the others."""
 
-    session: Session
-    checked: tuple[Manifest, ...]
+    objects: tuple[Manifest, ...]
+    checked: Kubectl
     unchecked: dict[str, ObjectDiff]
-    lacking: Lacking
-    pieces: Pieces
+    missing: Missing
+
+    def waits(self, manifest: Manifest) -> bool:
+        """Tell whether an object waits for an earlier apply."""
+        return self.missing.needs.address(manifest) in self.unchecked
 
     @property
     def stages(self) -> list[list[Manifest]]:
         """The objects of each apply: what others need, as early as it can go, and then the rest."""
-        address, first = self.lacking.needs.address, self._first()
+        first = {at: it for each in filter(self.waits, self.objects) for at, it in self.missing.of(each).items()}
         stages, left = [], first
-        while ready := {at: it for at, it in left.items() if self.lacking.of(it).keys().isdisjoint(left.keys())}:
+        while ready := {at: it for at, it in left.items() if self.missing.of(it).keys().isdisjoint(left.keys())}:
             stages.append(list(ready.values()))
             left = {at: it for at, it in left.items() if at not in ready}
-        return [*stages, [each for each in self.pieces.manifests if address(each) not in first]]
+        return [*stages, [each for each in self.objects if self.missing.needs.address(each) not in first]]
 
-    @property
-    def note(self) -> str:
-        """Why some objects are not checked yet."""
+    def completed(self, readings: Readings) -> Readings:
+        """Return the readings of the whole set, given those of the checked objects."""
         kinds: dict[str, list[str]] = {}
         for each in (each for stage in self.stages[:-1] for each in stage):
             kinds.setdefault(each.kind, []).append(each.name)
         first = "; ".join(f"{kind} {listed(sorted_unique(names), most=2)}" for kind, names in kinds.items())
-        return f"the deploy first applies what the cluster needs before it can check the rest: {first}"
-
-    def completed(self, readings: Readings) -> Readings:
-        """Return the readings of the whole set, given those of the checked objects."""
-        return replace(readings.with_unchecked(self.unchecked.values()), key=self._key() or readings.key)
-
-    def _first(self) -> dict[str, Manifest]:
-        late = (each for each in self.pieces.manifests if self.lacking.needs.address(each) in self.unchecked)
-        return {address: needed for each in late for address, needed in self.lacking.of(each).items()}
+        note = f"the deploy first applies what the cluster needs before it can check the rest: {first}"
+        whole = readings.with_unchecked(self.unchecked.values())
+        return replace(whole, key=self._key() or readings.key, notes=(note, *readings.notes))
 
     def _key(self) -> str:
         """Read the key of the seals in `default`: a namespace that the set makes has none yet."""
-        if self.session.place.seal_key or not any(map(is_namespace, self.lacking.objects)):
+        if self.checked.place.seal_key or not any(map(is_namespace, self.missing.objects)):
             return ""
-        command = replace(self.session.commands.live_candidate("configmap", KEY_OBJECT, "default"), tried=True)
-        return "".join(live.uid for live in read_stream(self.session.place.runner.run(command).stdout))
+        command = replace(self.checked.commands.get_one("configmap", KEY_OBJECT, "default"), tried=True)
+        return "".join(live.uid for live in read_stream(self.checked.run(command).stdout))
 
 
-def is_outdated(session: Session, manifests: tuple[Manifest, ...], readings: Readings) -> bool:
+def split_set(kubectl: Kubectl, tried: Readings | Failure) -> Split | Failure | None:
+    """Split the set after its diff was ``tried``; None where that diff holds, or no order of applies would help."""
+    may_help = tried.reason.kind == "tool-error" if isinstance(tried, Failure) else _is_outdated(kubectl, tried)
+    missing = Missing.read(kubectl) if may_help else None
+    late = _waiting(kubectl, missing) if missing else None
+    if isinstance(late, Failure):
+        return late
+    if not missing or not late:
+        return None
+    needs, unchecked = missing.needs, {}
+    for each in late:
+        try:
+            after = forecast(each, needs, kubectl.target.manager)
+        except UnreadableFields:
+            return Failure(unreadable(each.address, "managed fields of a known form"))
+        unchecked[after.address] = ObjectDiff(each.live, after, unchecked=True)
+    checked = kubectl.only(each for each in kubectl.objects if needs.address(each) not in unchecked)
+    return Split(kubectl.objects, checked, unchecked, missing)
+
+
+def _is_outdated(kubectl: Kubectl, readings: Readings) -> bool:
     """Tell whether a diff that went well judged an object by a schema that the same deploy changes for it."""
-    needs, live = Needs(manifests, session.target.namespace), crd.by_kind(readings.live)
-    for each in pair(manifests, readings, session.target.namespace).pairs:
+    if not crd.by_kind(diff.live for diff in readings.diffs):
+        return False
+    home, manager = kubectl.target.namespace, kubectl.target.manager
+    needs, live = Needs(kubectl.manifests, home), crd.by_kind(readings.live)
+    for each in pair(kubectl.manifests, readings, home).pairs:
         old, new = live.get((each.manifest.group, each.manifest.kind)), needs.definition(each.manifest)
-        if (
-            old
-            and new
-            and (misfit(each.manifest, each.live, new) or depends_on_schema(each, old, new, session.target.manager))
-        ):
+        if old and new and (schema_error(each.manifest, each.live, new) or depends_on_schema(each, old, new, manager)):
             return True
     return False
 
 
-def split_set(session: Session, manifests: tuple[Manifest, ...], failure: Failure | None) -> Split | Failure | None:
-    """Split the written set, whose diff may have ended in a ``failure``; None where no order of applies would help."""
-    lacking = Lacking.read(session, manifests) if failure is None or failure.reason.kind == "tool-error" else None
-    if lacking is None:
-        return None
-    pieces = Pieces(session.commands.manifests.read_bytes(), manifests)
-    late = waiting(session, pieces, lacking)
-    if isinstance(late, Failure):
-        return late
-    if not late:
-        return None
-    unchecked = _diffs(late, lacking.needs, session.target.manager)
-    if isinstance(unchecked, Failure):
-        return unchecked
-    now = [each for each in pieces.manifests if lacking.needs.address(each) not in unchecked]
-    checked = tuple(each for each in manifests if lacking.needs.address(each) not in unchecked)
-    return Split(pieces.only(session, now), checked, unchecked, lacking, pieces)
+def _waiting(kubectl: Kubectl, missing: Missing) -> list[Pair] | Failure:
+    """Return the objects that the cluster refuses, or would judge otherwise, until it has what the set brings."""
+    needs, in_need = missing.needs, [each for each in kubectl.objects if missing.of(each)]
+    objects = read_named(kubectl, missing.readable(in_need))
+    if isinstance(objects, Failure):
+        return objects
+    live = {each.address: each for each in objects}
+    pairs = [Pair(each, live.get(needs.address(each)), address=needs.address(each)) for each in in_need]
+    unserved = [each for each in in_need if missing.served_version(each) != each.api_version]
+    late = {each.identity for each in unserved}
+    for each in pairs:
+        if (new := needs.definition(each.manifest)) and each.manifest.kind in missing.kinds:
+            if wrong := schema_error(each.manifest, each.live, new):
+                return Failure(wrong)
+            old = missing.live.get(needs.definition_address(new))
+            if old and depends_on_schema(each, old, new, kubectl.target.manager):
+                late.add(each.manifest.identity)
+    if wrong := namespace_error(kubectl, unserved, needs):
+        return Failure(wrong)
+    asked = [each for each in in_need if each.identity not in late]
+    refused = _refused(expecting(kubectl).forcing().only(asked), missing) if asked else []
+    if isinstance(refused, Failure):
+        return refused
+    late.update(each.identity for each in refused)
+    return [each for each in pairs if each.manifest.identity in late]
 
 
-def _diffs(late: list[Pair], needs: Needs, manager: str) -> dict[str, ObjectDiff] | Failure:
-    diffs = {}
-    for manifest, live in ((each.manifest, each.live) for each in late):
-        if live is None:
-            metadata = {**mapping(manifest.tree.get("metadata")), "namespace": needs.namespace(manifest)}
-            after = LiveObject({**manifest.tree, "metadata": metadata})
-        else:
-            try:
-                after = applied(manifest, live, needs.definition(manifest), manager)
-            except UnreadableFields:
-                return Failure(unreadable(live.address, "managed fields of a known form"))
-        diffs[after.address] = ObjectDiff(live, after, unchecked=True)
-    return diffs
+def _refused(kubectl: Kubectl, missing: Missing) -> list[Manifest] | Failure:
+    """Try them: an apply goes on after an error, and checks fields and types before it looks for the namespace."""
+    command = kubectl.commands.apply_dry()
+    outcome = kubectl.run(command)
+    for error in () if succeeded(outcome) else each_error(outcome):
+        reason = failed(error, "kubectl apply --dry-run=server")
+        if not _is_for_lack(reason, missing):
+            kubectl.run(replace(command, tried=False))  # once more, for its words in the job log
+            return Failure(locate(reason, kubectl.manifests))
+    # kubectl prints no namespace: where it took only some of one kind and name, all of them wait.
+    words = {each.identity: each.word for each in missing.readable(kubectl.objects)}
+    missed = Counter(words.values()) - Counter(applied_words(outcome.stdout))
+    return [each for each in kubectl.objects if each.identity not in words or each.word in missed]
+
+
+def _is_for_lack(reason: Reason, missing: Missing) -> bool:
+    if reason.detail == "namespace-missing":
+        return namespace_address(reason.names["namespace"]) in missing.objects
+    if reason.detail == "needs-earlier-object":
+        return reason.names["object"] in missing.names
+    return reason.detail != "denied" and reason.names.get("kind") in missing.kinds

@@ -1,4 +1,4 @@
-"""What a stack reads outside of its own directory."""
+"""The files that a kustomization reads outside its own directory: a push that touches one concerns the stack."""
 
 from collections.abc import Iterator
 from pathlib import Path

@@ -1,14 +1,12 @@
-"""What is wrong with a waiting object in any order of applies, told before the first of them."""
+"""Errors in objects that the cluster can't check yet, found before the first stage is applied."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 
-from sluiceway.adapters.kubectl.cluster.client import Session
+from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.live_objects import read_named
 from sluiceway.adapters.kubectl.errors import ERRORS
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.stages.lacking import Lacking
-from sluiceway.adapters.kubectl.stages.needs import is_namespace
+from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
+from sluiceway.adapters.kubectl.stages.needs import Needs, is_namespace
 from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.managed_fields import entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject
@@ -18,8 +16,8 @@ from sluiceway.model.reasons import Detail, Reason
 from sluiceway.model.results import Failure
 
 
-def misfit(manifest: Manifest, live: LiveObject | None, definition: LiveObject) -> Reason | None:
-    """Hold a manifest, and the object that is there, against the set's own definition of their kind."""
+def schema_error(manifest: Manifest, live: LiveObject | None, definition: LiveObject) -> Reason | None:
+    """Check a manifest and its live object against the set's own definition of their kind."""
     stated, version, stored = LiveObject(manifest.tree), manifest.api_version, crd.stored_version(definition)
     if field := _fields(crd.undeclared(stated, definition)):
         what = f"has the field {field}, which its CustomResourceDefinition in this stack does not declare"
@@ -52,9 +50,9 @@ def _stranded(manifest: Manifest, live: LiveObject, definition: LiveObject) -> R
     return _wrong(manifest, what, step, version=version) if version else None
 
 
-def misplaced(session: Session, manifests: Sequence[Manifest], lacking: Lacking) -> Reason | None:
-    """Look at the namespaces of objects that kubectl can't be asked about at all."""
-    needs, option = lacking.needs, session.target.namespace
+def namespace_error(kubectl: Kubectl, manifests: Sequence[Manifest], needs: Needs) -> Reason | None:
+    """Check the namespaces of objects that kubectl can't be asked about at all."""
+    option = kubectl.target.namespace
     elsewhere: dict[str, Manifest] = {}
     for manifest in manifests:
         namespace = needs.namespace(manifest)
@@ -63,8 +61,8 @@ def misplaced(session: Session, manifests: Sequence[Manifest], lacking: Lacking)
             return _wrong(manifest, what, ERRORS["other-namespace"].next, found=namespace, namespace=option)
         if namespace and not any(map(is_namespace, needs.of(manifest))):
             elsewhere.setdefault(namespace, manifest)
-    named = [replace(it, api_version="v1", kind="Namespace", namespace=None, name=at) for at, it in elsewhere.items()]
-    found = read_named(session, named, tried=True)
+    named = [ObjectRef("v1", "Namespace", None, name) for name in elsewhere]
+    found = read_named(kubectl, named, tried=True)
     if isinstance(found, Failure):
         return None  # the account need not be one that may read namespaces
     for namespace in sorted(elsewhere.keys() - {each.name for each in found}):
