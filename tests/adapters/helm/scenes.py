@@ -20,8 +20,8 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure
 from sluiceway.processes import Outcome
 from tests.adapters.helm.answering import LOOKUP, Answering, printed, world
+from tests.adapters.helm.diff_plugin.test_text import of_trees
 from tests.adapters.helm.made import Tree, config, history, manifest, said, stored, structured
-from tests.adapters.helm.test_diff_output import of_trees
 
 CANARY = "c4n4ry-v4lue"
 

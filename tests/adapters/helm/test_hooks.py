@@ -63,11 +63,11 @@ def upgrade(*chart: Tree, before: list[Tree] | None = None, revision: int = 1) -
 
 
 def foreseen(root: Path, hooks: Hooks, *there: Tree, earlier: Tree = OLD) -> HookEffects | Reason:
-    session = HelmClient.at(world(root, {RELEASE: printed(stored(earlier, state="failed", revision=2))}).place)
-    objects = dict.fromkeys(hooks.wanted(session)) | {item.ref: item.object for item in read(*there)}
+    client = HelmClient.at(world(root, {RELEASE: printed(stored(earlier, state="failed", revision=2))}).place)
+    objects = dict.fromkeys(hooks.wanted(client)) | {item.ref: item.object for item in read(*there)}
     if hooks.last:
-        objects[revision_ref(session.target, hooks.last.revision)] = LiveObject(left(made("Secret"), at=ENDED))
-    return hooks.foresee(session, ClusterState(objects), ())
+        objects[revision_ref(client.target, hooks.last.revision)] = LiveObject(left(made("Secret"), at=ENDED))
+    return hooks.foresee(client, ClusterState(objects), ())
 
 
 def ops(found: HookEffects | Reason) -> list[str]:

@@ -13,7 +13,7 @@ from sluiceway.processes.streams import StderrFilter
 from sluiceway.recordings import Asked, Places
 from sluiceway.recordings.reading import files_in
 from tests.adapters.helm.answering import world
-from tests.adapters.helm.test_dependencies import hold
+from tests.adapters.helm.chart.test_dependencies import hold
 from tests.adapters.helm.test_errors import TEXTS
 
 BUILT = Outcome("exited", 0, b"Saving 1 charts\nDeleting outdated charts\n")

@@ -51,8 +51,8 @@ def stack(root: Path, files: dict[str, str], *renders: Tree) -> HelmClient:
     return HelmClient.at(place)
 
 
-def finished(session: HelmClient, first: Tree, *, pending: bool = True) -> DrawnValues:
-    found = SecondRender.start(session, read(first), RenderMode(upgrade=True), pending=pending).finish()
+def finished(client: HelmClient, first: Tree, *, pending: bool = True) -> DrawnValues:
+    found = SecondRender.start(client, read(first), RenderMode(upgrade=True), pending=pending).finish()
     assert isinstance(found, DrawnValues), found
     return found
 
@@ -124,9 +124,9 @@ def test_the_plugins_entries_of_tests_are_on_no_row(tmp_path: Path) -> None:
     ],
 )
 def test_only_a_chart_that_may_draw_is_rendered_twice(tmp_path: Path, files: dict[str, str], again: bool) -> None:
-    session = stack(tmp_path, files, login("b"))
-    assert not finished(session, login("a"), pending=False).paths
-    assert bool(finished(session, login("a")).paths) == again
+    client = stack(tmp_path, files, login("b"))
+    assert not finished(client, login("a"), pending=False).paths
+    assert bool(finished(client, login("a")).paths) == again
 
 
 @pytest.mark.parametrize(
@@ -156,22 +156,22 @@ def test_a_hook_that_is_named_after_the_revision_gets_the_next_one(tmp_path: Pat
     ],
 )
 def test_all_but_the_draw_has_to_stay(tmp_path: Path, third: Tree, file: str, text: str, moved: bool) -> None:
-    session = stack(tmp_path, {TEMPLATE: DRAWS, "prod.yaml": "host: a"}, login("b"), third)
-    found = finished(session, login("a"))
-    (session.place.directory / file).write_text(text)
-    failure = other_render(session, Readings(found.items, drawn=found))
+    client = stack(tmp_path, {TEMPLATE: DRAWS, "prod.yaml": "host: a"}, login("b"), third)
+    found = finished(client, login("a"))
+    (client.place.directory / file).write_text(text)
+    failure = other_render(client, Readings(found.items, drawn=found))
     assert (failure and failure.moved) == (moved or None)
 
 
 def test_a_package_counts_by_its_files(tmp_path: Path) -> None:
-    session = stack(tmp_path, {"web/charts/db.tgz": ""})
+    client = stack(tmp_path, {"web/charts/db.tgz": ""})
 
     def packed(text: str, at: int) -> str:
         member = tarfile.TarInfo("db/templates/a.yaml")
         member.size, member.mtime = len(text), at
-        with tarfile.open(session.place.directory / "web/charts/db.tgz", "w:gz") as package:
+        with tarfile.open(client.place.directory / "web/charts/db.tgz", "w:gz") as package:
             package.addfile(member, BytesIO(text.encode()))
-        return inputs.digest(session)
+        return inputs.digest(client)
 
     assert packed("a", 1) == packed("a", 2) != packed(DRAWS, 2)
-    assert inputs.words(session) == {"randAlphaNum", "8"}
+    assert inputs.words(client) == {"randAlphaNum", "8"}

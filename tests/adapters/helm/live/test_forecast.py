@@ -38,7 +38,7 @@ BOTH = pytest.mark.parametrize("server_side", [False, True])
 
 
 @pytest.fixture(scope="module")
-def session(tmp_path_factory: pytest.TempPathFactory) -> HelmClient:
+def client(tmp_path_factory: pytest.TempPathFactory) -> HelmClient:
     return HelmClient.at(world(tmp_path_factory.mktemp("forecast"), {}).place)
 
 
@@ -71,9 +71,9 @@ def compared(before: Tree | None, after: Tree | None) -> Any:
 
 
 def seen(
-    session: HelmClient, before: Tree | None, after: Tree | None, live: ClusterState, server_side: bool = True
+    client: HelmClient, before: Tree | None, after: Tree | None, live: ClusterState, server_side: bool = True
 ) -> Any:
-    return forecast(session, compared(before, after), live, ApplyMethod(server_side))
+    return forecast(client, compared(before, after), live, ApplyMethod(server_side))
 
 
 def lines(changes: Any) -> list[str]:
@@ -85,46 +85,44 @@ def workload(**spec: Any) -> Tree:
 
 
 @BOTH
-def test_what_is_there_is_taken_over_with_the_fields_that_change(session: HelmClient, server_side: bool) -> None:
+def test_what_is_there_is_taken_over_with_the_fields_that_change(client: HelmClient, server_side: bool) -> None:
     live = there(config(a="hand", b="same", old="x", mine="x"), helm="data.b data.old", hand="data.a data.mine")
-    found = seen(session, None, config(a="code", b="same"), live, server_side)
+    found = seen(client, None, config(a="code", b="same"), live, server_side)
     assert lines(found.changes) == ["import data.a data.old" if server_side else "import data.a"]
     assert (lines(found.taken), found.hindrance) == (["update data.a"] * server_side, None)
 
 
-def test_what_is_not_the_releases_is_neither_taken_nor_deleted(session: HelmClient) -> None:
+def test_what_is_not_the_releases_is_neither_taken_nor_deleted(client: HelmClient) -> None:
     other = there(config(), marks={**OURS, "meta.helm.sh/release-namespace": "mall"})
-    assert "kubectl label configmap/a" in seen(session, None, config(), there(config(), marks={})).next_step
+    assert "kubectl label configmap/a" in seen(client, None, config(), there(config(), marks={})).next_step
     for before, after in ((None, config()), (config(), config(a="b")), (config(), None)):
-        assert "belongs to the release mall/web" in seen(session, before, after, other).what
+        assert "belongs to the release mall/web" in seen(client, before, after, other).what
 
 
-def test_only_a_stack_without_a_release_is_told_to_name_the_other_one(session: HelmClient) -> None:
+def test_only_a_stack_without_a_release_is_told_to_name_the_other_one(client: HelmClient) -> None:
     other = there(config(), marks={**OURS, "meta.helm.sh/release-namespace": "mall"})
-    assert "set `release: web` and `namespace: mall`" in seen(session, None, config(), other).next_step
-    assert seen(session, config(), config(a="b"), other).next_step == ERRORS["not-owned"].next
+    assert "set `release: web` and `namespace: mall`" in seen(client, None, config(), other).next_step
+    assert seen(client, config(), config(a="b"), other).next_step == ERRORS["not-owned"].next
     of_helm = Reason("tool-error", "", ERRORS["not-owned"].next, names={"owner": "old"})
     assert (
-        "set `release: old` and `namespace: shop`" in refusals.failed_install(session, of_helm, RenderMode()).next_step
+        "set `release: old` and `namespace: shop`" in refusals.failed_install(client, of_helm, RenderMode()).next_step
     )
 
 
 @BOTH
-def test_a_default_that_the_chart_begins_to_change_was_changed_by_nobody(
-    session: HelmClient, server_side: bool
-) -> None:
+def test_a_default_that_the_chart_begins_to_change_was_changed_by_nobody(client: HelmClient, server_side: bool) -> None:
     live = there(workload(revisionHistoryLimit=10), helm="spec.paused")
     after = workload(revisionHistoryLimit=3, minReadySeconds=5)
-    assert seen(session, workload(minReadySeconds=0), after, live, server_side).outside == ()
-    taken_out = seen(session, after, after, live, server_side)
+    assert seen(client, workload(minReadySeconds=0), after, live, server_side).outside == ()
+    taken_out = seen(client, after, after, live, server_side)
     assert lines(taken_out.outside) == ["update spec.minReadySeconds spec.revisionHistoryLimit"]
 
 
 @BOTH
-def test_drift_for_which_the_cluster_refuses_the_chart_has_its_holder(session: HelmClient, server_side: bool) -> None:
+def test_drift_for_which_the_cluster_refuses_the_chart_has_its_holder(client: HelmClient, server_side: bool) -> None:
     chart, by_hand = (made("Service", spec={"ports": [{"name": "http", "port": port}]}) for port in (80, 81))
     live = there(by_hand, hand='spec.ports.k:{"port":81}.port spec.ports.k:{"port":81}.name')
-    ours = seen(session, chart, chart, live, server_side)
+    ours = seen(client, chart, chart, live, server_side)
     found, of_another = (
         drift._despite_refusal(
             Failure(Reason("tool-error", "", "", names={"kind": "Service", "object": name, "field": "spec"})), ours
@@ -138,9 +136,9 @@ def test_drift_for_which_the_cluster_refuses_the_chart_has_its_holder(session: H
     assert [(it.manager, edit.op) for it in found.drift[0].holders for edit in it.edits] == [(HAND, "add")]
 
 
-def test_keep_is_read_from_the_live_object(session: HelmClient) -> None:
-    assert lines(seen(session, kept(config()), None, there(config())).changes) == ["delete"]
-    assert lines(seen(session, config(), None, there(kept(config()))).changes) == ["forget"]
+def test_keep_is_read_from_the_live_object(client: HelmClient) -> None:
+    assert lines(seen(client, kept(config()), None, there(config())).changes) == ["delete"]
+    assert lines(seen(client, config(), None, there(kept(config()))).changes) == ["forget"]
 
 
 @pytest.mark.parametrize(
@@ -154,18 +152,18 @@ def test_keep_is_read_from_the_live_object(session: HelmClient) -> None:
         ({}, {}, "hand", False),
     ],
 )
-def test_replicas_fall_to_one(session: HelmClient, before: Tree, after: Tree, by: str, falls: bool) -> None:
+def test_replicas_fall_to_one(client: HelmClient, before: Tree, after: Tree, by: str, falls: bool) -> None:
     live = there(workload(replicas=10), **{by[:4]: "spec.replicas"})
-    found = seen(session, workload(**before), workload(**after), live, "server-side" in by)
+    found = seen(client, workload(**before), workload(**after), live, "server-side" in by)
     assert (lines(found.changes), "becomes 1" in str(found.on_fields)) == (["update spec.replicas"] * falls, falls)
 
 
 @BOTH
 @pytest.mark.parametrize("code", ["old", "hand", "new"])
 def test_a_field_that_somebody_holds_is_a_conflict_or_written_over(
-    session: HelmClient, code: str, server_side: bool
+    client: HelmClient, code: str, server_side: bool
 ) -> None:
-    found = seen(session, config(a="old"), config(a=code), there(config(a="hand"), hand="data.a"), server_side)
+    found = seen(client, config(a="old"), config(a=code), there(config(a="hand"), hand="data.a"), server_side)
     assert ("has made this change there already" in str(found.on_fields)) == (code == "hand")
     said = "" if code == "hand" else f"data.a of ConfigMap/shop/a ({HAND})"
     assert (fields_and_holders(found.conflicts), fields_and_holders(found.outside)) == (
@@ -174,9 +172,9 @@ def test_a_field_that_somebody_holds_is_a_conflict_or_written_over(
 
 
 @BOTH
-def test_a_dropped_field_that_somebody_holds_stays_under_an_apply(session: HelmClient, server_side: bool) -> None:
+def test_a_dropped_field_that_somebody_holds_stays_under_an_apply(client: HelmClient, server_side: bool) -> None:
     found = seen(
-        session, config(a="1", b="1"), config(b="1"), there(config(a="2", b="1"), "data.b", "data.a"), server_side
+        client, config(a="1", b="1"), config(b="1"), there(config(a="2", b="1"), "data.b", "data.a"), server_side
     )
     assert ("stays in the cluster" in str(found.on_fields)) == server_side
 
@@ -185,58 +183,58 @@ def test_a_dropped_field_that_somebody_holds_stays_under_an_apply(session: HelmC
 @pytest.mark.parametrize("kind", ["ConfigMap", "Secret"])
 @pytest.mark.parametrize("without", [{}, {"data": None}])
 def test_a_patch_that_drops_a_map_takes_the_keys_of_others_along(
-    session: HelmClient, kind: str, without: Tree, server_side: bool
+    client: HelmClient, kind: str, without: Tree, server_side: bool
 ) -> None:
     filled, bare = made(kind, data={"a": "YQ=="}), made(kind, **without)
     live = there(made(kind, data={"a": "YQ==", "theirs": "YQ=="}), "data.a", "data.theirs")
-    assert ("GOES" in str(seen(session, filled, bare, live, server_side).on_fields)) != server_side
-    assert bool(seen(session, bare, filled, live, server_side).lost_by_rollback) != server_side
-    assert seen(session, filled, made(kind, data={}), live, server_side).changes == ()
-    assert bool(seen(session, bare, bare, live, server_side).spared) == (server_side and bool(without))
+    assert ("GOES" in str(seen(client, filled, bare, live, server_side).on_fields)) != server_side
+    assert bool(seen(client, bare, filled, live, server_side).lost_by_rollback) != server_side
+    assert seen(client, filled, made(kind, data={}), live, server_side).changes == ()
+    assert bool(seen(client, bare, bare, live, server_side).spared) == (server_side and bool(without))
 
 
 @BOTH
-def test_an_empty_map_that_is_written_as_a_whole_meets_who_filled_it(session: HelmClient, server_side: bool) -> None:
+def test_an_empty_map_that_is_written_as_a_whole_meets_who_filled_it(client: HelmClient, server_side: bool) -> None:
     code, live = workload(selector={}), there(workload(selector={"a": "b"}), hand="spec.selector")
-    found = seen(session, code, code, live, server_side)
+    found = seen(client, code, code, live, server_side)
     assert (lines(found.conflicts), found.outside) == (["update spec.selector.a"] * server_side, ())
 
 
-def test_what_a_failed_revision_left_in_a_custom_resource_is_drift(session: HelmClient) -> None:
+def test_what_a_failed_revision_left_in_a_custom_resource_is_drift(client: HelmClient) -> None:
     code, live = (made("Widget", api_version="a.io/v1", spec={"size": it}) for it in (1, 2))
-    assert lines(seen(session, code, code, there(live, helm="spec.size"), False).unseen) == ["update spec.size"]
+    assert lines(seen(client, code, code, there(live, helm="spec.size"), False).unseen) == ["update spec.size"]
 
 
 @pytest.mark.parametrize("policy", ["Delete", "Retain"])
-def test_a_claim_that_goes_with_its_set_is_named_and_never_left_to_a_rollback(session: HelmClient, policy: str) -> None:
+def test_a_claim_that_goes_with_its_set_is_named_and_never_left_to_a_rollback(client: HelmClient, policy: str) -> None:
     spec = {
         "volumeClaimTemplates": [{"metadata": {"name": "d"}}],
         "persistentVolumeClaimRetentionPolicy": {"whenDeleted": policy},
     }
     code, live = made("StatefulSet", "db", "apps/v1", spec=spec), there(made("PersistentVolumeClaim", "d-db-0"))
     first = Readings(manifests.read(manifest(code), "shop"), live=live)
-    said = (seen(session, code, None, live).on_objects, rollback_objection(session, first, Forecast()))
+    said = (seen(client, code, None, live).on_objects, rollback_objection(client, first, Forecast()))
     assert ["d-db-0" in str(it) for it in said] == [policy == "Delete"] * 2
 
 
-def test_no_key_of_a_secret_is_named(session: HelmClient) -> None:
+def test_no_key_of_a_secret_is_named(client: HelmClient) -> None:
     code, live = (made("Secret", data={"hidden": value}) for value in ("YQ==", "Yg=="))
-    found = seen(session, code, code, there(live, hand="data.hidden"))
+    found = seen(client, code, code, there(live, hand="data.hidden"))
     assert (lines(found.conflicts), "hidden" in f"{found}{found.hindrance}") == (["update data"], False)
 
 
-def test_items_are_found_by_their_keys_and_a_lost_one_is_told(session: HelmClient) -> None:
+def test_items_are_found_by_their_keys_and_a_lost_one_is_told(client: HelmClient) -> None:
     udp, tcp, web = {"port": 53, "protocol": "UDP"}, {"port": 53}, {"port": 80}
     code = made("Service", spec={"ports": [udp, tcp, web]})
     live = made("Service", spec={"ports": [{**web, "protocol": "TCP"}, udp]})
-    found = seen(session, code, code, there(live, helm='spec.ports.k:{"port":53,"protocol":"UDP"}.port'), False)
+    found = seen(client, code, code, there(live, helm='spec.ports.k:{"port":53,"protocol":"UDP"}.port'), False)
     assert (lines(found.unseen), found.outside) == (["update spec.ports[1]"], ())
 
 
 @pytest.mark.parametrize(("by", "drift"), [("helm", []), ("hand", ["update spec.rules[0].more"])])
-def test_what_the_server_adds_to_a_custom_resource_is_no_drift(session: HelmClient, by: str, drift: list[str]) -> None:
+def test_what_the_server_adds_to_a_custom_resource_is_no_drift(client: HelmClient, by: str, drift: list[str]) -> None:
     code, live = (made("Widget", api_version="a.io/v1", spec={"rules": [{"a": 1, **it}]}) for it in ({}, {"more": 1}))
-    assert lines(seen(session, code, code, there(live, **{by: "spec.rules"})).unseen) == drift
+    assert lines(seen(client, code, code, there(live, **{by: "spec.rules"})).unseen) == drift
 
 
 @pytest.mark.parametrize(
@@ -248,13 +246,13 @@ def test_what_the_server_adds_to_a_custom_resource_is_no_drift(session: HelmClie
     ],
 )
 def test_what_happens_while_a_person_thinks_moves_the_deploy(
-    session: HelmClient, after: Tree | None, now: ClusterState
+    client: HelmClient, after: Tree | None, now: ClusterState
 ) -> None:
     then = there(config(a="1"), helm="data.a")
     change = Change("ConfigMap/shop/a", "ConfigMap", "shop/a", "update" if after else "delete")
     plan = HelmPlan(Readings(compared=compared(config(a="1"), after), live=then, method=ApplyMethod(True)), (change,))
-    assert check_cluster(session, plan, ReleaseState(History(), then)) == plan
-    assert check_cluster(session, plan, ReleaseState(History(), now)).moved
+    assert check_cluster(client, plan, ReleaseState(History(), then)) == plan
+    assert check_cluster(client, plan, ReleaseState(History(), now)).moved
 
 
 TREES = st.recursive(
@@ -266,10 +264,10 @@ TREES = st.recursive(
 
 @given(TREES, TREES, st.sampled_from(["", "spec", "spec.a", 'spec.k:{"a":1}.a']))
 def test_any_tree_is_like_itself_and_can_be_held_against_any_other(
-    session: HelmClient, one: Any, other: Any, hand: str
+    client: HelmClient, one: Any, other: Any, hand: str
 ) -> None:
     code = made("Service", spec=one)
-    assert not isinstance(seen(session, code, code, there(made("Service", spec=other), hand=hand)), Reason)
+    assert not isinstance(seen(client, code, code, there(made("Service", spec=other), hand=hand)), Reason)
     assert all(it.equal for it in stated_fields(code, LiveObject(code)))
 
 
@@ -281,10 +279,10 @@ def test_a_quantity_is_alike_in_any_unit(number: int, units: tuple[str, int, str
 
 
 @given(st.text(), st.none() | TREES)
-def test_the_lookup_gives_any_text_back_and_refuses_other_lines(session: HelmClient, text: str, other: Any) -> None:
+def test_the_lookup_gives_any_text_back_and_refuses_other_lines(client: HelmClient, text: str, other: Any) -> None:
     named = ObjectRef("v1", "ConfigMap", "shop", "a")
     line = json.dumps({"name": named, "object": config(a=text)} if other is None else other, ensure_ascii=False)
-    here = world(Path(mkdtemp(dir=session.place.root)), {LOOKUP: printed(f"    {line}\n")})
+    here = world(Path(mkdtemp(dir=client.place.root)), {LOOKUP: printed(f"    {line}\n")})
     found = lookup.read(HelmClient.at(here.place), [named])
     assert found.get(named).tree["data"] == {"a": text} if other is None else isinstance(found, Reason)
 
@@ -298,25 +296,25 @@ def test_the_lookup_gives_any_text_back_and_refuses_other_lines(session: HelmCli
         (HAND, {"a": "live"}, False),
     ],
 )
-def test_what_a_former_deployer_left_takes_no_repair(session: HelmClient, by: str, stored: Tree, taken: bool) -> None:
+def test_what_a_former_deployer_left_takes_no_repair(client: HelmClient, by: str, stored: Tree, taken: bool) -> None:
     live = there(config(a="live"), hand="data.a")
     (one,) = filter(None, live.objects.values())
     one.metadata["managedFields"][-1]["manager"] = by
-    found = seen(session, config(**stored), config(a="code"), live)
+    found = seen(client, config(**stored), config(a="code"), live)
     assert (bool(found.taken), found.hindrance is None, found.outside) == (taken, taken, ())
 
 
-def test_a_takeover_says_from_whom_although_nothing_changes(session: HelmClient) -> None:
-    (change,) = seen(session, None, config(a="b"), there(config(a="b"), hand="data.a")).changes
+def test_a_takeover_says_from_whom_although_nothing_changes(client: HelmClient) -> None:
+    (change,) = seen(client, None, config(a="b"), there(config(a="b"), hand="data.a")).changes
     assert (change.op, [(it.manager, it.keys) for it in change.holders]) == ("none", [(HAND, ())])
 
 
-def test_a_takeover_names_items_wherever_the_live_object_has_them(session: HelmClient) -> None:
+def test_a_takeover_names_items_wherever_the_live_object_has_them(client: HelmClient) -> None:
     def env(**values: str) -> Tree:
         return workload(env=[{"name": name, "value": value} for name, value in values.items()])
 
     live = there(env(THEIRS="x", A="hand"), hand='spec.env.k:{"name":"A"}.value')
-    (change,) = seen(session, None, env(A="code", B="x", C="x"), live).changes
+    (change,) = seen(client, None, env(A="code", B="x", C="x"), live).changes
     assert [(it.op, it.path, *it.keys) for it in change.edits] == [
         ("change", "spec.env[A].value", "spec.env[0].value"),
         ("add", "spec.env[B]", "spec.env[1]"),

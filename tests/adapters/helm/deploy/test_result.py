@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.helm import manifests, rollback
-from sluiceway.adapters.helm.deploy.result import Leftovers
+from sluiceway.adapters.helm.deploy.result import Leftovers, dropped_fields
 from sluiceway.adapters.helm.deploy.upgrade import deploy
 from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import ObjectRef
@@ -21,6 +21,16 @@ from sluiceway.processes import Outcome
 from tests.adapters.helm.answering import LOOKUP, exited, printed, world
 from tests.adapters.helm.made import Tree, config, history, hook, made, manifest, stored
 from tests.adapters.helm.scenes import cluster
+
+HELM_3 = r"""I1225 03:54:19.912210    1365 warnings.go:110] "Warning: unknown field \"datta\""
+I1225 03:54:19.933096    1365 warnings.go:110] "Warning: unknown field \"spec.zz\""
+"""
+
+
+def test_each_field_is_named_once() -> None:
+    assert [note.rpartition(": ")[2] for note in dropped_fields(HELM_3 * 2)] == ["datta, spec.zz"]
+    assert list(dropped_fields("")) == []
+
 
 A, B = config("a"), config("b")
 UNDO = "--rollback-on-failure"

@@ -28,9 +28,9 @@ def deploy(root: Path, stored: Sequence[Tree], rendered: Sequence[Tree], crds: S
     """Return a deploy by Helm 4 to a cluster that has ``OLD``."""
     before, after, brought = (manifests.read(manifest(*side), "shop") for side in (stored, rendered, crds))
     live = ClusterState({ObjectRef.of(LiveObject(OLD)): LiveObject(OLD)})
-    session = HelmClient.at(world(root, {}).place)
+    client = HelmClient.at(world(root, {}).place)
     return CustomKinds(
-        session,
+        client,
         RenderMode(),
         "upgrade" if stored else "install",
         compare(before, after),

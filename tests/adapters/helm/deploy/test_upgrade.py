@@ -16,7 +16,7 @@ from sluiceway.processes import End, Outcome
 from tests.adapters.helm.answering import LOOKUP, World, exited, printed, world
 from tests.adapters.helm.test_errors import TEXTS
 
-HERE = Path(__file__).parent
+HERE = Path(__file__).parents[1]
 CANARY = "c4n4ry-v4lue"
 RENDER = f"""\
 ---

@@ -5,7 +5,6 @@ plugin's structured output alone would not have told it.
 """
 
 from collections.abc import Iterator
-from pathlib import Path
 
 import pytest
 
@@ -18,9 +17,8 @@ from sluiceway.adapters.helm.release import UNINSTALLED, Release
 from sluiceway.model.changes import Change
 from sluiceway.model.results import DriftFound
 from sluiceway.processes import Outcome
+from tests.adapters.helm.loss_table import LOSSES, VERSIONS
 
-LOSSES = Path(__file__).with_name("losses")
-HELMS = ("v3.18.0", "v4.3.0")
 MARKS = {"create": "+", "update": "~", "delete": "-", "forget": ">"}
 LEAST = 10
 """How many cases must show that the plugin alone loses something."""
@@ -37,7 +35,7 @@ def rows() -> dict[str, list[str]]:
 
 
 ROWS = rows()
-CASES = [(case, helm) for case in ROWS for helm in HELMS if (LOSSES / case / helm / "render.yaml").stat().st_size]
+CASES = [(case, helm) for case in ROWS for helm in VERSIONS if (LOSSES / case / helm / "render.yaml").stat().st_size]
 """Helm 4 refuses to render some that Helm 3 renders."""
 
 
