@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome, Running
 
@@ -71,6 +72,12 @@ def world(root: Path, answers: Mapping[str, Outcome | list[Outcome]], **options:
     stack = Stack("shop/web", path="stack", tool="helm", options={**OPTIONS, **options})
     place = Workplace(stack, root, runner, root / "private", conceal=conceal)
     return World(place, runner, concealed)
+
+
+def answered_by(answers: Mapping[str, Outcome], private: Path = Path("/nonexistent")) -> HelmClient:
+    """Return the client of a stack that has no files."""
+    stack = Stack("shop/web", path="stack", tool="helm", options=OPTIONS)
+    return HelmClient.at(Workplace(stack, private, Answering(answers), private))
 
 
 def printed(stdout: bytes | str = b"", stderr: str = "") -> Outcome:

@@ -1,9 +1,14 @@
 """Texts as helm and its diff plugin print them: a release, a render, and both forms of a diff."""
 
 import json
+from collections.abc import Callable, Iterable, Sequence
+from itertools import chain, product
+from random import Random
 from typing import Any
 
 from sluiceway.adapters.kubernetes.objects import LiveObject
+from tests.adapters.kubernetes import random_trees
+from tests.strategies import any_text
 
 Tree = dict[str, Any]
 
@@ -73,3 +78,25 @@ def said(change: str, tree: Tree, *fields: str, **more: Any) -> Tree:
 def structured(*entries: Tree) -> str:
     """Return a structured output."""
     return json.dumps(entries)
+
+
+def crossed(*tables: Iterable[tuple[Any, ...]]) -> list[tuple[Any, ...]]:
+    """Return each case of one table joined with each of the others."""
+    return [tuple(chain(*cases)) for cases in product(*tables)]
+
+
+def any_bytes(dice: Random) -> bytes:
+    return dice.randbytes(dice.randrange(40))
+
+
+def any_unicode(dice: Random) -> str:
+    """Draw a text that UTF-8 can hold."""
+    return any_text(20)(dice).encode("utf-8", "replace").decode()
+
+
+def trees(leaves: Callable[[Random], Any], keys: Sequence[str]) -> Callable[[Random], Any]:
+    return lambda dice: random_trees.tree(dice, lambda: leaves(dice), keys)
+
+
+def maps(values: Callable[[Random], Any], keys: Sequence[str], least: int = 0) -> Callable[[Random], Tree]:
+    return lambda dice: {dice.choice(keys): values(dice) for _ in range(dice.randint(least, 3))}

@@ -1,22 +1,20 @@
 from pathlib import Path
 
-import pytest
-
 from sluiceway.adapters.helm.commands import Commands
 from sluiceway.adapters.helm.target import Target
 from sluiceway.model.stacks import Stack
 from sluiceway.processes.streams import StderrFilter
+from tests.strategies import for_each
 
 OPTIONS = {"release": "web", "namespace": "shop", "chart": "./"}
 
 
-@pytest.mark.parametrize(
-    "quoted",
+@for_each(
     [
         "unknown anchor 'CANARY' referenced",
         'invalid map key: map[interface {}]interface {}{"a":"CANARY"}',
         "cannot decode !!str `CANARY` as a !!int",
-    ],
+    ]
 )
 def test_what_yaml_quotes_of_a_render_that_it_can_not_read_is_left_out_of_the_log(quoted: str) -> None:
     commands = Commands(Target.of(Stack("web", "web", "helm", OPTIONS)), Path("/repo/web"), Path("/private"))

@@ -1,10 +1,9 @@
 """Our own reading of an upgrade: what the chart renders against what helm stored."""
 
-import pytest
-
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.comparison import compare, duplicates
 from sluiceway.model.paths import write_path
+from tests.strategies import for_each
 
 CONFIG = "apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: a{more}}}\n{rest}"
 
@@ -23,8 +22,7 @@ def only(before: str, after: str) -> tuple[str, list[str]]:
     return op, paths
 
 
-@pytest.mark.parametrize(
-    ("before", "after", "paths"),
+@for_each(
     [
         ("data: {k: a}", "data: {k: b}", ["data.k"]),
         ("data: {}", "data: {}", []),
@@ -36,21 +34,20 @@ def only(before: str, after: str) -> tuple[str, list[str]]:
         ("x: a", "x: {b: c}", ["x", "x.b"]),
         ("x: [[a]]", "x: [[b]]", ["x[0][0]"]),
         ("x: '1'", "x: 1", ["x"]),
-    ],
+    ]
 )
 def test_every_leaf_that_differs_is_found(before: str, after: str, paths: list[str]) -> None:
     assert only(config(before), config(after)) == ("update" if paths else "same", paths)
 
 
-@pytest.mark.parametrize(
-    ("before", "after"),
+@for_each(
     [
         ("data: {k: a}", "# a comment\ndata:\n  'k': \"a\""),
         ("x: {a: 1, b: 2}", "x: {b: 2, a: 1}"),
         ("x: yes", "x: true"),
         ("", "x: null"),
         ("x: {a: ~}", "x: {}"),
-    ],
+    ]
 )
 def test_a_difference_of_the_text_alone_is_none(before: str, after: str) -> None:
     assert only(config(before), config(after)) == ("same", [])
@@ -72,7 +69,7 @@ KEPT, HOOK, TEST = (
 )
 
 
-@pytest.mark.parametrize("more", [KEPT, HOOK])
+@for_each([KEPT, HOOK])
 def test_what_helm_leaves_behind_is_forgotten_not_deleted(more: str) -> None:
     assert only(config(more=more), "") == ("forget", [])
 
@@ -89,8 +86,7 @@ def as_hook(events: str, *more: str) -> str:
 KEEPS, GOES_AFTER = "helm.sh/resource-policy: keep", "helm.sh/hook-delete-policy: hook-succeeded"
 
 
-@pytest.mark.parametrize(
-    ("was", "becomes", "op"),
+@for_each(
     [
         ("", as_hook("post-upgrade"), "update"),
         ("", as_hook("pre-upgrade, Post-Upgrade"), "update"),
@@ -102,7 +98,7 @@ KEEPS, GOES_AFTER = "helm.sh/resource-policy: keep", "helm.sh/hook-delete-policy
         ("", as_hook("test"), "delete"),
         (KEPT, as_hook("pre-upgrade"), "delete"),
         (KEPT, as_hook("pre-install"), "forget"),
-    ],
+    ]
 )
 def test_an_object_that_becomes_a_hook_goes_unless_the_hook_is_there_after_the_upgrade(
     was: str, becomes: str, op: str
@@ -127,14 +123,13 @@ def test_an_object_that_duplicates_is_named_with_its_first() -> None:
     assert list(duplicates(items)) == [(items[0], items[1])]
 
 
-@pytest.mark.parametrize(
-    ("before", "after", "paths"),
+@for_each(
     [
         ("stringData: {p: one}", "data: {p: b25l}", []),
         ("stringData: {p: one}", "stringData: {p: two}", ["data.p"]),
         ("data: {p: ''}", "stringData: {p: ''}", []),
         ("data: {p: not base64}", "data: {p: not base65}", ["data.p"]),
-    ],
+    ]
 )
 def test_a_secret_is_compared_by_what_it_holds(before: str, after: str, paths: list[str]) -> None:
     head = "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\n"

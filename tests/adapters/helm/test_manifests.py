@@ -4,11 +4,11 @@ from base64 import b64encode
 from contextlib import suppress
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.manifests import Manifest, UnreadableManifest
+from tests.adapters.helm.made import any_bytes, any_unicode
+from tests.strategies import for_all, for_each, one_of, text_of
 
 CANARY = "CANARY-in-a-value"
 SECONDS = 3
@@ -55,13 +55,12 @@ def test_a_separator_may_carry_a_comment() -> None:
     ]
 
 
-@pytest.mark.parametrize(
-    ("head", "address"),
+@for_each(
     [
         ("apiVersion: v1\nkind: Namespace", "Namespace/x"),
         ("apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRole", "ClusterRole.rbac.authorization.k8s.io/x"),
         ("apiVersion: example.com/v1\nkind: Widget", "Widget.example.com/shop/x"),
-    ],
+    ]
 )
 def test_what_belongs_to_the_cluster_has_no_namespace(head: str, address: str) -> None:
     assert one(f"{head}\nmetadata: {{name: x}}").address == address
@@ -92,22 +91,21 @@ def test_a_list_is_its_items_and_an_object_that_is_only_called_list_is_one() -> 
     )
 
 
-@pytest.mark.parametrize(
-    ("annotation", "hook", "only_a_test"),
+@for_each(
     [
         ("helm.sh/hook: pre-install", True, False),
         ("helm.sh/hook: test", True, True),
         ("helm.sh/hook: 'test-success, test'", True, True),
         ("helm.sh/hook: 'post-install,test'", True, False),
         ("example.com/x: y", False, False),
-    ],
+    ]
 )
 def test_hooks_and_those_that_only_helm_test_runs(annotation: str, hook: bool, only_a_test: bool) -> None:
     item = one(f"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: a, annotations: {{{annotation}}}}}")
     assert (item.hook, item.only_a_test) == (hook, only_a_test)
 
 
-@pytest.mark.parametrize(("policy", "kept"), [("keep", True), ("Keep", False), ("delete", False)])
+@for_each([("keep", True), ("Keep", False), ("delete", False)])
 def test_what_is_kept_says_so(policy: str, kept: bool) -> None:
     text = f"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: a, annotations: {{helm.sh/resource-policy: {policy}}}}}"
     assert one(text).kept is kept
@@ -117,7 +115,7 @@ def test_a_generated_name_stands_for_a_name() -> None:
     assert one("apiVersion: batch/v1\nkind: Job\nmetadata: {generateName: once-}").address == "Job.batch/shop/once-"
 
 
-@pytest.mark.parametrize("text", [f"a: [{CANARY}", f"- {CANARY}", CANARY, f"a: b\n  c: {CANARY}"])
+@for_each([f"a: [{CANARY}", f"- {CANARY}", CANARY, f"a: b\n  c: {CANARY}"])
 def test_what_is_no_object_is_refused_by_its_template_never_by_its_text(text: str) -> None:
     with pytest.raises(UnreadableManifest) as caught:
         read(f"---\n# Source: web/templates/odd.yaml\n{text}\n")
@@ -125,7 +123,7 @@ def test_what_is_no_object_is_refused_by_its_template_never_by_its_text(text: st
     assert CANARY not in str(caught.value)
 
 
-@pytest.mark.parametrize("source", ["web/templates/a b.yaml", "pa$$w0rd", "web/templates/\u00e9.yaml", "x" * 302])
+@for_each(["web/templates/a b.yaml", "pa$$w0rd", "web/templates/\u00e9.yaml", "x" * 302])
 def test_a_template_whose_name_is_not_plain_is_not_named(source: str) -> None:
     with pytest.raises(manifests.UnreadableManifest) as error:
         read(f"---\n# Source: {source}\n- x\n")
@@ -158,7 +156,7 @@ def test_what_a_secret_of_another_shape_holds_is_known() -> None:
     }
 
 
-@given(st.binary(max_size=12))
+@for_all(one_of(any_bytes, lambda dice: any_unicode(dice).encode()))
 def test_where_a_value_of_a_secret_is_written_makes_no_difference(value: bytes) -> None:
     encoded = manifests.decoded_secret({"data": {"k": b64encode(value).decode()}})
     assert encoded == {"data": {"k": value}}
@@ -175,14 +173,14 @@ def test_no_value_stands_in_a_repr() -> None:
     assert CANARY not in f"{item!r}{document!r}"
 
 
-@given(st.text(alphabet="-#: \nab{[\"'&*!|", max_size=60))
+@for_all(text_of("-#: \nab{[\"'&*!|", 60))
 def test_any_text_is_read_or_refused(text: str) -> None:
     with suppress(UnreadableManifest):
         read(text)
     manifests.secret_values(text.encode(), "shop")
 
 
-@pytest.mark.parametrize("end", ["\r", "\x85", "\u2028", "\u2029"])
+@for_each(["\r", "\x85", "\u2028", "\u2029"])
 def test_a_comment_ends_at_each_line_break_of_yaml(end: str) -> None:
     printed = "---\n# a$# b\n---\n# c$apiVersion: v1$kind: ConfigMap$metadata: {name: a}\n".replace("$", end)
     assert [item.address for item in manifests.read(printed, "shop")] == ["ConfigMap/shop/a"]

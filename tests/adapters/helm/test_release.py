@@ -4,27 +4,23 @@ import json
 from pathlib import Path
 from typing import Any
 
-import pytest
-from hypothesis import given
-from hypothesis import strategies as st
-
 from sluiceway.adapters.helm.release import History, Release, is_missing, parse_history, read_release
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
 from tests.adapters.helm.answering import exited, printed
-from tests.adapters.helm.made import MISSING, config, hook, made, stored
+from tests.adapters.helm.made import MISSING, any_unicode, config, hook, made, stored
 from tests.adapters.helm.scenes import CANARY
+from tests.strategies import between, for_all, for_each, one_of, some
 
 
-@pytest.mark.parametrize("file", sorted((Path(__file__).parent / "histories").iterdir()), ids=lambda file: file.stem)
+@for_each(sorted((Path(__file__).parent / "histories").iterdir()))
 def test_what_helm_printed_is_read(file: Path) -> None:
     found = parse_history(file.read_bytes())
     assert isinstance(found, History)
     assert found.state == file.stem.rpartition("-")[0]
 
 
-@pytest.mark.parametrize(
-    ("states", "blocks"),
+@for_each(
     [
         ({}, False),
         ({1: "failed"}, False),
@@ -38,18 +34,18 @@ def test_what_helm_printed_is_read(file: Path) -> None:
         ({9: "superseded", 10: "uninstalled"}, True),
         ({10: "superseded", 19: "uninstalled"}, False),
         ({99: "superseded", 104: "uninstalled"}, True),
-    ],
+    ]
 )
 def test_what_helm_refuses(states: dict[int, str], blocks: bool) -> None:
     assert History(states).blocks == blocks
 
 
-@given(st.none() | st.integers() | st.text(max_size=5) | st.lists(st.integers(), max_size=1))
+@for_all(one_of(None, between(-9, 9), any_unicode, some(between(0, 9), 1)))
 def test_a_state_that_is_not_helms_is_unknown(state: Any) -> None:
     assert parse_history(json.dumps([{"revision": 1, "status": state}]).encode()) == History({1: "unknown"})
 
 
-@pytest.mark.parametrize("revision", [None, "2", 2.0, True, [2], 0, -2, CANARY])
+@for_each([None, "2", 2.0, True, [2], 0, -2, CANARY])
 def test_a_revision_that_is_no_number_is_not_read(revision: Any) -> None:
     entries = [{"revision": 1, "status": "deployed"}, {"revision": revision, "status": "deployed"}]
     reason = parse_history(json.dumps(entries).encode())
@@ -58,9 +54,7 @@ def test_a_revision_that_is_no_number_is_not_read(revision: Any) -> None:
     assert CANARY not in repr(reason)
 
 
-@pytest.mark.parametrize(
-    "text", ["", "{}", "null", "[", CANARY, "[" * 100_000, '"x"', "NaN", b"\xff[]", f"[{'9' * 5000}]"]
-)
+@for_each(["", "{}", "null", "[", CANARY, "[" * 100_000, '"x"', "NaN", b"\xff[]", f"[{'9' * 5000}]"])
 def test_a_history_that_is_no_list_is_not_read(text: str | bytes) -> None:
     reason = parse_history(printed(text).stdout)
     assert isinstance(reason, Reason)
@@ -88,15 +82,12 @@ def refusal(text: str | bytes) -> Reason:
 # a release that is not there
 
 
-@pytest.mark.parametrize(
-    "before", ["", "level=WARN msg=x\n", "WARNING: Kubernetes configuration file is world-readable\n"]
-)
+@for_each(["", "level=WARN msg=x\n", "WARNING: Kubernetes configuration file is world-readable\n"])
 def test_helm_says_that_there_is_no_such_release(before: str) -> None:
     assert is_missing(exited(before + MISSING))
 
 
-@pytest.mark.parametrize(
-    "outcome",
+@for_each(
     [
         exited(MISSING, code=2),
         exited(MISSING, code=0),
@@ -108,7 +99,7 @@ def test_helm_says_that_there_is_no_such_release(before: str) -> None:
         Outcome("not-started", None, b"", MISSING),
         Outcome("interrupted", 1, b"", MISSING),
         Outcome("exited", 1, MISSING.encode()),
-    ],
+    ]
 )
 def test_nothing_else_says_so(outcome: Outcome) -> None:
     assert not is_missing(outcome)
@@ -117,7 +108,7 @@ def test_nothing_else_says_so(outcome: Outcome) -> None:
 # what helm stored
 
 
-@pytest.mark.parametrize("state", ["deployed", "failed", "uninstalling", "unknown", "pending-rollback"])
+@for_each(["deployed", "failed", "uninstalling", "unknown", "pending-rollback"])
 def test_state_revision_and_objects(state: str) -> None:
     found = read(stored(config("a", k="v"), hook(config("b")), state=state, revision=12))
     assert (found.state, found.revision) == (state, 12)
@@ -136,8 +127,7 @@ def test_lines_may_end_as_on_windows() -> None:
     assert read(text.replace("---\n", "---\r\n").replace("}\n", "}\r\n")) == read(text)
 
 
-@pytest.mark.parametrize(
-    "text",
+@for_each(
     [
         "",
         "\n",
@@ -155,13 +145,13 @@ def test_lines_may_end_as_on_windows() -> None:
         f"{CANARY}\ndeployed 1\n---\n",
         b"\xff\xfe\x00",
         stored(made())[stored(made()).index("---") :],
-    ],
+    ]
 )
 def test_what_does_not_begin_with_a_status_and_a_revision_is_not_read(text: str | bytes) -> None:
     assert "helm get all: expected a status and a revision" in refusal(text).what
 
 
-@pytest.mark.parametrize("text", [f"- {CANARY}", CANARY, f"a: [{CANARY}", f"{{{CANARY}: &a {{b: *a}}}}"])
+@for_each([f"- {CANARY}", CANARY, f"a: [{CANARY}", f"{{{CANARY}: &a {{b: *a}}}}"])
 def test_a_manifest_that_is_not_read_is_named_by_its_template(text: str) -> None:
     reason = refusal(f"deployed 1\n---\n# Source: web/templates/x.yaml\n{text}\n")
     assert "the release's manifest: web/templates/x.yaml" in reason.what
@@ -171,7 +161,7 @@ def test_no_value_stands_in_a_repr() -> None:
     assert CANARY not in repr(read(stored(config("a", k=CANARY))))
 
 
-@given(st.text(max_size=40))
+@for_all(any_unicode)
 def test_any_text_is_read_or_refused(text: str) -> None:
     assert isinstance(read_release(printed(text.encode("utf-8", "replace")), "shop"), Release | Reason)
     assert isinstance(

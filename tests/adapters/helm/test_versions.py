@@ -1,12 +1,12 @@
 from pathlib import Path
 
-import pytest
-
 from sluiceway.adapters.helm import versions
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
 from tests.adapters.helm.answering import Answering, exited, printed
+from tests.adapters.helm.made import crossed
 from tests.adapters.helm.test_errors import TEXTS
+from tests.strategies import for_each
 
 CANARY = "c4n4ry-v4lue"
 
@@ -32,17 +32,17 @@ def test_both_are_asked_side_by_side_in_the_root() -> None:
     assert runner.waited == ["helm version", "helm diff version"]
 
 
-@pytest.mark.parametrize("version", ["v3.18.0", "v3.22.1", "v4.3.0", "v3.18.1-rc.1", "v3.18.0+g0123456"])
+@for_each(["v3.18.0", "v3.22.1", "v4.3.0", "v3.18.1-rc.1", "v3.18.0+g0123456"])
 def test_a_helm_that_serves(version: str) -> None:
     assert of_helm(version) is None
 
 
-@pytest.mark.parametrize("version", ["3.15.11", "v3.15.13", "3.16.0-rc.1", "4.0.0"])
+@for_each(["3.15.11", "v3.15.13", "3.16.0-rc.1", "4.0.0"])
 def test_a_plugin_that_serves(version: str) -> None:
     assert of_plugin(version) is None
 
 
-@pytest.mark.parametrize("version", ["v3.17.4", "v3.18.0-rc.1", "v2.17.0"])
+@for_each(["v3.17.4", "v3.18.0-rc.1", "v2.17.0"])
 def test_a_helm_that_is_too_old(version: str) -> None:
     reason = of_helm(version)
     assert reason is not None
@@ -53,7 +53,7 @@ def test_a_helm_that_is_too_old(version: str) -> None:
     assert reason.text == f"helm {version} is too old: v3.18.0 or newer is needed. Install a newer helm."
 
 
-@pytest.mark.parametrize("version", ["3.15.10", "3.15.11-rc.1", "2.0.0"])
+@for_each(["3.15.10", "3.15.11-rc.1", "2.0.0"])
 def test_a_plugin_that_is_too_old(version: str) -> None:
     reason = of_plugin(version)
     assert reason is not None
@@ -64,7 +64,7 @@ def test_a_plugin_that_is_too_old(version: str) -> None:
     assert reason.text.startswith(f"helm diff plugin {version} is too old: 3.15.11 or newer is needed. ")
 
 
-@pytest.mark.parametrize("outcome", [printed(""), printed(CANARY), printed(b"\xff"), printed("v3.18"), exited(CANARY)])
+@for_each([printed(""), printed(CANARY), printed(b"\xff"), printed("v3.18"), exited(CANARY)])
 def test_a_helm_or_a_plugin_that_prints_no_version(outcome: Outcome) -> None:
     for reason, tool in (
         (check(outcome, printed("3.15.11")), "helm"),
@@ -76,8 +76,9 @@ def test_a_helm_or_a_plugin_that_prints_no_version(outcome: Outcome) -> None:
         assert CANARY not in f"{reason!r} {reason.text}"
 
 
-@pytest.mark.parametrize("version", ["3.18.0", "4.3.0"])
-@pytest.mark.parametrize(("case", "why"), [("missing", "helm knows no command diff"), ("not-executable", "permission")])
+@for_each(
+    crossed(zip(["3.18.0", "4.3.0"]), [("missing", "helm knows no command diff"), ("not-executable", "permission")])
+)
 def test_a_plugin_that_is_missing(version: str, case: str, why: str) -> None:
     reason = check(printed(f"v{version}"), exited(TEXTS[f"plugin.{case}-{version}"]))
     assert reason is not None
@@ -101,8 +102,7 @@ def test_a_tool_that_does_not_answer_in_time() -> None:
         assert reason.text.startswith(f"{doing} took longer")
 
 
-@pytest.mark.parametrize(
-    ("outcome", "major"),
+@for_each(
     [
         (printed("v3.18.0"), 3),
         (printed("v4.3.0\n"), 4),
@@ -111,7 +111,7 @@ def test_a_tool_that_does_not_answer_in_time() -> None:
         (printed(CANARY), None),
         (exited(), None),
         (Outcome("interrupted", 0, b"v4.3.0"), None),
-    ],
+    ]
 )
 def test_the_major_version_decides_the_flags_of_a_deploy(outcome: Outcome, major: int | None) -> None:
     assert major is None or versions.is_helm_3(outcome) == (major == 3)

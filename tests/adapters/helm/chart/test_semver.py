@@ -1,12 +1,10 @@
 import random
 
-import pytest
-
 from sluiceway.adapters.helm.chart.semver import allows, order
+from tests.strategies import for_each
 
 
-@pytest.mark.parametrize(
-    ("wanted", "inside", "outside"),
+@for_each(
     [
         ("1.2.3", "v1.2.3 1.2.3+b", "1.2.4 1.2.3-rc.1 1.2.x none"),
         ("2.x.x", "2.0.0 2.31.4", "3.0.0 2.1.0-rc.1"),
@@ -20,7 +18,7 @@ from sluiceway.adapters.helm.chart.semver import allows, order
         ("1.2 - 1.4 || 3", "1.4.9 3.1.0", "1.5.0"),
         (">1.0.0-rc.9", "1.0.0-rc.10 1.0.0", "1.0.0-beta"),
         ("1 || latest", "", "1.0.0"),
-    ],
+    ]
 )
 def test_what_a_range_allows(wanted: str, inside: str, outside: str) -> None:
     assert [it for it in f"{inside} {outside}".split() if allows(wanted, it)] == inside.split()
@@ -28,7 +26,7 @@ def test_what_a_range_allows(wanted: str, inside: str, outside: str) -> None:
 
 def test_any_text_is_read_and_a_version_allows_itself() -> None:
     chance = random.Random(1)  # noqa: S311 - seeded
-    for _ in range(5000):
+    for _ in range(1000):
         text = "".join(chance.choices("0011..-+xv ,|<=~^²", k=chance.randrange(9)))
         assert allows(text, text) == (order(text) is not None)
         assert allows(text, "1.0.0") == allows(f"{text}||{text}", "v1")

@@ -1,10 +1,9 @@
 """What new kinds change of a chart, carried over to the render that asked the cluster."""
 
-import pytest
-
 from sluiceway.adapters.helm.crds.unserved import merge_renders
 from sluiceway.adapters.helm.manifests import read
 from tests.adapters.helm.made import Tree, config, manifest
+from tests.strategies import for_each
 
 A, B = config("a"), config("b")
 CASES = {
@@ -24,7 +23,7 @@ CASES = {
 }
 
 
-@pytest.mark.parametrize("sides", CASES.values(), ids=CASES)
+@for_each(zip(CASES.values()))
 def test_three_renders_make_one(sides: tuple[list[Tree], ...]) -> None:
     asking, before, after, wanted = (manifest(*side) for side in sides)
     assert read(merge_renders(asking, before, after), "shop") == read(wanted, "shop")

@@ -6,8 +6,6 @@ plugin's structured output alone would not have told it.
 
 from collections.abc import Iterator
 
-import pytest
-
 from sluiceway.adapters.helm import manifests, release
 from sluiceway.adapters.helm.comparison import compare, duplicates
 from sluiceway.adapters.helm.diff_plugin import structured, text
@@ -18,6 +16,7 @@ from sluiceway.model.changes import Change
 from sluiceway.model.results import DriftFound
 from sluiceway.processes import Outcome
 from tests.adapters.helm.loss_table import LOSSES, VERSIONS
+from tests.strategies import for_each
 
 MARKS = {"create": "+", "update": "~", "delete": "-", "forget": ">"}
 LEAST = 10
@@ -94,7 +93,7 @@ class Case:
             yield " ".join([mark, change.address.replace(f"/{self.namespace}/", "/"), *keys])
 
 
-@pytest.mark.parametrize(("case", "helm"), CASES)
+@for_each(CASES)
 def test_the_row_shows_what_changes(case: str, helm: str) -> None:
     assert list(Case(case, helm).shown()) == ROWS[case]
 

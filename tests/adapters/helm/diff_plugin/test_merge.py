@@ -3,8 +3,6 @@
 from collections.abc import Callable
 from typing import Any
 
-import pytest
-
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.comparison import compare
 from sluiceway.adapters.helm.diff_plugin import structured
@@ -12,7 +10,8 @@ from sluiceway.adapters.helm.diff_plugin.merge import Merged, merge
 from sluiceway.model.changes import ShownValue
 from sluiceway.model.reasons import Reason
 from tests.adapters.helm import made
-from tests.adapters.helm.made import Tree, config, hook, kept, said
+from tests.adapters.helm.made import Tree, config, crossed, hook, kept, said
+from tests.strategies import for_each
 
 CANARY = "c4n4ry-v4lue"
 
@@ -36,14 +35,13 @@ OLD, NEW = config("a", k="one", same="s"), config("a", k="two", same="s")
 # both readings agree
 
 
-@pytest.mark.parametrize(
-    ("before", "after", "entry", "line"),
+@for_each(
     [
         ([], [NEW], said("ADD", NEW), "create ConfigMap/shop/a"),
         ([OLD], [], said("REMOVE", OLD), "delete ConfigMap/shop/a"),
         ([OLD], [NEW], said("MODIFY", NEW, "data.k"), "update ConfigMap/shop/a data.k"),
         ([hook(OLD)], [], said("REMOVE", OLD), "forget ConfigMap/shop/a"),
-    ],
+    ]
 )
 def test_what_both_show_is_shown_once(before: list[Tree], after: list[Tree], entry: Tree, line: str) -> None:
     merged = row(before, after, entry)
@@ -68,14 +66,13 @@ def test_a_path_that_the_plugin_prints_above_ours_stands_for_all_below_it() -> N
 # only ours
 
 
-@pytest.mark.parametrize(
-    ("before", "after", "line"),
+@for_each(
     [
         ([], [NEW], "create ConfigMap/shop/a"),
         ([OLD], [], "delete ConfigMap/shop/a"),
         ([kept(OLD)], [], "forget ConfigMap/shop/a"),
         ([OLD], [NEW], "update ConfigMap/shop/a data.k"),
-    ],
+    ]
 )
 def test_what_only_we_see_is_shown_and_told(before: list[Tree], after: list[Tree], line: str) -> None:
     merged = row(before, after)
@@ -119,13 +116,12 @@ def test_a_field_that_is_the_same_on_our_sides_is_dropped_but_asked_about() -> N
     assert (merged.unseen, merged.unknown, merged.agreed) == ((), ("ConfigMap/shop/a",), False)
 
 
-@pytest.mark.parametrize(
-    ("change", "fields", "line"),
+@for_each(
     [
         ("ADD", (), "create Widget.example.com/shop/x"),
         ("REMOVE", (), "delete Widget.example.com/shop/x"),
         ("MODIFY", ("spec.a", "spec.list.0"), "update Widget.example.com/shop/x spec.a spec.list[0]"),
-    ],
+    ]
 )
 def test_an_object_that_we_have_on_neither_side_is_shown_as_the_plugin_has_it(
     change: str, fields: tuple[str, ...], line: str
@@ -159,8 +155,7 @@ def test_a_custom_kind_of_the_cluster_has_no_namespace_though_the_plugin_writes_
     assert merged.agreed
 
 
-@pytest.mark.parametrize(("before", "after"), [([], [CRD]), ([CRD], [])])
-@pytest.mark.parametrize("value", ["1", "2"])
+@for_each(crossed([([], [CRD]), ([CRD], [])], zip(["1", "2"])))
 def test_a_chart_that_brings_or_drops_the_kind_of_an_object_keeps_the_object(
     before: list[Tree], after: list[Tree], value: str
 ) -> None:
@@ -183,8 +178,7 @@ def test_a_kind_that_belongs_to_namespaces_keeps_them() -> None:
 HOOKS = [(OLD, NEW, OLD, OLD), (OLD, OLD, OLD, NEW), (OLD, NEW, OLD, NEW)]
 
 
-@pytest.mark.parametrize(("plain", "new_plain", "of_hook", "new_hook"), HOOKS)
-@pytest.mark.parametrize("first", ["plain", "hook"])
+@for_each(crossed(HOOKS, zip(["plain", "hook"])))
 def test_a_change_of_a_hook_or_of_its_namesake_is_a_change(
     plain: Tree, new_plain: Tree, of_hook: Tree, new_hook: Tree, first: str
 ) -> None:
@@ -201,8 +195,7 @@ def test_the_paths_of_a_hook_and_of_its_namesake_stand_together() -> None:
     assert lines(row(before[::-1], after[::-1])) == ["update ConfigMap/shop/a data.k data.l"]
 
 
-@pytest.mark.parametrize(
-    ("before", "after", "op"),
+@for_each(
     [
         ([hook(OLD)], [OLD, hook(OLD)], "create"),
         ([OLD], [OLD, hook(OLD)], "create"),
@@ -211,7 +204,7 @@ def test_the_paths_of_a_hook_and_of_its_namesake_stand_together() -> None:
         ([OLD, hook(OLD)], [], "delete"),
         ([], [OLD, hook(OLD)], "create"),
         ([hook(OLD), OLD], [], "delete"),
-    ],
+    ]
 )
 def test_one_of_the_two_comes_or_goes(before: list[Tree], after: list[Tree], op: str) -> None:
     assert lines(row(before, after)) == [f"{op} ConfigMap/shop/a"]
@@ -220,7 +213,7 @@ def test_one_of_the_two_comes_or_goes(before: list[Tree], after: list[Tree], op:
 # nulls
 
 
-@pytest.mark.parametrize("key", ["annotations", "labels"])
+@for_each(["annotations", "labels"])
 def test_a_null_in_a_map_of_texts_is_shown_it_becomes_an_empty_text(key: str) -> None:
     texts: list[dict[str, Any]] = [{key: {"x": "1"}}, {key: {"x": "1", "y": None}}]
     plain, null = (made.made(**text) for text in texts)
@@ -229,7 +222,7 @@ def test_a_null_in_a_map_of_texts_is_shown_it_becomes_an_empty_text(key: str) ->
     assert lines(row([null], [null])) == []
 
 
-@pytest.mark.parametrize(("before", "after"), [({}, {"k": None}), ({"k": None}, {"k": ""}), ({"k": ""}, {"k": None})])
+@for_each([({}, {"k": None}), ({"k": None}, {"k": ""}), ({"k": ""}, {"k": None})])
 def test_a_null_in_data_is_shown(before: Tree, after: Tree) -> None:
     (line,) = lines(row([config("a", x="1", **before)], [config("a", x="1", **after)]))
     assert line == "update ConfigMap/shop/a data.k"
@@ -272,8 +265,7 @@ SECRETS = [
 ]
 
 
-@pytest.mark.parametrize(("before", "after"), SECRETS)
-@pytest.mark.parametrize("printed", [(), ("data.k",), ("stringData.k",), (f"data.{CANARY}",)])
+@for_each(crossed(SECRETS, zip([(), ("data.k",), ("stringData.k",), (f"data.{CANARY}",)])))
 def test_a_secret_stops_at_its_data_and_shows_no_value(before: Tree, after: Tree, printed: tuple[str, ...]) -> None:
     entries = [said("MODIFY", after, *printed)] if printed else []
     merged = row([before], [after], *entries, shows=lambda _path: True)

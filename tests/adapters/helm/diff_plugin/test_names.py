@@ -4,8 +4,6 @@ from collections.abc import Sequence
 from typing import Any
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from sluiceway.adapters.helm.comparison import covers
 from sluiceway.adapters.helm.diff_plugin.names import resolve
@@ -14,6 +12,8 @@ from sluiceway.model.paths import Path, Segment, write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import at_path, changed_paths, leaves, same
 from tests.adapters.helm.loss_table import VERSIONS, Loss, losses, objects
+from tests.adapters.helm.made import maps, trees
+from tests.strategies import between, for_all, for_each, text_of
 
 DIGITS = frozenset("0123456789")
 
@@ -50,7 +50,7 @@ def resolved(loss: Loss) -> list[Path]:
 # what the real plugin printed
 
 
-@pytest.mark.parametrize("version", VERSIONS)
+@for_each(VERSIONS)
 def test_odd_keys(version: str) -> None:
     assert list(map(write_path, resolved(Loss("odd-keys", version)))) == [
         'spec[""]',
@@ -68,7 +68,7 @@ def test_odd_keys(version: str) -> None:
     ]
 
 
-@pytest.mark.parametrize("version", VERSIONS)
+@for_each(VERSIONS)
 def test_lists_and_what_changes_its_type(version: str) -> None:
     assert list(map(write_path, resolved(Loss("items-of-lists", version)))) == [
         "spec.added[1]",
@@ -95,7 +95,7 @@ ELSEWHERE = frozenset({"asks-for-the-release", "becomes-a-hook", "drift-object-e
 """Where what was printed is not what the two manifests differ in."""
 
 
-@pytest.mark.parametrize("loss", [loss for loss in WHOLE if loss.name not in ELSEWHERE], ids=str)
+@for_each([loss for loss in WHOLE if loss.name not in ELSEWHERE])
 def test_every_path_that_was_printed_is_one_that_differs(loss: Loss) -> None:
     for entry in entries(loss):
         if entry.fields and not entry.object.is_secret:
@@ -108,8 +108,7 @@ def test_every_path_that_was_printed_is_one_that_differs(loss: Loss) -> None:
 # with the object
 
 
-@pytest.mark.parametrize(
-    ("path", "field", "tree", "expected"),
+@for_each(
     [
         ("metadata.annotations", "helm.sh/x", {"metadata": {"annotations": {"helm.sh/x": 1}}}, None),
         ("metadata.annotations.helm.sh/x", "y", {"metadata": {"annotations": {"helm.sh/x": {"y": 1}}}}, None),
@@ -133,7 +132,7 @@ def test_every_path_that_was_printed_is_one_that_differs(loss: Loss) -> None:
         ("b", "a", {"": {"b": {"": {"a": 1}}}}, ("", "b", "", "a")),
         ("a", "1", {"a": [0, 1]}, ("a", 1)),
         ("a", "1", {"a": {"1": 0}}, ("a", "1")),
-    ],
+    ]
 )
 def test_a_path_is_found_in_the_object(path: str, field: str, tree: Any, expected: Path | None) -> None:
     found = resolve(path, field, tree, {})
@@ -161,15 +160,11 @@ def test_a_key_and_an_index_are_told_apart_where_a_map_becomes_a_list() -> None:
     assert resolve("a", "0", {"a": {"0": 1}}, {"a": [1, 2]}) == ("a", "0")
 
 
-KEYS = st.sampled_from(["", "a", "b", "a.b", ".a", "a.", ".", "a..b", "0", "1", "01", "[0]", "a[0]", "[", "a]", "é"])
-TREES = st.recursive(
-    st.integers(0, 3),
-    lambda below: st.lists(below, max_size=3) | st.dictionaries(KEYS, below, max_size=3),
-    max_leaves=12,
-)
+KEYS = ["", "a", "b", "a.b", ".a", "a.", ".", "a..b", "0", "1", "01", "[0]", "a[0]", "[", "a]", "é"]
+TREES = trees(between(0, 3), KEYS)
 
 
-@given(st.dictionaries(KEYS, TREES, min_size=1), st.dictionaries(KEYS, TREES))
+@for_all(maps(TREES, KEYS, 1), maps(TREES, KEYS))
 def test_what_differs_is_found_again_or_another_that_is_written_alike(before: Any, after: Any) -> None:
     for path in changed_paths(before, after):
         if path:
@@ -178,7 +173,7 @@ def test_what_differs_is_found_again_or_another_that_is_written_alike(before: An
             assert not same(at_path(before, found), at_path(after, found))
 
 
-@given(st.dictionaries(KEYS, TREES, min_size=1))
+@for_all(maps(TREES, KEYS, 1))
 def test_a_path_that_is_written_like_no_other_is_found_again(tree: Any) -> None:
     paths = [path for path in leaves(tree) if path]
     written = [printed(path) for path in paths]
@@ -188,7 +183,7 @@ def test_a_path_that_is_written_like_no_other_is_found_again(tree: Any) -> None:
             assert resolve(*printed(path), tree, {}) == path
 
 
-@given(st.text(".[]0123ab", max_size=12), st.text(".[]01a", max_size=3), TREES, TREES)
+@for_all(text_of(".[]0123ab", 12), text_of(".[]01a", 3), TREES, TREES)
 def test_any_text_gives_a_path(path: str, field: str, before: Any, after: Any) -> None:
     found = resolve(path, field, before, after)
     assert found
@@ -198,8 +193,7 @@ def test_any_text_gives_a_path(path: str, field: str, before: Any, after: Any) -
 # without it
 
 
-@pytest.mark.parametrize(
-    ("path", "field", "expected"),
+@for_each(
     [
         ("", "kind", ("kind",)),
         ("", "", ("",)),
@@ -217,16 +211,17 @@ def test_any_text_gives_a_path(path: str, field: str, before: Any, after: Any) -
         ("a[12345678901]", "b", ("a[12345678901]", "b")),
         ("a", "12345678901", ("a", "12345678901")),
         ("a", "²", ("a", "²")),
-    ],
+    ]
 )
 def test_the_text_alone_is_split(path: str, field: str, expected: Path) -> None:
     assert resolve(path, field, {}, {}) == expected
     assert resolve(path, field, {"other": 1}, None) == expected
 
 
-# hostile input
+# large input
 
 
+@pytest.mark.slow
 def test_many_paths_of_one_object_are_quick() -> None:
     before, after = ({"data": {f"k.{n}": value for n in range(20_000)}} for value in (1, 2))
     begun = time.process_time()
@@ -238,8 +233,7 @@ def test_many_paths_of_one_object_are_quick() -> None:
 # covers
 
 
-@pytest.mark.parametrize(
-    ("paths", "path", "expected"),
+@for_each(
     [
         ([("a",)], ("a",), True),
         ([("a",)], ("a", "b"), True),
@@ -251,7 +245,7 @@ def test_many_paths_of_one_object_are_quick() -> None:
         ([], ("a",), False),
         ([()], ("a",), True),
         ([("x",), ("a",)], ("a", "b"), True),
-    ],
+    ]
 )
 def test_covers(paths: list[Path], path: Path, expected: bool) -> None:
     assert covers(paths, path) is expected

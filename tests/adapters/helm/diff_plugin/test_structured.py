@@ -2,13 +2,11 @@ import json
 import re
 from typing import Any
 
-import pytest
-from hypothesis import given
-from hypothesis import strategies as st
-
 from sluiceway.adapters.helm.diff_plugin.structured import Entry, Field, read_structured
 from sluiceway.model.reasons import Reason
 from tests.adapters.helm.loss_table import LOSSES, VERSIONS, Loss, losses, readme
+from tests.adapters.helm.made import any_bytes, any_unicode, crossed, maps, trees
+from tests.strategies import between, builds, for_all, for_each, one_of, some, text_of
 
 CANARY = "c4n4ry-v4lue"
 MASK = re.compile(r"# \([0-9]+ bytes\)")
@@ -46,7 +44,7 @@ def refusal(printed: bytes | dict[str, Any]) -> Reason:
 # what the real plugin printed
 
 
-@pytest.mark.parametrize("loss", losses(), ids=str)
+@for_each(losses())
 def test_the_readme_says_what_was_printed(loss: Loss) -> None:
     printed = [found["changeType"] for found in json.loads(loss.structured())]
     assert readme()[loss.name] == (", ".join(printed) or "nothing")
@@ -57,7 +55,7 @@ def test_every_case_of_the_readme_was_captured_and_the_other_way_round() -> None
     assert all((LOSSES / name / version).is_dir() for name in readme() for version in VERSIONS)
 
 
-@pytest.mark.parametrize("loss", losses(), ids=str)
+@for_each(losses())
 def test_what_was_printed_is_read(loss: Loss) -> None:
     for name in ("structured.json", *(["three-way.json"] if loss.three_way else [])):
         printed = json.loads(loss.printed(name))
@@ -71,7 +69,7 @@ def captured(name: str, version: str = VERSIONS[1]) -> list[Entry]:
     return read(loss.structured(), loss.namespace)
 
 
-@pytest.mark.parametrize("version", VERSIONS)
+@for_each(VERSIONS)
 def test_objects_are_addressed_as_everywhere(version: str) -> None:
     assert [(found.change, found.address) for found in captured("added-and-removed", version)] == [
         ("REMOVE", "ConfigMap/losses-added-and-removed/a"),
@@ -81,16 +79,17 @@ def test_objects_are_addressed_as_everywhere(version: str) -> None:
     ]
 
 
-@pytest.mark.parametrize("version", VERSIONS)
-@pytest.mark.parametrize(
-    ("case", "address"),
-    [
-        ("list-of-lists", "Widget.losses.example.com/losses-list-of-lists/a"),
-        ("item-changes-type", "Widget.losses.example.com/losses-item-changes-type/a"),
-        ("secret-bad-base64", "Secret/losses-secret-bad-base64/a"),
-    ],
+@for_each(
+    crossed(
+        zip(VERSIONS),
+        [
+            ("list-of-lists", "Widget.losses.example.com/losses-list-of-lists/a"),
+            ("item-changes-type", "Widget.losses.example.com/losses-item-changes-type/a"),
+            ("secret-bad-base64", "Secret/losses-secret-bad-base64/a"),
+        ],
+    )
 )
-def test_a_text_name_is_a_change_that_can_not_be_read(case: str, address: str, version: str) -> None:
+def test_a_text_name_is_a_change_that_can_not_be_read(version: str, case: str, address: str) -> None:
     (found,) = captured(case, version)
     assert (found.address, found.change, found.fields) == (address, "MODIFY", ())
 
@@ -129,7 +128,7 @@ def test_a_field_without_a_path_and_one_with_an_empty_key() -> None:
     assert odd.fields[0] == Field("spec", "")
 
 
-@pytest.mark.parametrize("case", ["secret-changed", "drift-of-a-secret"])
+@for_each(["secret-changed", "drift-of-a-secret"])
 def test_a_secret_s_fields_stop_at_its_data(case: str) -> None:
     found = captured(case)[0]
     assert found.object.is_secret
@@ -150,8 +149,7 @@ def test_a_secret_of_another_group_is_no_secret() -> None:
     assert found.fields == (Field("data", "k"),)
 
 
-@pytest.mark.parametrize(
-    ("text", "address"),
+@for_each(
     [
         ("t, a, ConfigMap (v1)", "ConfigMap/t/a"),
         ("t, a, ConfigMap (v1beta1)", "ConfigMap/t/a"),
@@ -160,22 +158,19 @@ def test_a_secret_of_another_group_is_no_secret() -> None:
         ("t, a, b, Widget (e.com)", "Widget.e.com/t/a, b"),
         (", a, Widget (e.com)", "Widget.e.com/release/a"),
         ("t, a, Widget (v1.e.com)", "Widget.v1.e.com/t/a"),
-    ],
+    ]
 )
 def test_a_text_names_an_object(text: str, address: str) -> None:
     printed = {"name": text, "changeType": "ADD", "resourceStatus": {}}
     assert one(printed, "release").address == address
 
 
-@pytest.mark.parametrize(
-    "text", ["", "a", "t, a", "t, a, Widget", "t, a, Widget ()", "t, , Widget (v1)", "t, a\n, Widget (v1)", "t a (v1)"]
-)
+@for_each(["", "a", "t, a", "t, a, Widget", "t, a, Widget ()", "t, , Widget (v1)", "t, a\n, Widget (v1)", "t a (v1)"])
 def test_a_text_that_names_none_is_refused(text: str) -> None:
     assert "the name of an object" in refusal({"name": text, "changeType": "MODIFY"}).text
 
 
-@pytest.mark.parametrize("field", ["name", "apiVersion", "kind"])
-@pytest.mark.parametrize("value", [None, "", "a\nb", "\x1b[0m", 1, True, [], {}])
+@for_each(crossed(zip(["name", "apiVersion", "kind"]), zip([None, "", "a\nb", "\x1b[0m", 1, True, [], {}])))
 def test_an_entry_that_names_no_object_is_refused(field: str, value: Any) -> None:
     assert refusal(entry(**{field: value})).kind == "unreadable-output"
 
@@ -191,8 +186,7 @@ def test_a_lone_surrogate_is_no_text() -> None:
 # what can't be read
 
 
-@pytest.mark.parametrize(
-    "printed",
+@for_each(
     [
         b"",
         b"null",
@@ -212,19 +206,18 @@ def test_a_lone_surrogate_is_no_text() -> None:
         b'[{"name": }]',
         b"[" * 200_000,
         b'{"a":' * 200_000,
-    ],
-    ids=lambda printed: repr(printed[:12]),
+    ]
 )
 def test_what_is_no_list_in_json_is_refused(printed: bytes) -> None:
     assert refusal(printed).kind == "unreadable-output"
 
 
-@pytest.mark.parametrize("node", [None, 1, "a", [], [entry()], True])
+@for_each([None, 1, "a", [], [entry()], True])
 def test_a_list_of_anything_else_is_refused(node: Any) -> None:
     assert "object 2 of the diff" in refusal(output(entry(), node)).text
 
 
-@pytest.mark.parametrize("step", ["OWNERSHIP", "MODIFY_SUPPRESSED", "", "modify", "RENAME", CANARY, "ADD "])
+@for_each(["OWNERSHIP", "MODIFY_SUPPRESSED", "", "modify", "RENAME", CANARY, "ADD "])
 def test_another_step_is_unknown(step: str) -> None:
     for printed in (entry(changeType=step), {"name": "t, a, ConfigMap (v1)", "changeType": step}):
         reason = refusal(printed)
@@ -233,34 +226,32 @@ def test_another_step_is_unknown(step: str) -> None:
         assert (step in reason.text) == (step in ("OWNERSHIP", "MODIFY_SUPPRESSED", "RENAME", ""))
 
 
-@pytest.mark.parametrize("step", [1, None, ["ADD"]])
+@for_each([1, None, ["ADD"]])
 def test_a_step_that_is_no_text(step: Any) -> None:
     assert refusal(entry(changeType=step)).kind in ("unreadable-output", "unknown-step")
 
 
-@pytest.mark.parametrize("value", [True, 1, "yes", None])
+@for_each([True, 1, "yes", None])
 def test_suppressed_changes_are_refused(value: Any) -> None:
     printed = {**entry(), "changesSuppressed": value}
     assert "not suppressed" in refusal(printed).text
     assert one({**entry(), "changesSuppressed": False}).fields
 
 
-@pytest.mark.parametrize("changes", [None, [], {}, "a", 1])
+@for_each([None, [], {}, "a", 1])
 def test_a_change_without_fields_is_refused(changes: Any) -> None:
     assert refusal({**entry(), "changes": changes}).kind == "unreadable-output"
     assert refusal(entry(changes=None)).text.count("the fields that change") == 1
 
 
-@pytest.mark.parametrize(
-    "change", [None, 1, [], {}, {"change": "move"}, {"change": 1}, {"change": "add", "path": 1}, {"change": ["add"]}]
-)
+@for_each([None, 1, [], {}, {"change": "move"}, {"change": 1}, {"change": "add", "path": 1}, {"change": ["add"]}])
 def test_a_field_that_is_none_is_refused(change: Any) -> None:
     printed = entry(changes=[{"path": "data", "field": "k", "change": "add"}, change])
     assert "object 1 of the diff, change 2" in refusal(printed).text
 
 
-@pytest.mark.parametrize(
-    "steps", [("MODIFY", "MODIFY"), ("ADD", "ADD"), ("REMOVE", "MODIFY"), ("ADD", "REMOVE", "ADD"), ("ADD", "MODIFY")]
+@for_each(
+    zip([("MODIFY", "MODIFY"), ("ADD", "ADD"), ("REMOVE", "MODIFY"), ("ADD", "REMOVE", "ADD"), ("ADD", "MODIFY")])
 )
 def test_one_object_twice_is_refused(steps: tuple[str, ...]) -> None:
     assert "each object once" in refusal(output(*(entry(changeType=step) for step in steps))).text
@@ -270,7 +261,7 @@ def test_one_object_in_two_versions_is_one_object() -> None:
     assert "once" in refusal(output(entry(apiVersion="apps/v1"), entry(apiVersion="apps/v2"))).text
 
 
-@pytest.mark.parametrize("steps", [("ADD", "REMOVE"), ("REMOVE", "ADD")])
+@for_each(zip([("ADD", "REMOVE"), ("REMOVE", "ADD")]))
 def test_an_object_that_is_removed_and_added_changes(steps: tuple[str, str]) -> None:
     found = one(output(*(entry(changeType=step) for step in steps)))
     assert (found.change, found.fields) == ("MODIFY", ())
@@ -290,10 +281,7 @@ def test_no_value_is_kept() -> None:
     assert CANARY not in repr(read(output(entry(), entry(name="b", kind="Secret"))))
 
 
-@pytest.mark.parametrize(
-    "broken",
-    [{"changeType": CANARY}, {"changesSuppressed": CANARY}, {"name": ["x"]}, {"changes": [{"change": CANARY}]}],
-)
+@for_each([{"changeType": CANARY}, {"changesSuppressed": CANARY}, {"name": ["x"]}, {"changes": [{"change": CANARY}]}])
 def test_no_value_gets_into_a_reason(broken: dict[str, Any]) -> None:
     assert CANARY not in repr(refusal({**entry(), **broken}))
 
@@ -305,31 +293,27 @@ def test_a_secret_whose_error_was_printed_as_a_field_is_not_read() -> None:
     assert CANARY not in repr(found)
 
 
-@pytest.mark.parametrize("number", ["1" * 10_000, "-1.5e999999", "1e5", "0." + "1" * 10_000])
+@for_each(["1" * 10_000, "-1.5e999999", "1e5", "0." + "1" * 10_000])
 def test_any_number_is_read(number: str) -> None:
     printed = output(entry()).replace(f'"newValue": "{CANARY}"'.encode(), f'"newValue": {number}'.encode())
     assert number.encode() in printed
     assert one(printed).fields == (Field("data", "k"),)
 
 
-@pytest.mark.parametrize("word", ["NaN", "Infinity", "-Infinity"])
+@for_each(["NaN", "Infinity", "-Infinity"])
 def test_a_number_that_go_never_prints_is_refused(word: str) -> None:
     assert "a list in JSON" in refusal(output(entry()).replace(f'"{CANARY}"'.encode(), word.encode())).text
 
 
-_JSON = st.recursive(
-    st.none() | st.booleans() | st.integers() | st.floats() | st.text(max_size=4),
-    lambda below: st.lists(below, max_size=2) | st.dictionaries(st.sampled_from(sorted(entry())), below, max_size=3),
-    max_leaves=8,
-)
+_JSON = trees(one_of(None, True, between(-9, 9), 1.5, float("nan"), any_unicode), sorted(entry()))
 
 
-@given(st.lists(_JSON | st.dictionaries(st.sampled_from(sorted(entry())), _JSON).map(lambda found: entry(**found))))
+@for_all(some(one_of(_JSON, builds(lambda found: entry(**found), maps(_JSON, sorted(entry())))), 2), examples=50)
 def test_anything_is_read_or_refused(printed: list[Any]) -> None:
     found = read_structured(output(*printed), "t")
     assert isinstance(found, Reason) or len({it.address for it in found}) == len(found)
 
 
-@given(st.binary() | st.text('[]{}:,"\\u0d18 ntf-1.eE').map(str.encode))
+@for_all(one_of(any_bytes, builds(str.encode, text_of('[]{}:,"\\u0d18 ntf-1.eE', 12))))
 def test_any_bytes_are_read_or_refused(printed: bytes) -> None:
     assert isinstance(read_structured(printed, "t"), Reason | list)

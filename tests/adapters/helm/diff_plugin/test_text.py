@@ -1,10 +1,7 @@
 import difflib
 import re
+from random import Random
 from typing import Any
-
-import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
 
 from sluiceway.adapters.helm.diff_plugin.structured import read_structured
 from sluiceway.adapters.helm.diff_plugin.text import ObjectSides, read_diff_output
@@ -14,7 +11,9 @@ from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import changed_paths, same
 from tests.adapters.helm.loss_table import VERSIONS, Loss, losses
-from tests.adapters.kubectl.strategies import HOSTILE_TEXTS, dump, object_pairs
+from tests.adapters.helm.made import any_bytes, crossed, maps, trees
+from tests.adapters.kubectl.strategies import HOSTILE_TEXTS, dump
+from tests.strategies import for_all, for_each, one_of, text_of
 
 CANARY = "c4n4ry-v4lue"
 MASK = re.compile(r"[0-9]+ bytes")
@@ -77,7 +76,7 @@ def paths(sides: ObjectSides) -> list[str]:
 # what the real plugin printed
 
 
-@pytest.mark.parametrize("loss", losses(), ids=str)
+@for_each(losses())
 def test_what_was_printed_is_read_under_the_names_of_the_structured_output(loss: Loss) -> None:
     found = {sides.address: sides for sides in captured(loss.name, loss.version)}
     entries = read_structured(loss.structured(), loss.namespace)
@@ -87,7 +86,7 @@ def test_what_was_printed_is_read_under_the_names_of_the_structured_output(loss:
     assert not MASK.search(repr([(sides.before, sides.after) for sides in found.values()]))
 
 
-@pytest.mark.parametrize("version", VERSIONS)
+@for_each(VERSIONS)
 def test_drift_by_hand_beside_a_change_of_the_code(version: str) -> None:
     text, web, gone = captured("drift", version)
     assert paths(text) == ["data.k", "data.l"]
@@ -107,7 +106,7 @@ def test_drift_by_hand_beside_a_change_of_the_code(version: str) -> None:
     assert gone.after["data"] == {"k": "v"}
 
 
-@pytest.mark.parametrize("version", VERSIONS)
+@for_each(VERSIONS)
 def test_what_the_structured_output_leaves_out_is_read(version: str) -> None:
     for name, expected in (
         ("empty-selector", ["spec.ingress[0].from[0].namespaceSelector"]),
@@ -121,7 +120,7 @@ def test_what_the_structured_output_leaves_out_is_read(version: str) -> None:
         assert paths(sides) == expected, name
 
 
-@pytest.mark.parametrize("version", VERSIONS)
+@for_each(VERSIONS)
 def test_a_secret_s_data_tell_which_keys_differ_and_nothing_else(version: str) -> None:
     first, second = captured("drift-of-a-secret", version)
     assert (paths(first), paths(second)) == (["data.a"], ["data.a"])
@@ -129,7 +128,7 @@ def test_a_secret_s_data_tell_which_keys_differ_and_nothing_else(version: str) -
     assert sorted(paths(changed)) == ["data.c", "data.d", "data.e", 'metadata.annotations["losses/data"]']
 
 
-@pytest.mark.parametrize("version", VERSIONS)
+@for_each(VERSIONS)
 def test_a_secret_that_the_plugin_could_not_read_changes_all_the_same(version: str) -> None:
     (found,) = captured("secret-bad-base64", version)
     assert (found.address, found.change) == ("Secret/losses-secret-bad-base64/a", "MODIFY")
@@ -158,14 +157,26 @@ def test_an_object_that_takes_another_name_goes_and_is_made() -> None:
 # what is printed reads back
 
 
-@settings(max_examples=60)
-@given(st.lists(object_pairs(), max_size=3))
+BODIES = maps(trees(one_of(None, True, 7, 2**63, *HOSTILE_TEXTS), HOSTILE_TEXTS), ("spec", *HOSTILE_TEXTS))
+
+
+def object_pairs(dice: Random) -> list[tuple[Tree | None, Tree | None]]:
+    """Draw both sides of some objects; one side may be missing."""
+    pairs = []
+    for name in "abc"[: dice.randrange(4)]:
+        version, kind = dice.choice([("v1", "ConfigMap"), ("apps/v1", "Deployment"), ("e.com/v1", "W")])
+        metadata = {"name": name, **dice.choice([{}, {"namespace": "other"}])}
+        before = {**BODIES(dice), "apiVersion": version, "kind": kind, "metadata": metadata}
+        after = {**before, "spec": BODIES(dice)}
+        pairs.append(dice.choice([(before, after), (before, after), (before, None), (None, after)]))
+    return pairs
+
+
+@for_all(object_pairs, examples=40)
 def test_objects_read_back_whole(pairs: list[tuple[Tree | None, Tree | None]]) -> None:
-    wanted = [pair for pair in map(_no_secrets, pairs) if pair[0] != pair[1]]
+    wanted = [pair for pair in pairs if pair[0] != pair[1]]
     content = "".join(of_trees(*pair) for pair in wanted)
     addresses = [_address(pair) for pair in wanted]
-    if len(set(addresses)) < len(addresses):
-        return
     found = read(content)
     assert [sides.address for sides in found] == addresses
     for sides, pair in zip(found, wanted, strict=True):
@@ -175,20 +186,13 @@ def test_objects_read_back_whole(pairs: list[tuple[Tree | None, Tree | None]]) -
             )
 
 
-def _no_secrets(pair: tuple[Tree | None, Tree | None]) -> tuple[Tree | None, Tree | None]:
-    before, after = (tree and {**tree, "kind": tree["kind"].replace("Secret", "ConfigMap")} for tree in pair)
-    return before, after
-
-
 def _address(pair: tuple[Tree | None, Tree | None]) -> str:
     live = LiveObject(pair[0] or pair[1] or {})
     metadata = {"name": live.name, "namespace": live.namespace or "t"}
     return LiveObject({"apiVersion": live.api_version, "kind": live.kind, "metadata": metadata}).address
 
 
-@pytest.mark.parametrize(
-    "text", [*HOSTILE_TEXTS, "t, b, ConfigMap (v1) has changed:\n+ x\n- y\n", "\n\nt, b, C (v1)\n"]
-)
+@for_each([*HOSTILE_TEXTS, "t, b, ConfigMap (v1) has changed:\n+ x\n- y\n", "\n\nt, b, C (v1)\n"])
 def test_a_text_that_looks_like_the_output_is_a_text(text: str) -> None:
     before, after = ({**config_map(), "data": {"a": value, "k": text, "l": value}} for value in "xy")
     found = one(of_trees(before, after))
@@ -215,7 +219,7 @@ def test_an_empty_line_of_one_side_belongs_to_it() -> None:
     assert one(printed(f"{head}    b\n", f"{head}\n    b\n")).after == found.before
 
 
-@pytest.mark.parametrize("content", ["", "\n", "\n\n"])
+@for_each(["", "\n", "\n\n"])
 def test_nothing_is_nothing(content: str) -> None:
     assert read(content) == []
 
@@ -223,7 +227,7 @@ def test_nothing_is_nothing(content: str) -> None:
 # Secrets
 
 
-@given(st.dictionaries(st.sampled_from("abc"), st.tuples(st.sampled_from("-+R"), st.integers(1, 99))))
+@for_all(maps(lambda dice: (dice.choice("-+R"), dice.randint(1, 99)), "abc"))
 def test_the_length_of_a_value_neither_shows_nor_counts(data: dict[str, tuple[str, int]]) -> None:
     before, after = (
         {
@@ -256,8 +260,7 @@ def test_what_is_called_string_data_is_data() -> None:
     assert paths(one(of_trees(before, after))) == ["type"]
 
 
-@pytest.mark.parametrize(
-    "value",
+@for_each(
     [
         CANARY,
         "",
@@ -268,7 +271,7 @@ def test_what_is_called_string_data_is_data() -> None:
         1,
         None,
         {"a": 1},
-    ],
+    ]
 )
 def test_a_secret_without_a_stand_in_is_refused(value: Any) -> None:
     before, after = secret({"k": value}), secret({"k": "++++++++ # (3 bytes)"})
@@ -277,8 +280,7 @@ def test_a_secret_without_a_stand_in_is_refused(value: Any) -> None:
     assert CANARY not in repr(reason)
 
 
-@pytest.mark.parametrize("side", ["old", "new"])
-@pytest.mark.parametrize("word", ["parsing", "encoding"])
+@for_each(crossed(zip(["old", "new"]), zip(["parsing", "encoding"])))
 def test_an_error_in_the_place_of_a_secret_is_not_read(side: str, word: str) -> None:
     error = f"Error {word} {side} secret: {CANARY}: {{"
     good = dump(secret({"k": "++++++++ # (3 bytes)"}))
@@ -301,8 +303,7 @@ def test_a_secret_of_another_group_is_concealed_too() -> None:
 # what can't be read
 
 
-@pytest.mark.parametrize(
-    ("content", "expected"),
+@for_each(
     [
         (b"\xff", "UTF-8"),
         ("  apiVersion: v1\n", "the name of an object"),
@@ -331,20 +332,19 @@ def test_a_secret_of_another_group_is_concealed_too() -> None:
         (printed(dump(config_map()), dump(config_map("w")), "t, a, Widget (e.com) has changed:"), "that it names"),
         ("t, a, Secret (v1) has changed:\n+ Changes suppressed on sensitive content of type Secret\n", "apiVersion"),
         (of_trees(config_map(), config_map("w")) * 2, "each object once"),
-    ],
-)  # fmt: skip
+    ]
+)
 def test_what_is_no_such_output_is_refused(content: str | bytes, expected: str) -> None:
     reason = refusal(content)
     assert reason.kind == "unreadable-output"
     assert expected in reason.text
 
 
-@pytest.mark.parametrize(
-    ("said", "step"),
+@for_each(
     [
         ("changed ownership:", "OWNERSHIP"),
         ("has changed, but diff is empty after suppression.", "MODIFY_SUPPRESSED"),
-    ],
+    ]
 )
 def test_another_step_is_unknown(said: str, step: str) -> None:
     reason = refusal(printed(dump(config_map()), dump(config_map("w")), f"t, a, ConfigMap (v1) {said}"))
@@ -368,13 +368,12 @@ def test_one_object_removed_and_added_is_one_that_changes() -> None:
 # values
 
 
-@pytest.mark.parametrize(
-    "content",
+@for_each(
     [
         of_trees(config_map(CANARY), config_map("w")),
         of_trees(None, config_map(CANARY)),
         of_trees(config_map(CANARY), None),
-    ],
+    ]
 )
 def test_no_value_shows(content: str) -> None:
     found = one(content)
@@ -384,12 +383,12 @@ def test_no_value_shows(content: str) -> None:
         assert CANARY not in repr(refusal(broken))
 
 
-@given(st.text("+- \n:a{[|>'\"#&*!t,()CM1v\r\x85", max_size=80))
+@for_all(text_of("+- \n:a{[|>'\"#&*!t,()CM1v\r\x85", 80))
 def test_any_text_is_read_or_refused(text: str) -> None:
     for content in (text, f"t, a, ConfigMap (v1) has changed:\n{text}", of_trees(None, config_map()) + text):
         assert isinstance(read_diff_output(content.encode(), "t"), Reason | list)
 
 
-@given(st.binary(max_size=80))
+@for_all(any_bytes)
 def test_any_bytes_are_read_or_refused(content: bytes) -> None:
     assert isinstance(read_diff_output(content, "t"), Reason | list)

@@ -2,12 +2,10 @@
 
 import json
 from pathlib import Path
-from tempfile import mkdtemp
+from tempfile import TemporaryDirectory
 from typing import Any
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from sluiceway.adapters.helm import drift, manifests
 from sluiceway.adapters.helm.client import HelmClient
@@ -30,8 +28,9 @@ from sluiceway.adapters.kubernetes.wording import fields_and_holders
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure
-from tests.adapters.helm.answering import LOOKUP, printed, world
-from tests.adapters.helm.made import OURS, Tree, config, kept, made, manifest
+from tests.adapters.helm.answering import LOOKUP, answered_by, printed, world
+from tests.adapters.helm.made import OURS, Tree, any_unicode, config, kept, made, manifest, trees
+from tests.strategies import between, for_all, one_of
 
 HELM, HAND = "helm", "kubectl-edit"
 BOTH = pytest.mark.parametrize("server_side", [False, True])
@@ -255,35 +254,30 @@ def test_what_happens_while_a_person_thinks_moves_the_deploy(
     assert check_cluster(client, plan, ReleaseState(History(), now)).moved
 
 
-TREES = st.recursive(
-    st.none() | st.booleans() | st.integers(-2, 2) | st.sampled_from(["", "a", "1m"]),
-    lambda it: st.lists(it, max_size=3) | st.dictionaries(st.sampled_from(["a", "data", "limits"]), it),
-    max_leaves=8,
-)
+TREES = trees(one_of(None, True, False, between(-2, 2), "", "a", "1m"), ["a", "data", "limits"])
 
 
-@given(TREES, TREES, st.sampled_from(["", "spec", "spec.a", 'spec.k:{"a":1}.a']))
-def test_any_tree_is_like_itself_and_can_be_held_against_any_other(
-    client: HelmClient, one: Any, other: Any, hand: str
-) -> None:
+@for_all(TREES, TREES, one_of("", "spec", "spec.a", 'spec.k:{"a":1}.a'))
+def test_any_tree_is_like_itself_and_can_be_held_against_any_other(one: Any, other: Any, hand: str) -> None:
+    client = answered_by({})
     code = made("Service", spec=one)
     assert not isinstance(seen(client, code, code, there(made("Service", spec=other), hand=hand)), Reason)
     assert all(it.equal for it in stated_fields(code, LiveObject(code)))
 
 
-@given(st.integers(1, 10**6), st.sampled_from([("", 1000, "m"), ("Gi", 1024, "Mi"), ("e3", 1, "k")]), st.integers(0, 1))
+@for_all(between(1, 10**6), one_of(("", 1000, "m"), ("Gi", 1024, "Mi"), ("e3", 1, "k")), between(0, 1))
 def test_a_quantity_is_alike_in_any_unit(number: int, units: tuple[str, int, str], off: int) -> None:
     large, factor, small = units
     code, live = ({"limits": {"cpu": it}} for it in (f"{number}{large}", f"{number * factor + off}{small}"))
     assert [it.alike for it in stated_fields(code, LiveObject(live))] == [not off]
 
 
-@given(st.text(), st.none() | TREES)
-def test_the_lookup_gives_any_text_back_and_refuses_other_lines(client: HelmClient, text: str, other: Any) -> None:
+@for_all(any_unicode, one_of(None, TREES))
+def test_the_lookup_gives_any_text_back_and_refuses_other_lines(text: str, other: Any) -> None:
     named = ObjectRef("v1", "ConfigMap", "shop", "a")
     line = json.dumps({"name": named, "object": config(a=text)} if other is None else other, ensure_ascii=False)
-    here = world(Path(mkdtemp(dir=client.place.root)), {LOOKUP: printed(f"    {line}\n")})
-    found = lookup.read(HelmClient.at(here.place), [named])
+    with TemporaryDirectory() as private:
+        found = lookup.read(answered_by({LOOKUP: printed(f"    {line}\n")}, Path(private)), [named])
     assert found.get(named).tree["data"] == {"a": text} if other is None else isinstance(found, Reason)
 
 

@@ -7,8 +7,6 @@ from io import BytesIO
 from pathlib import Path
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import RenderMode
@@ -24,6 +22,7 @@ from tests.adapters.helm.answering import printed, world
 from tests.adapters.helm.made import Tree, config, hook, made, manifest, said, stored, structured
 from tests.adapters.helm.scenes import OLD, RENDER, PreviewScene
 from tests.adapters.helm.test_hooks import read
+from tests.strategies import for_all, for_each, text_of
 
 DRAWS = "{{ randAlphaNum 8 }}"
 TEMPLATE = "web/templates/a.yaml"
@@ -57,27 +56,26 @@ def finished(client: HelmClient, first: Tree, *, pending: bool = True) -> DrawnV
     return found
 
 
-@given(st.lists(st.text("abc123", min_size=1), min_size=3, max_size=3, unique=True))
+@for_all(lambda dice: [first + text_of("abc123", 5)(dice) for first in dice.sample("abc123", 3)], examples=10)
 def test_whatever_is_drawn_the_marked_render_is_the_same(draws: list[str]) -> None:
     first, second, third = ([OLD, login(it), job(f"run-{it}"), job(f"run-{it}x")] for it in draws)
     found = drawn(first, second)
     assert found.items == found.marked(read(*third)) == read(OLD, login(MARK), job("run-*"), job("run-*2"))
 
 
-@pytest.mark.parametrize(
-    ("first", "second", "name"),
+@for_each(
     [
         ("db2-migrate-xk3", "db2-migrate-xq9", "db2-migrate-*"),
         ("migrate-2026-12-25-10-00-01", "migrate-2026-12-25-10-00-02", "migrate-*"),
         ("ab", "ac", "*"),
         ("db1-migrate-1", "db1-migrate-7", "db1-migrate-7"),
-    ],
+    ]
 )
 def test_a_name_keeps_what_every_draw_has(first: str, second: str, name: str) -> None:
     assert drawn([job(first)], [job(second)], 7).items == read(job(name))
 
 
-@pytest.mark.parametrize("second", [[config(drawn_key="one")], [], [OLD, login("a")]])
+@for_each([[config(drawn_key="one")], [], [OLD, login("a")]])
 def test_drawn_fields_and_objects_get_no_row(second: list[Tree]) -> None:
     found = between(read(OLD), read(*second))
     assert isinstance(found, Reason)
