@@ -458,7 +458,8 @@ def _flushed(code: int) -> int:
 
 
 def _lost(error: OSError) -> int:
-    os.dup2(os.open(os.devnull, os.O_WRONLY), 1)
+    with Path(os.devnull).open("wb") as nowhere:  # else Python complains at its end of what stdout still holds
+        os.dup2(nowhere.fileno(), sys.stdout.fileno())
     if error.errno != errno.EPIPE:
         sys.stderr.write(f"sluiceway: stdout can't be written: {os.strerror(error.errno or errno.EIO)}\n")
     return Exit.FAILED

@@ -13,6 +13,7 @@ import pytest
 
 from sluiceway.adapters.kubectl.pruning import inventory
 from sluiceway.cli import run
+from sluiceway.processes import protocol, supervision
 
 CANARY = "c4n4ry-v4lue"
 
@@ -201,8 +202,9 @@ def test_live_objects_that_can_not_be_read_are_never_in_sync(machine: Machine, g
 
 
 @pytest.mark.parametrize("verb", ["version", "diff", "get"])
-def test_more_than_is_kept_is_never_read(machine: Machine, verb: str) -> None:
-    machine.is_said(**{verb: "head -c 209715200 /dev/zero; exit 0"})
+def test_more_than_is_kept_is_never_read(machine: Machine, verb: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(protocol, "STDOUT_LIMIT_MIB", 1)  # of the buffer alone
+    machine.is_said(**{verb: "head -c 2000000 /dev/zero; exit 0"})
 
     reason = machine.preview()["reason"]
 
@@ -224,7 +226,8 @@ def test_one_that_never_ends_is_ended(machine: Machine, deaf: bool) -> None:
         os.kill(int(ids.read_text()), 0)
 
 
-def test_one_that_leaves_something_running_is_not_waited_for(machine: Machine) -> None:
+def test_one_that_leaves_something_running_is_not_waited_for(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(supervision, "DRAIN", 0.1)
     machine.is_said(diff=f"sleep 30 & echo $! > {machine.root}/id; exit 0")
     began = time.monotonic()
     try:

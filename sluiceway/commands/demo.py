@@ -69,13 +69,13 @@ TOUR: Final = (
 )  # fmt: skip
 
 
-def run(args: Arguments, output: Output, act: DemoCommand | None, recordings: Path | None = None) -> int:
+def run(args: Arguments, output: Output, act: DemoCommand | None) -> int:
     """Show the tour, or only the stops of ``act``. Fails where one does not end as it should."""
     codes = []
     stops = [stop for stop in TOUR if act in (None, stop.act)]
     for number, stop in enumerate(stops):
         output.lines(_opening(stop, first=not number))
-        place = (recordings or _newest(stop)) / stop.scenario
+        place = _newest(stop) / stop.scenario
         its_args = replace(args, replay=f"{place}:{stop.step}", in_demo=True, quiet=True)
         codes.append(_run_stop(its_args, output, stop))
     output.lines(_closing())

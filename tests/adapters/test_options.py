@@ -6,6 +6,7 @@ from jsonschema import Draft202012Validator
 from pydantic import Field, ValidationError
 
 from sluiceway.adapters.options import Line, Maybe, Misfits, Namespace, Options, Text, Whole, found, text_of
+from tests.strategies import for_each
 
 
 def doubled(value: str) -> str:
@@ -41,19 +42,19 @@ def test_a_rule_makes_text_plain_or_says_what_is_wrong() -> None:
     assert problems({"even": "a"}) == [("even", "Value error, is odd")]
 
 
-@pytest.mark.parametrize("value", ["f", "", "ab", "a\n", "xa"])
+@for_each(["f", "", "ab", "a\n", "xa"])
 def test_a_pattern_is_for_the_whole_text(value: str) -> None:
     assert problems({"releaseName": value}) == [("releaseName", "Value error, expected one of a to e")]
     validator = Draft202012Validator(Some.model_json_schema())
     assert value == "a\n" or not validator.is_valid({"releaseName": value})
 
 
-@pytest.mark.parametrize("value", [0, 4, 2.0, "2", True, None, [2]])
+@for_each([0, 4, 2.0, "2", True, None, [2]])
 def test_a_whole_number_is_one(value: object) -> None:
     assert [key for key, _ in problems({"count": value})] == ["count"]
 
 
-@pytest.mark.parametrize("key", ["releaseName", "even", "count", "line", "namespace", "loud"])
+@for_each(["releaseName", "even", "count", "line", "namespace", "loud"])
 def test_a_key_without_a_value_is_a_problem(key: str) -> None:
     assert [where for where, _ in problems({key: None})] == [key]
 

@@ -4,9 +4,8 @@ from pathlib import Path
 import pytest
 
 from sluiceway.commands import demo
-from sluiceway.commands.arguments import Arguments, DemoCommand, Exit
+from sluiceway.commands.arguments import DemoCommand, Exit
 from sluiceway.commands.demo import Stop
-from sluiceway.commands.errors import exit_code_of
 from sluiceway.model.changes import Diff
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.results import Deployed, DriftFound, ToolDiff
@@ -32,13 +31,10 @@ def tour(program: Program, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> T
     program.adapter.deploys = {"web": Deployed(("applied ConfigMap/shop/args",))}
     program.adapter.diffs = {"web": ToolDiff(differs=True)}
     monkeypatch.setattr(demo, "TOUR", STOPS)
-    args = Arguments(quiet=True)
 
-    def shown(act: DemoCommand | None = None, recordings: Path = tmp_path / "recordings") -> Ended:
-        program.capsys.readouterr()
-        code = exit_code_of(args, lambda output: demo.run(args, output, act, recordings))
-        captured = program.capsys.readouterr()
-        return Ended(code, captured.out, captured.err)
+    def shown(*command: str, recordings: Path = tmp_path / "recordings") -> Ended:
+        monkeypatch.setattr(demo, "_newest", lambda _stop: recordings)
+        return program("demo", *command)
 
     return shown
 
@@ -72,28 +68,27 @@ def test_one_command_of_it(tour: Tour, act: DemoCommand) -> None:
     assert sum(line.startswith("# ") for line in ended.out.splitlines()) == 3
 
 
-def test_it_shows_times_where_a_recording_holds_stand_ins(capsys: pytest.CaptureFixture[str]) -> None:
-    args = Arguments(quiet=True)
-    assert exit_code_of(args, lambda output: demo.run(args, output, DemoCommand.DRIFT)) == 0
-    shown = capsys.readouterr().out
-    assert "by kubectl-patch (Update, 2026-11-30T12:30:04Z)" in shown
-    assert "<time-step" not in shown
-
-
-def test_it_shows_a_new_image_and_the_name_of_a_variable(capsys: pytest.CaptureFixture[str]) -> None:
-    args = Arguments(quiet=True)
-    assert exit_code_of(args, lambda output: demo.run(args, output, DemoCommand.PREVIEW)) == 0
-    shown = capsys.readouterr().out
-    assert "~ containers[web].image: nginx:1.29 → 1.30\n" in shown
-    assert "+ containers[web].env[LOG_LEVEL]\n" in shown
-
-
-def test_it_shows_plain_values_and_no_marker_of_a_test(capsys: pytest.CaptureFixture[str]) -> None:
-    args = Arguments(quiet=True)
-    assert exit_code_of(args, lambda output: demo.run(args, output, None)) == 0
-    shown = "".join(capsys.readouterr())
-    assert "-  log-level: info\n+  log-level: debug\n" in shown
-    assert "canary" not in shown.lower()
+def test_the_whole_tour_needs_no_tool(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:
+    for name, value in {"PATH": "", "HOME": str(program.root), "KUBECONFIG": "/nowhere"}.items():
+        monkeypatch.setenv(name, value)
+    before = sorted(program.root.iterdir())
+    ended = program("demo")
+    assert ended.code == 0, ended.err
+    assert {line.split()[2] for line in ended.out.splitlines() if line.startswith("$ ")} == set(DemoCommand)
+    for shown in (
+        "DELETE",
+        "~ containers[web].image: nginx:1.29 → 1.30\n",
+        "+ containers[web].env[LOG_LEVEL]\n",
+        "Secret shop/credentials\n              ~ data\n",
+        "-  log-level: info\n+  log-level: debug\n",
+        "by kubectl (Update, subresource scale",
+        "by kubectl-patch (Update, 2026-11-30T12:30:04Z)",  # the recording holds a stand-in for the time
+        "another field manager holds",
+    ):
+        assert shown in ended.out
+    assert "<time-step" not in ended.out
+    assert "canary" not in (ended.out + ended.err).lower()
+    assert sorted(program.root.iterdir()) == before
 
 
 def test_a_stop_that_does_not_end_as_it_should_fails_the_tour(program: Program, tour: Tour) -> None:

@@ -1,8 +1,15 @@
 import errno
+import os
+import sys
+from pathlib import Path
+
+import pytest
 
 from sluiceway.commands.errors import reason_for, safe_traceback
 from sluiceway.commands.output import Output
-from tests.fakes import CANARY
+from sluiceway.model.changes import Diff
+from sluiceway.model.hashing import diff_hash
+from tests.fakes import CANARY, UPDATE
 
 
 def broken() -> Exception:
@@ -34,3 +41,70 @@ def test_what_the_machine_refused_is_no_bug() -> None:
 def test_all_else_is() -> None:
     assert reason_for(OSError(CANARY)).kind == "internal-error"
     assert CANARY not in repr(reason_for(KeyError(CANARY)))
+
+
+@pytest.mark.parametrize("command", ["check", "preview"])
+def test_a_bug_shows_no_traceback_and_no_value(program, monkeypatch, command):
+    monkeypatch.setattr(program.adapter, "check_files", lambda _stack, _root: int(CANARY))
+    ended = program(command)
+    assert (ended.code, ended.out) == (1, "")
+    assert ended.err == (
+        "sluiceway: Sluiceway itself failed (ValueError). Please report it, with the command and the version.\n"
+    )
+    err = program(command, "--verbose").err
+    assert "ValueError\n  sluiceway/commands/" in err
+    assert CANARY not in err
+    assert "Traceback" not in err
+
+
+def writing_to(stream, program, *arguments):
+    """Run the program with this stdout, and close it: that raises if it still holds what can't be written."""
+    with stream, pytest.MonkeyPatch.context() as patch:
+        patch.setattr(sys, "stdout", stream)
+        return program(*arguments)
+
+
+def closed_pipe():
+    reader, writer = os.pipe()
+    os.close(reader)
+    return os.fdopen(writer, "w")
+
+
+@pytest.mark.parametrize("arguments", [["preview"], ["preview", "--format=json"], ["check"], ["--help"], ["schema"]])
+def test_a_full_disk_is_said(program, arguments):
+    ended = writing_to(Path("/dev/full").open("w"), program, *arguments)  # noqa: SIM115 - closed there
+    assert ended.code == 1
+    assert ended.err.endswith("sluiceway: stdout can't be written: No space left on device\n")
+    assert "Traceback" not in ended.err
+
+
+@pytest.mark.parametrize("arguments", [["preview", "-q"], ["stacks"], ["schema"]])
+def test_a_reader_that_is_gone_is_no_news(program, arguments):
+    ended = writing_to(closed_pipe(), program, *arguments)
+    assert (ended.code, ended.err) == (1, "")
+
+
+def test_a_reader_that_is_gone_does_not_stop_a_deploy(program):
+    program.adapter.previews = {"web": (UPDATE,)}
+    approved = f"--hash={diff_hash(Diff('web', (UPDATE,)))}"
+    ended = writing_to(closed_pipe(), program, "deploy", "web", "-q", approved, "--output=text=report.txt")
+    assert (ended.code, ended.err, program.adapter.asked[-1]) == (1, "", "deploy web")
+    assert (program.root / "report.txt").read_text().startswith("DEPLOYED  web")
+
+
+def test_closed_streams(program):
+    """Python has None in the place of a stream that was closed when it started."""
+    with pytest.MonkeyPatch.context() as patch:
+        for name in ("stdin", "stdout", "stderr"):
+            patch.setattr(sys, name, None)
+        with_none = program("preview", "web")
+        for stream in (sys.stdin, sys.stdout, sys.stderr):
+            stream.close()
+    assert with_none.code == 0
+
+
+def test_an_encoding_that_can_not_hold_a_name(program):
+    program.declare("dé")
+    file = program.root / "out"
+    assert writing_to(file.open("w", encoding="ascii"), program, "stacks").code == 0
+    assert file.read_text().startswith("d\\xe9\n")

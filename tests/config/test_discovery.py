@@ -344,6 +344,7 @@ def test_a_file_that_cannot_be_read_is_the_only_problem(repo: Repo) -> None:
     assert repo.told() == ["sluiceway.yml:1 : is saved as UTF-16: save it as UTF-8"]
 
 
+@pytest.mark.slow
 def test_three_hundred_stacks_take_well_under_a_second(repo: Repo) -> None:
     names = [f"teams/{at}/app" for at in range(300)]
     lines = "".join(

@@ -20,6 +20,7 @@ from sluiceway.config.document import (
     scalar,
 )
 from sluiceway.model.stacks import Problem
+from tests.strategies import for_all, for_each
 
 
 def data(text: str) -> Any:
@@ -33,8 +34,7 @@ def told(text: str) -> list[str]:
     return [f"{finding.position.line}:{finding.position.column} {finding.problem}" for finding in parse(text)[1]]
 
 
-@pytest.mark.parametrize(
-    ("written", "value"),
+@for_each(
     [
         ("2026-11-30", "2026-11-30"),
         ("2026-11-30T12:30:56Z", "2026-11-30T12:30:56Z"),
@@ -65,7 +65,7 @@ def told(text: str) -> list[str]:
         ('"true"', "true"),
         ("''", ""),
         ("|\n  a\n  b", "a\nb\n"),
-    ],
+    ]
 )
 def test_a_scalar_reads_as_yaml_1_2_reads_it(written: str, value: object) -> None:
     found = data(f"key: {written}\n")["key"]
@@ -141,7 +141,7 @@ def test_a_key_that_stands_twice_names_both_lines_and_the_first_holds() -> None:
     ]
 
 
-@pytest.mark.parametrize("text", ["", "# only a comment\n", "---\n", "---\n# nothing\n...\n", "~", "\n\n"])
+@for_each(["", "# only a comment\n", "---\n", "---\n# nothing\n...\n", "~", "\n\n"])
 def test_an_empty_file(text: str) -> None:
     assert told(text) == ["1:1 is empty: write at least `stacks: []`, or remove the file"]
 
@@ -156,7 +156,7 @@ def test_one_document_however_it_is_marked(text: str) -> None:
     assert data(text) == {"a": 1}
 
 
-@pytest.mark.parametrize("tag", ["!!str", "!", "!x", "!!python/object/apply:os.system", "!!binary"])
+@for_each(["!!str", "!", "!x", "!!python/object/apply:os.system", "!!binary"])
 def test_tags_mean_nothing(tag: str) -> None:
     (problem,) = told(f"a: 1\nb: {tag} x\n")
     assert problem.startswith("2:4 has the tag `")
@@ -172,8 +172,7 @@ COLON = "is not YAML: a `: ` where no key can stand: check the indentation, and 
 START = "is not YAML: a tab, `@`, `%` or backquote can't start a value: indent with spaces, and put such text in quotes"
 
 
-@pytest.mark.parametrize(
-    ("text", "expected"),
+@for_each(
     [
         ("a: b: c", f"1:5 {COLON}"),
         ("a:\n\t- b", f"2:1 {START}"),
@@ -186,7 +185,7 @@ START = "is not YAML: a tab, `@`, `%` or backquote can't start a value: indent w
         ("a: {b: 1\nc: 2\n", "1:4 is not YAML: a `{` without its `}`, or a missing comma"),
         ("a: *b", "1:4 the alias `*b` has no anchor above it: write the value out"),
         ("a: &b [*b]", "1:8 the alias `*b` stands inside its own anchor: write the value out"),
-    ],
+    ]
 )
 def test_text_that_is_no_yaml(text: str, expected: str) -> None:
     node, _ = parse(text)
@@ -194,8 +193,7 @@ def test_text_that_is_no_yaml(text: str, expected: str) -> None:
     assert told(text) == [expected]
 
 
-@pytest.mark.parametrize(
-    ("text", "place", "cause"),
+@for_each(
     [
         ("stacks:\n  - path:\xa0a\n    tool: b\n", "2:10", "a no-break space"),
         ("stacks:\n\xa0\xa0- path: a\n    tool: b\n", "2:1", "a no-break space"),
@@ -204,7 +202,7 @@ def test_text_that_is_no_yaml(text: str, expected: str) -> None:
         ("stacks:\xa0\n  - path: a\n", "1:8", "a no-break space"),
         ("```yaml\nstacks: []\n```\n", "1:1", "a Markdown fence"),
         ("# c\nOur stacks\n\nstacks: []\n", "2:1", "a title"),
-    ],
+    ]
 )
 def test_what_was_pasted_is_named_where_it_stands(text: str, place: str, cause: str) -> None:
     (problem,) = told(text)
@@ -216,7 +214,7 @@ def test_nesting_has_a_limit() -> None:
     assert told("- " * (DEEPEST + 1) + "a") == [f"1:{2 * DEEPEST + 1} is nested more than {DEEPEST} deep: nest it less"]
 
 
-@pytest.mark.parametrize("opening", ["[", "[\n", "- ", "{a: ", "? "])
+@for_each(["[", "[\n", "- ", "{a: ", "? "])
 def test_endless_nesting_is_refused(opening: str) -> None:
     (problem,) = told(opening * 100_000)
     assert "nested" in problem
@@ -238,26 +236,23 @@ def test_a_bomb_is_refused_fast(most: int, monkeypatch: pytest.MonkeyPatch) -> N
     assert time.process_time() - begun < 5
 
 
-def any_tree(chance: Random, depth: int = 3) -> Any:
+def any_tree(dice: Random, depth: int = 3) -> Any:
     def text(letters: str) -> str:
-        return "".join(chance.choices(letters, k=chance.randrange(6)))
+        return "".join(dice.choices(letters, k=dice.randrange(6)))
 
-    form, size = chance.randrange(3) if depth else 0, range(chance.randrange(4))
+    form, size = dice.randrange(3) if depth else 0, range(dice.randrange(4))
     if form == 1:
-        return [any_tree(chance, depth - 1) for _ in size]
+        return [any_tree(dice, depth - 1) for _ in size]
     if form == 2:
-        return {text("abc: #\n"): any_tree(chance, depth - 1) for _ in size}
-    return chance.choice(
-        [None, True, False, chance.randint(-(10**15), 10**15), text("ab: -#'\"\\\n\té~!&*[]{}?,|>%@`")]
-    )
+        return {text("abc: #\n"): any_tree(dice, depth - 1) for _ in size}
+    return dice.choice([None, True, False, dice.randint(-(10**15), 10**15), text("ab: -#'\"\\\n\té~!&*[]{}?,|>%@`")])
 
 
-def test_what_a_json_writer_wrote_is_read_back() -> None:
-    chance = Random(1)  # noqa: S311 - no secret
-    for _ in range(100):
-        tree = {"a": any_tree(chance)}
-        assert data(json.dumps(tree)) == tree
-        assert data(json.dumps(tree, ensure_ascii=False, indent=1)) == tree
+@for_all(any_tree, examples=100)
+def test_what_a_json_writer_wrote_is_read_back(value: Any) -> None:
+    tree = {"a": value}
+    assert data(json.dumps(tree)) == tree
+    assert data(json.dumps(tree, ensure_ascii=False, indent=1)) == tree
 
 
 def test_problems_stand_in_the_order_of_the_file() -> None:

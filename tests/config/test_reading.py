@@ -281,32 +281,32 @@ WORDS = (
 )
 
 
-def near_yaml(chance, depth=3):
+def near_yaml(dice, depth=3):
     """Return text that is near to a config file, so that more than the YAML reader is met."""
-    form, size = chance.randrange(3) if depth else 0, range(chance.randrange(5))
+    form, size = dice.randrange(3) if depth else 0, range(dice.randrange(5))
     if form == 1:
-        return f"[{', '.join(near_yaml(chance, depth - 1) for _ in size)}]"
+        return f"[{', '.join(near_yaml(dice, depth - 1) for _ in size)}]"
     if form == 2:
-        return "{" + ", ".join(f"{chance.choice(WORDS)}: {near_yaml(chance, depth - 1)}" for _ in size) + "}"
-    return chance.choice(WORDS)
+        return "{" + ", ".join(f"{dice.choice(WORDS)}: {near_yaml(dice, depth - 1)}" for _ in size) + "}"
+    return dice.choice(WORDS)
 
 
 @pytest.mark.parametrize("rounds", [50, pytest.param(5000, marks=pytest.mark.slow)])
 def test_no_file_whatever_raises(tmp_path, rounds):
-    chance = Random(1)  # noqa: S311 - no secret
+    dice = Random(1)  # noqa: S311 - no secret
     for _ in range(rounds):
-        entry = f"{{path: a, tool: kubectl, {chance.choice(WORDS)}: {near_yaml(chance)}}}"
-        texts = (near_yaml(chance), f"stacks:\n- {near_yaml(chance)}\n- {near_yaml(chance)}\n", f"stacks: [{entry}]")
-        for data in (chance.randbytes(chance.randrange(200)), *(it.encode("utf-8", "surrogatepass") for it in texts)):
+        entry = f"{{path: a, tool: kubectl, {dice.choice(WORDS)}: {near_yaml(dice)}}}"
+        texts = (near_yaml(dice), f"stacks:\n- {near_yaml(dice)}\n- {near_yaml(dice)}\n", f"stacks: [{entry}]")
+        for data in (dice.randbytes(dice.randrange(200)), *(it.encode("utf-8", "surrogatepass") for it in texts)):
             (tmp_path / "sluiceway.yaml").write_bytes(data)
             assert all(it.problem.isprintable() and it.key.isprintable() for it in read(tmp_path).problems), data
 
 
 def test_ids_never_collide_in_silence(load):
-    chance = Random(1)  # noqa: S311 - no secret
+    dice = Random(1)  # noqa: S311 - no secret
     paths, names = ["a", "b", "a:x", "./a", "a/"], ["", "name: x", "name: y", "id: a", "id: 'a:x'", "id: b, name: y"]
     for count in [1, 2, 2, 3, 4, 6] * 20:
-        entries = (f"{{path: '{chance.choice(paths)}', tool: kubectl, {chance.choice(names)}}}" for _ in range(count))
+        entries = (f"{{path: '{dice.choice(paths)}', tool: kubectl, {dice.choice(names)}}}" for _ in range(count))
         result = load(f"stacks: [{', '.join(entries)}]")
         if isinstance(result, Config):
             assert len({entry.stack.id for entry in result.entries}) == count

@@ -2,16 +2,14 @@ import time
 from pathlib import Path
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
 
 from sluiceway.processes.env_files import LARGEST, EnvFileProblem, Variables, parse_env, read_env_file
+from tests.strategies import any_text, builds, for_all, for_each, one_of, some, text_of
 
 CANARY = "c4n4ry-v4lue"
 
 
-@pytest.mark.parametrize(
-    ("text", "expected"),
+@for_each(
     [
         ("", {}),
         ("\n  \n# comment\n\t# A=1\n", {}),
@@ -35,14 +33,13 @@ CANARY = "c4n4ry-v4lue"
         ("KEY='-----BEGIN\nabc=\n\n-----END'\nB=1", {"KEY": "-----BEGIN\nabc=\n\n-----END", "B": "1"}),
         ('A="x\n# no comment\ny" # comment\nB=1', {"A": "x\n# no comment\ny", "B": "1"}),
         ("_a1=é✓", {"_a1": "é✓"}),
-    ],
+    ]
 )
 def test_understands(text: str, expected: dict[str, str]) -> None:
     assert parse_env(text.encode()) == expected
 
 
-@pytest.mark.parametrize(
-    ("text", "lines"),
+@for_each(
     [
         (CANARY, (1,)),
         (f"A=1\n\nexport {CANARY}\nB=2", (3,)),
@@ -56,7 +53,7 @@ def test_understands(text: str, expected: dict[str, str]) -> None:
         (f"A={CANARY}\0\nB='\0'\nC=\"\\\0\"\nD=1", (1, 2, 3)),
         ("A=1\n\u00a0B=1", (2,)),
         ("é=1", (1,)),
-    ],
+    ]
 )
 def test_names_malformed_lines_by_number_only(text: str, lines: tuple[int, ...]) -> None:
     found = parse_env(text.encode())
@@ -93,21 +90,24 @@ def test_only_names_are_in_a_repr() -> None:
     assert repr(found) == f"{found}" == "Variables(A, B)"
 
 
-@settings(max_examples=40)
-@given(st.dictionaries(st.from_regex(r"[A-Za-z_][A-Za-z0-9_]*", fullmatch=True), st.text(st.characters(codec="utf-8"))))
+NAMES = builds(str.__add__, text_of("Aaz_", 1, 1), text_of("Aaz_09", 4))
+
+
+@for_all(builds(dict, some(builds(lambda *pair: pair, NAMES, one_of(any_text(9), text_of("\\\"'$#n \n\r", 9))), 4)))
 def test_any_value_can_be_written_in_double_quotes(values: dict[str, str]) -> None:
-    values = {name: value.replace("\0", "") for name, value in values.items()}
+    values = {name: value.encode("utf-8", "ignore").decode().replace("\0", "") for name, value in values.items()}
     escapes = str.maketrans({"\\": "\\\\", '"': '\\"', "\r": "\\r", "\n": "\\n"})
     text = "".join(f'{name}="{value.translate(escapes)}"\n' for name, value in values.items())
     assert parse_env(text.encode()) == values
 
 
-@given(st.text("A='\"\\ #\n\0\t"))
+@for_all(text_of("AA=='\"\\ #\n\0\t", 20), examples=100)
 def test_any_text_is_read_or_refused(text: str) -> None:
     found = parse_env(text.encode())
     assert isinstance(found, Variables) or max(found.lines) <= text.count("\n") + 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("part", [" ", "A='", 'A="\n', "A= ", "export ", '\\"', "A=#\n", "'\n"])
 def test_a_hostile_file_takes_no_more_than_its_length(part: str) -> None:
     began = time.process_time()

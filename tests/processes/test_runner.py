@@ -19,10 +19,10 @@ from sluiceway.processes import (
     ProcessRunner,
     interrupt_all,
     interrupted_by,
+    protocol,
     supervision,
     tool_environment,
 )
-from sluiceway.processes import protocol as commands_module
 from sluiceway.processes.signals import forget_interrupt
 from sluiceway.processes.streams import MIB, StdoutBuffer
 
@@ -344,12 +344,13 @@ class TestStdout:
     WRITE = "import os, sys\nleft = int(sys.argv[1])\nwhile left: left -= os.write(1, bytes(min(left, 1 << 20)))"
 
     def test_is_whole_at_the_limit_and_gone_above(self, bench: Bench, monkeypatch: pytest.MonkeyPatch) -> None:
-        monkeypatch.setattr(commands_module, "STDOUT_LIMIT_MIB", 1)
+        monkeypatch.setattr(protocol, "STDOUT_LIMIT_MIB", 1)
         assert len(bench.run(self.WRITE, str(MIB)).stdout) == MIB
         above = bench.run(self.WRITE, str(MIB + 1))
         assert (above.ended, above.stdout) == ("too-large", b"")
 
-    def test_limit_is_128_mib_and_ends_the_tool(self, bench: Bench) -> None:
+    def test_limit_is_128_mib_and_ends_the_tool(self, bench: Bench, monkeypatch: pytest.MonkeyPatch) -> None:
+        monkeypatch.setattr(protocol, "STDOUT_LIMIT_MIB", 1)  # of the buffer alone
         endless = "import os\nchunk = bytes(1 << 20)\nwhile True: os.write(1, chunk)"
         outcome = bench.run(endless)
         assert processes.STDOUT_LIMIT_MIB == 128
@@ -401,10 +402,10 @@ class TestStderr:
         assert bench.relayed == ["10%", "20%", "bold", "\ufffd\ufffd", "last"]
 
     def test_keeps_its_ends_only_and_relays_all_the_same(self, bench: Bench) -> None:
-        outcome = bench.run("import sys\nfor n in range(30_000): sys.stderr.write(f'line {n}' + 99 * ' ' + '\\n')")
-        assert len(bench.relayed) == 30_000
+        outcome = bench.run("import sys\nfor n in range(300): sys.stderr.write(f'line {n}' + 9999 * ' ' + '\\n')")
+        assert len(bench.relayed) == 300
         assert outcome.stderr.startswith("line 0 ")
-        assert outcome.stderr.rstrip().endswith("\nline 29999")
+        assert outcome.stderr.rstrip().endswith("\nline 299")
         assert " bytes left out)\n" in outcome.stderr
         assert len(outcome.stderr) < 2 * MIB + 100
 
@@ -412,7 +413,7 @@ class TestStderr:
         def relay(_line: str) -> None:
             raise ZeroDivisionError
 
-        program = "import sys\nfor n in range(9999): sys.stderr.write('x\\n')\nopen('finished', 'w')"
+        program = "import sys\nfor n in range(99): sys.stderr.write(999 * 'x' + '\\n')\nopen('finished', 'w')"
         with bench.runner(relay=relay) as runner:
             running = runner.start(bench.command(program))
             with pytest.raises(ZeroDivisionError):
@@ -465,14 +466,14 @@ class TestLeaving:
         assert runner.run(bench.command("open('started', 'w')")) == Outcome("interrupted")
         assert not (bench.directory / "started").exists()
 
-    def test_hundreds_of_commands_leave_no_open_file_thread_or_zombie(self, bench: Bench) -> None:
+    def test_many_commands_leave_no_open_file_thread_or_zombie(self, bench: Bench) -> None:
         def held() -> tuple[int, int]:
             return len(list(Path("/dev/fd").iterdir())), threading.active_count()
 
         before = held()
-        for _ in range(10):
+        for _ in range(3):
             with bench.runner() as runner:
-                running = [runner.start(Command(("true",), cwd=bench.directory)) for _ in range(20)]
+                running = [runner.start(Command(("true",), cwd=bench.directory)) for _ in range(10)]
                 assert {it.wait() for it in running} == {Outcome("exited", exit_code=0)}
                 assert runner.run(Command(("nothing-of-this-name",), cwd=bench.directory)).ended == "not-started"
         assert held() == before

@@ -82,7 +82,7 @@ LEAVING = """
 def program(body: str, directory: Path, *, before: str = "") -> Iterator["subprocess.Popen[str]"]:
     """Run a program with this body in a session of its own; it is ended in any case."""
     script = PROGRAM.replace("        BODY", body.strip("\n"))
-    argv = ["/bin/sh", "-c", f'{before} exec "$0" -c "$1"', sys.executable, script]
+    argv = ["/bin/sh", "-c", f'{before} exec "$0" -S -c "$1"', sys.executable, script]
     environment = {**os.environ, "TMPDIR": str(directory), "PYTHONPATH": os.getcwd()}  # noqa: PTH109
     with subprocess.Popen(
         argv,
@@ -121,8 +121,8 @@ def left_in(directory: Path) -> list[Path]:
     return list((directory / f"sluiceway-{os.geteuid()}").iterdir())
 
 
-@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP])
-def test_a_signal_leaves_no_tool_and_no_private_file(tmp_path: Path, number: signal.Signals) -> None:
+def test_a_signal_leaves_no_tool_and_no_private_file(tmp_path: Path) -> None:
+    number = signal.SIGHUP  # tests/commands/test_interrupts.py sends all three
     with program(WAITING, tmp_path) as process:
         tool = tool_of(tmp_path)
         assert is_running(tool)

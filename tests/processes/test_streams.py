@@ -4,11 +4,10 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from sluiceway.processes import Command
 from sluiceway.processes.streams import MIB, DeferredRelay, LineSplitter, StderrBuffer, StderrFilter
+from tests.strategies import between, builds, dice_itself, for_all, one_of, some
 
 COMMAND = Command(("tool",), Path("/"))
 
@@ -21,13 +20,6 @@ class TestLines:
             lines.feed(chunk)
         lines.close()
         return found
-
-    @given(st.lists(st.sampled_from([b"a", b"b", b"\r", b"\n", b"\xc3\xa9", b""])), st.data())
-    def test_do_not_depend_on_how_they_are_cut_into_chunks(self, parts: list[bytes], data: st.DataObject) -> None:
-        whole = b"".join(parts)
-        cuts = sorted(data.draw(st.lists(st.integers(0, len(whole)))))
-        chunks = [whole[start:end] for start, end in zip([0, *cuts], [*cuts, len(whole)], strict=True)]
-        assert self.split(*chunks) == self.split(whole)
 
     def test_end_at_any_line_end(self) -> None:
         assert self.split(b"a\nb\r\nc\rd\n\ne") == ["a", "b", "c", "d", "", "e"]
@@ -44,7 +36,15 @@ class TestLines:
         assert len(lines._rest) <= MIB
 
 
-@given(st.lists(st.binary(max_size=8)), st.integers(1, 6))
+@for_all(some(one_of(b"a", b"b", b"\r", b"\n", b"\xc3\xa9"), 12), dice_itself, examples=100)
+def test_lines_do_not_depend_on_how_they_are_cut_into_chunks(parts, dice):
+    whole = b"".join(parts)
+    cuts = sorted(some(between(0, len(whole)), 6)(dice))
+    chunks = [whole[start:end] for start, end in zip([0, *cuts], [*cuts, len(whole)], strict=True)]
+    assert TestLines().split(*chunks) == TestLines().split(whole)
+
+
+@for_all(some(builds(bytes, some(between(0, 255), 8)), 6), between(1, 6), examples=100)
 def test_ends_are_the_first_and_the_last_bytes(chunks: list[bytes], bound: int) -> None:
     ends = StderrBuffer(bound)
     for chunk in chunks:

@@ -57,8 +57,10 @@ def base(temporary: Path) -> Path:
 @contextmanager
 def holder() -> Iterator[tuple["subprocess.Popen[str]", Path]]:
     """Another process that holds a private directory until its stdin ends."""
-    argv = [sys.executable, "-c", HOLDER]
-    with subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
+    argv = [sys.executable, "-S", "-c", HOLDER]
+    with subprocess.Popen(
+        argv, cwd=Path(__file__).parents[2], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
+    ) as process:
         assert process.stdout is not None
         yield process, Path(process.stdout.readline().strip())
 
@@ -254,7 +256,7 @@ class TestSweep:
         assert not base.exists()
 
     def test_removes_what_a_sigkill_left_and_not_what_is_in_use(self, base: Path) -> None:
-        with private_directory() as ours, holder() as (_, theirs):
+        with private_directory() as ours, holder() as (other, theirs):
             with holder() as (process, killed):
                 process.kill()
             assert killed.exists()
@@ -263,7 +265,11 @@ class TestSweep:
             assert not killed.exists()
             assert (theirs / "manifests.yaml").exists()
             assert ours.exists()
-            assert sweep() == 0
+            other.send_signal(signal.SIGSTOP)  # a process that is stopped keeps its directory too
+            try:
+                assert (sweep(), theirs.exists()) == (0, True)
+            finally:
+                other.send_signal(signal.SIGCONT)
         assert not theirs.exists()
 
     def test_sweeps_side_by_side_count_each_once(self, base: Path) -> None:
@@ -317,16 +323,6 @@ def test_makers_and_sweepers_side_by_side_never_meet(base: Path) -> None:
         sweep()
     assert failures == []
     assert list(base.iterdir()) == []
-
-
-def test_a_stopped_process_keeps_its_directory() -> None:
-    with holder() as (process, directory):
-        process.send_signal(signal.SIGSTOP)
-        try:
-            assert sweep() == 0
-            assert directory.exists()
-        finally:
-            process.send_signal(signal.SIGCONT)
 
 
 def test_a_crash_leaves_no_core_file(tmp_path: Path) -> None:

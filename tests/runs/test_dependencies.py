@@ -1,9 +1,7 @@
-from hypothesis import given
-from hypothesis import strategies as st
-
 from sluiceway.model.stacks import Stack
 from sluiceway.runs.dependencies import dependencies, in_order
 from tests.fakes import stack, stacks
+from tests.strategies import for_all
 
 
 def test_without_dependencies_in_id_order() -> None:
@@ -27,17 +25,13 @@ def test_each_once() -> None:
     assert [one.id for one in in_order([*given, *given], given)] == ["a", "b"]
 
 
-@st.composite
-def circle_free(draw: st.DrawFn) -> list[Stack]:
-    names = draw(st.lists(st.text("abcdef", min_size=1, max_size=3), unique=True, max_size=8))
-    chosen = [
-        stack(name, *draw(st.sets(st.sampled_from(names[:index])) if index else st.just(set())))
-        for index, name in enumerate(names)
-    ]
-    return draw(st.permutations(chosen))
+def circle_free(dice):
+    names = dice.sample("abcdefgh", dice.randint(0, 8))
+    chosen = [stack(name, *dice.sample(names[:index], dice.randint(0, index))) for index, name in enumerate(names)]
+    return dice.sample(chosen, len(chosen))
 
 
-@given(circle_free())
+@for_all(circle_free)
 def test_nothing_stands_before_what_it_depends_on(known: list[Stack]) -> None:
     ordered = [one.id for one in in_order(known, known)]
     assert sorted(ordered) == sorted(one.id for one in known)

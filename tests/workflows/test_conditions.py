@@ -2,12 +2,12 @@ import pytest
 
 from sluiceway.workflows.conditions import holds
 from tests.expressions import Expressions
+from tests.strategies import for_each
 
 EVENTS = ("push", "pull_request", "issues", "schedule")
 
 
-@pytest.mark.parametrize(
-    ("condition", "told"),
+@for_each(
     [
         ("github.event_name == 'push'", [True, False, False, False]),
         ("${{ github.event_name != 'pull_request' }}", [True, False, True, True]),
@@ -36,7 +36,7 @@ EVENTS = ("push", "pull_request", "issues", "schedule")
         ("'", [None] * 4),
         ("(" * 10_000, [None] * 4),
         ("!" * 10_000 + "true", [None] * 4),
-    ],
+    ]
 )
 def test_a_condition_holds_as_far_as_the_event_tells(condition: object, told: list[bool | None]) -> None:
     assert [holds(condition, event) for event in EVENTS] == told

@@ -6,12 +6,11 @@ from tempfile import TemporaryDirectory
 from time import process_time
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from sluiceway.commands.init.command import ACTION, WORKFLOW, workflow_text
 from sluiceway.workflows import check_workflows
 from sluiceway.workflows.checks import NEEDS
+from tests.strategies import dice_itself, for_all
 from tests.workflow import read_workflow
 
 ROOT = Path(__file__).parents[2]
@@ -367,6 +366,14 @@ def test_what_lies_there_and_is_no_file_is_left_alone(tmp_path: Path) -> None:
     assert check_workflows(tmp_path, lambda: None) == ((), ())
 
 
+def test_of_a_job_behind_very_many_others_nothing_is_known(tmp_path: Path) -> None:
+    def chain(length: int) -> str:
+        jobs = "".join(f"  j{n}: {{needs: j{n + 1}}}\n" for n in range(length))
+        return small(on="[push, pull_request]", job="    needs: j0\n    permissions: {}\n") + jobs
+
+    assert [len(told(tmp_path, chain(length))) for length in (50, 150)] == [1, 0]
+
+
 def test_names_can_do_no_harm(tmp_path: Path) -> None:
     text = 'on: push\npermissions: {}\njobs:\n  "a\\u001b[31m\\nb": {steps: [{uses: your-org/sluiceway@main}]}\n'
     found = told(tmp_path, text)
@@ -374,6 +381,7 @@ def test_names_can_do_no_harm(tmp_path: Path) -> None:
     assert all(line.isprintable() for line in found)
 
 
+@pytest.mark.slow
 def test_what_is_made_to_cost_much_costs_little(tmp_path: Path) -> None:
     jobs = "".join(f"  j{n}: {{needs: j{n + 1}, if: 'x', steps: [{{uses: a/sluiceway@v1}}]}}\n" for n in range(3000))
     run = ";a=b " * 100_000 + "\\n" + "a=b\\n" * 100_000
@@ -389,18 +397,16 @@ def test_what_is_made_to_cost_much_costs_little(tmp_path: Path) -> None:
     assert process_time() - began < 10
 
 
-@given(data=st.data())
-def test_no_file_makes_it_fail(data: st.DataObject) -> None:
+@for_all(dice_itself)
+def test_no_file_makes_it_fail(dice) -> None:
     """Lines of a shipped workflow are left out, doubled, moved, indented otherwise, or filled with something else."""
-    lines = data.draw(st.sampled_from([SHIPPED, MANY])).splitlines()
-    for _ in range(data.draw(st.integers(1, 6))):
-        at = data.draw(st.integers(0, len(lines) - 1))
+    lines = dice.choice([SHIPPED, MANY]).splitlines()
+    for _ in range(dice.randint(1, 6)):
+        at = dice.randint(0, len(lines) - 1)
         key, colon, _value = lines[at].partition(":")
-        odd = data.draw(
-            st.sampled_from(["", " 7", " [a, 1, null]", " {a: {b: c}}", " &a x", " *a", " |", " ''", " [[]]", " ~"])
-        )
-        other = lines[data.draw(st.integers(0, len(lines) - 1))]
-        change = data.draw(st.sampled_from([[], [lines[at]] * 2, [other], [f"  {lines[at]}"], [f"{key}{colon}{odd}"]]))
+        odd = dice.choice(["", " 7", " [a, 1, null]", " {a: {b: c}}", " &a x", " *a", " |", " ''", " [[]]", " ~"])
+        other = lines[dice.randint(0, len(lines) - 1)]
+        change = dice.choice([[], [lines[at]] * 2, [other], [f"  {lines[at]}"], [f"{key}{colon}{odd}"]])
         lines[at : at + 1] = change
         lines = lines or [""]
     with TemporaryDirectory() as top:

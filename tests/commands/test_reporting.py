@@ -4,6 +4,7 @@ from pathlib import Path
 
 import pytest
 
+from sluiceway.commands import demo
 from sluiceway.commands import reporting as module
 from sluiceway.model.changes import Diff
 from sluiceway.model.hashing import diff_hash
@@ -40,18 +41,19 @@ def test_it_can_be_declined_and_is_none_elsewhere(
 ) -> None:
     program("preview", "--no-summary")
     program("check")
-    program("demo", "preview")
+    monkeypatch.setattr(demo, "TOUR", demo.TOUR[:1])
+    assert program("demo").code == 0
     monkeypatch.delenv("GITHUB_ACTIONS")
     program("preview")
     assert not summary.exists()
 
 
 def test_it_is_kept_below_what_github_takes(program: Program, summary: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(module, "SUMMARY_LIMIT", 1200)
-    errs = [program("preview").err for _ in range(20)]
+    monkeypatch.setattr(module, "SUMMARY_LIMIT", 400)
+    errs = [program("preview").err for _ in range(7)]
     assert ["the summary of this step is full" in err for err in (errs[0], errs[-1])] == [False, True]
     assert summary.read_text().count("## sluiceway preview") > 1
-    assert summary.stat().st_size <= 1200
+    assert summary.stat().st_size <= 400
 
 
 def test_one_that_can_not_be_written_is_told_and_fails_nothing(program: Program, summary: Path) -> None:

@@ -1,16 +1,14 @@
 import time
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from sluiceway.job_log.escapes import without_escapes
+from tests.strategies import for_all, for_each, text_of
 
-HOSTILE = st.text(st.sampled_from("\x1b\x9b\x9d\x90\x9c\x07[]P^_\\m;0 aé\t\r\n\x00\x7f\u202e"))
+HOSTILE = text_of("\x1b\x9b\x9d\x90\x9c\x07[]P^_\\m;0 aé\t\r\n\x00\x7f\u202e", 20)
 
 
-@pytest.mark.parametrize(
-    ("text", "plain"),
+@for_each(
     [
         ("as it is: é, ✓, 日本\ttab", "as it is: é, ✓, 日本\ttab"),
         ("\x1b[1;38:5:9mcolour\x1b[0m", "colour"),
@@ -25,7 +23,7 @@ HOSTILE = st.text(st.sampled_from("\x1b\x9b\x9d\x90\x9c\x07[]P^_\\m;0 aé\t\r\n\
         ("alone\x1b", "alone"),
         ("bell\x07 back\x08 nul\x00 del\x7f return\r line\n next\x85", "bell back nul del return line next"),
         ("a\u202eb\u2066c\u200fd\u2028e", "abcde"),
-    ],
+    ]
 )
 def test_leaves_plain_text(text: str, plain: str) -> None:
     assert without_escapes(text) == plain
@@ -36,18 +34,19 @@ def test_keeps_colours_only_where_asked() -> None:
     assert without_escapes(text, keep_colour=True) == "\x1b[31mred\x1b[0mup\x1b[32mgreen"
 
 
-@given(HOSTILE)
+@for_all(HOSTILE, examples=200)
 def test_nothing_is_left_for_a_terminal_to_obey(text: str) -> None:
     plain = without_escapes(text)
     assert all(character.isprintable() or character == "\t" for character in plain)
     assert without_escapes(plain) == plain
 
 
-@given(HOSTILE)
+@for_all(HOSTILE, examples=200)
 def test_with_colours_kept_only_whole_colour_sequences_are_left(text: str) -> None:
     assert without_escapes(without_escapes(text, keep_colour=True)) == without_escapes(text)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("part", ["\x1b]", "\x9d", "\x1b[", "\x9b0;", "\x1b[0;", "\x1bP0", "\x1b(", "\x1b", "\x90\x1b"])
 def test_a_hostile_line_takes_no_more_than_its_length(part: str) -> None:
     began = time.process_time()

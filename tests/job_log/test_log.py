@@ -10,12 +10,11 @@ import threading
 from pathlib import Path
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from sluiceway.job_log.log import JobLog
 from sluiceway.job_log.masking import Concealed, Setting, without_logins
 from sluiceway.processes import Command, ProcessRunner
+from tests.strategies import for_all, for_each, some, text_of
 
 CANARY = "c4n4ry-v4lue"
 
@@ -24,6 +23,13 @@ def concealing(*values: str) -> Concealed:
     concealed = Concealed()
     concealed.add(values)
     return concealed
+
+
+@for_all(some(text_of("ab\"\\\n'é<", 9, 4), 4), text_of("ab \"\\'é<", 6))
+def test_no_value_or_spelling_of_it_is_left(values: list[str], around: str) -> None:
+    text = around.join(["", *values, *(json.dumps(value)[1:-1] for value in values), ""])
+    clean = concealing(*values).clean(text)
+    assert not any(value in clean for value in values if len(value.strip()) >= 4)
 
 
 class TestConcealed:
@@ -101,15 +107,8 @@ class TestConcealed:
             thread.join(5)
         assert set(concealed.clean(" ".join(values)).split()) == {"***"}
 
-    @given(st.lists(st.text("ab\"\\\n'é<", min_size=4), max_size=4), st.text("ab \"\\'é<"))
-    def test_no_value_or_spelling_of_it_is_left(self, values: list[str], around: str) -> None:
-        text = around.join(["", *values, *(json.dumps(value)[1:-1] for value in values), ""])
-        clean = concealing(*values).clean(text)
-        assert not any(value in clean for value in values if len(value.strip()) >= 4)
 
-
-@pytest.mark.parametrize(
-    ("text", "clean"),
+@for_each(
     [
         (
             f"run 'git fetch https://me:{CANARY}@git.example/r.git main'",
@@ -122,7 +121,7 @@ class TestConcealed:
             "evalsymlink failure on '/repo/web/git::https:/***@h/r'",
         ),
         ("https://example.com/@a ab@example.com a://b c@d", "https://example.com/@a ab@example.com a://b c@d"),
-    ],
+    ]
 )
 def test_who_logs_in_by_an_address_is_left_out(text: str, clean: str) -> None:
     assert without_logins(text) == clean
