@@ -9,7 +9,7 @@ from typing_extensions import TypedDict
 
 from sluiceway.commands.arguments import Arguments, Exit
 from sluiceway.commands.output import write_whole
-from sluiceway.reports.json import Says
+from sluiceway.reports.schema import Says
 
 Command = Literal["scan", "resolve", "apply", "settle", "auto"]
 Fate = Literal["queued", "waiting", "deployed", "in-sync", "moved", "refused", "failed", "error"]

@@ -1,1 +1,1 @@
-"""What every tool and every command shares. Pure: no file, clock, environment or process."""
+"""The data that every tool and command shares: stacks, changes, rows, reasons. Pure: no file, clock or process."""

@@ -1,4 +1,4 @@
-"""The one order in which anything is sorted: by UTF-16 code unit. For people, numbers count as numbers."""
+"""Sorting: by UTF-16 code unit wherever the order is stored or hashed, and with numbers as numbers for people."""
 
 import re
 from collections.abc import Callable, Iterable

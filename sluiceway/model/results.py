@@ -16,7 +16,7 @@ class Failure:
     done: tuple[str, ...] = ()
     """Of a failed deploy: what was done all the same, as ``applied <address>`` or ``deleted <address>``."""
     moved: bool = False
-    """Of a deploy: nothing was put out, because the stack no longer is what was previewed."""
+    """Of a deploy: nothing was applied, because the stack no longer is what was previewed."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,7 +26,7 @@ class DriftFound:
     drift: tuple[Change, ...] = ()
     notes: tuple[str, ...] = ()
     seals: Seals | None = None
-    """In place of the preview's, where a repair puts out objects that those don't cover."""
+    """In place of the preview's, where a repair applies objects that those don't cover."""
     changes: tuple[Change, ...] = ()
     """What a repair does besides, to objects that are not on the preview's row."""
     repairable: bool = True

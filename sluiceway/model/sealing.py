@@ -1,4 +1,4 @@
-"""What an approval covers beyond the row: values that the code states, as digests that no guess can be tested on."""
+"""Seals: keyed digests of the values that the code states, so that an approval covers values without showing them."""
 
 import hashlib
 import json

@@ -93,11 +93,13 @@ def _descriptions_in_one(lines: list[FieldLine]) -> list[FieldLine]:
 
 def drift_lines(change: Change) -> list[FieldLine]:
     """Return what was done to the fields of an object outside the code, below each holder what it holds."""
-    lines = [FieldLine(_holder(it), word="by", below=tuple(_done(it.edits, it.keys))) for it in change.holders]
+    lines = [
+        FieldLine(_holder(it), word="by", below=tuple(_drifted_fields(it.edits, it.keys))) for it in change.holders
+    ]
     rest = set(change.changed_keys).difference(*(held.keys for held in change.holders))
     held_edits = {(edit.op, edit.path) for held in change.holders for edit in held.edits}
     edits = [edit for edit in change.edits if (edit.op, edit.path) not in held_edits]
-    return [*lines, *_done(edits, keys_without_edit(rest, change.edits))]
+    return [*lines, *_drifted_fields(edits, keys_without_edit(rest, change.edits))]
 
 
 def field_count(lines: Iterable[FieldLine]) -> int:
@@ -157,7 +159,7 @@ def _inside(shown: dict[str, str], parts: list[str]) -> str:
     return (", " if lists.keys() == shown.keys() else "; ").join([*named, *parts])
 
 
-def _done(edits: Sequence[Edit], keys: Iterable[str]) -> list[FieldLine]:
+def _drifted_fields(edits: Sequence[Edit], keys: Iterable[str]) -> list[FieldLine]:
     lines = [FieldLine(edit.path, word=_DONE[edit.op]) for edit in edits]
     return _shortened([*lines, *map(FieldLine, keys_without_edit(keys, edits))])
 

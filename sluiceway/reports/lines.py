@@ -1,4 +1,4 @@
-"""Lines of a text report: words, and what kind of words they are. A terminal may colour them, nothing depends on it."""
+"""The lines of a text report, as styled spans. A terminal may colour them; no meaning depends on colour."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass

@@ -1,6 +1,7 @@
-"""The dashboard's body: one GitHub issue's text, with a row for each stack. Pure: no network, clock, environment, file.
+"""The body of the dashboard issue: Markdown with a row for each stack. Pure: no network, clock, environment or file.
 
-See decisions 0100 to 0103.
+``drawing`` makes rows, ``building`` a body of them, and ``parsing`` reads one back as a ``board``. ``ticks`` tells who
+ticked a box, and ``rebasing`` merges edits that crossed. See decisions 0100 to 0103 and 0116.
 """
 
 from sluiceway.dashboard.body.board import Board, Recent, Root, Scanned, missing, replaced, scanned, with_recent

@@ -1,5 +1,6 @@
 """Building the issue's body from a board: the same board gives the same bytes, within GitHub's limit."""
 
+from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import accumulate, pairwise
@@ -45,11 +46,11 @@ class TooLarge:
 def build(board: Board, settings: Settings) -> Built | TooLarge:
     """Return the body of ``board``, with what is biggest shortened first until it fits (decisions 0101 and 0116)."""
     draft = _Draft(board, settings)
-    if units(draft.body()) > AIM:
+    if units(body := draft.body()) > AIM:
         draft.shorten(units(draft.body(worst_head=True)) - AIM)
         draft.swap(lambda row: row.brief, units(draft.body(worst_head=True)) - ROOM)
         draft.swap(lambda row: row.least, units(draft.body()) - LAST_RESORT)
-    body = draft.body()
+        body = draft.body()
     return TooLarge(units(body)) if units(body) > LIMIT else Built(body)
 
 
@@ -116,10 +117,9 @@ def _root_marker(root: Root) -> Marker:
 
 
 def _counts(rows: Sequence[DashboardRow]) -> str:
-    found = [(state, sum(row.state == state for row in rows)) for state in KNOWN_STATES]
-    other = sum(row.state not in KNOWN_STATES for row in rows)
-    facts = [f"{count} {state_words(state)}" for state, count in found if count]
-    facts += [f"{other} in another state"] if other else []
+    found = Counter(row.state for row in rows)
+    facts = [f"{found.pop(state)} {state_words(state)}" for state in KNOWN_STATES if state in found]
+    facts += [f"{found.total()} in another state"] if found else []
     return f"**{number(len(rows), 'stack')}**: {', '.join(facts)}." if rows else "**No stacks.**"
 
 

@@ -9,8 +9,8 @@ OPENS = "<!-- sluiceway:"
 """How every marker begins. No text that is shown holds it: :func:`sluiceway.dashboard.body.formatting.code_span`."""
 
 _WORD = "[a-z]+(?:-[a-z]+)*"
-_KEY = rf'{_WORD}="[^"<>]*"'
-_MARKER = re.compile(rf"{OPENS}(?P<kind>{_WORD})(?P<keys>(?: {_KEY})*) -->")
+_PAIR = re.compile(rf'({_WORD})="([^"<>]*)"')
+_MARKER = re.compile(rf"{OPENS}(?P<kind>{_WORD})(?P<keys>(?: {_PAIR.pattern})*) -->")
 _AT_END = re.compile(rf"{_MARKER.pattern}[ \t]*\Z")
 _NOT_PLAIN = re.compile(r'[%"<>\x00-\x20\x7f]|(?<=-)-|\[(?=[xX]\])')
 _ESCAPE = re.compile(rb"%([0-9A-Fa-f]{2})")
@@ -48,6 +48,8 @@ def _percent(char: str) -> str:
 
 def decoded(value: str) -> str | None:
     """Return the text that :func:`encoded` wrote, or None where it can't have: a damaged marker."""
+    if "%" not in value:
+        return value
     written = value.encode("utf-8", "surrogatepass")
     if b"%" in _ESCAPE.sub(b"", written):
         return None
@@ -76,9 +78,8 @@ def within(line: str) -> Iterator[Marker]:
 
 def _marker(found: re.Match[str]) -> Marker | None:
     keys: dict[str, str] = {}
-    for pair in re.findall(_KEY, found["keys"]):
-        key, _, quoted = pair.partition("=")
-        value = decoded(quoted[1:-1])
+    for key, written in _PAIR.findall(found["keys"]):
+        value = decoded(written)
         if value is None or key in keys:
             return None
         keys[key] = value

@@ -123,25 +123,10 @@ class DashboardRow:
         return self._count("deployment") or None
 
     @property
-    def at(self) -> datetime | None:
-        """Since when a deploying or queued row is that."""
-        return stamped(self.marker.keys.get("at", ""))
-
-    @property
-    def by(self) -> str:
-        """The login of who ticked; only of a deploying or queued row."""
-        return self.marker.keys.get("by", "")
-
-    @property
-    def run(self) -> str:
-        """The id of the workflow run that deploys; only of a deploying or queued row."""
-        return self.marker.keys.get("run", "")
-
-    @property
     def failed(self) -> FailedDeploy | None:
         """The last deploy, if it failed."""
-        at = stamped(self.marker.keys.get("failed", ""))
         keys = self.marker.keys
+        at = stamped(keys["failed"]) if "failed" in keys else None
         return FailedDeploy(at, keys.get("failed-run", ""), keys.get("failed-why", "")) if at else None
 
     @property
@@ -207,7 +192,7 @@ def row_text(line: str, marker: Marker, body: Sequence[str] = (), *, short: bool
 
 def without_failure(text: str) -> str:
     """Return the text of a row of one line without the deploy that failed; empty where it has none, or more lines."""
-    found = None if "\n" in text else ending(text)
+    found = ending(text) if "\n" not in text and " failed=" in text else None
     if found is None or "failed" not in found[1].keys:
         return ""
     line = re.sub(f"[,:] {re.escape(FAILED)} $", "", found[0]).removesuffix(" ")

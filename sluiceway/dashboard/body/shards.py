@@ -5,6 +5,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, is_dataclass
 from datetime import datetime
+from functools import cache
 from math import isfinite
 from types import UnionType
 from typing import Any, Literal, Union, get_args, get_origin, get_type_hints
@@ -16,6 +17,7 @@ from sluiceway.model.rows import Row
 _VERSION = 2
 _YEARS = range(2000, 9999)
 """In which a time can be told in every zone."""
+_field_types = cache(get_type_hints)
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,7 +88,7 @@ def _read(form: Any, value: Any) -> Any:
 
 
 def _fields(form: Any, value: Mapping[str, Any]) -> Any:
-    forms = get_type_hints(form)
+    forms = _field_types(form)
     if value.keys() != forms.keys():
         raise ValueError(form)
     return form(**{name: _read(forms[name], item) for name, item in value.items()})

@@ -22,10 +22,10 @@ _BY_HAND = f"Somebody edited this row by hand, so what it showed need not be wha
 _UNSEEN = f"An edit of the issue that may have changed this row was removed from its history. {_SCAN}"
 _TOO_LONG = f"The issue was edited so often that it can't be told whether somebody changed this row by hand. {_SCAN}"
 
-_LONGEST = timedelta(days=1)
+_LONGEST_RUN = timedelta(days=1)
 """No run takes longer from its first look at the issue to its write."""
-_TRIED = timedelta(hours=1)
-"""Nor longer from a write to the one that takes in what the first covered."""
+_LONGEST_RETRY = timedelta(hours=1)
+"""No run takes longer from a write to the next one, which brings back what the first overwrote."""
 
 Box = Literal["ticked", "unticked", "absent"]
 """How a body has a row with one hash: with its box ticked, unticked, or not at all."""
@@ -85,7 +85,7 @@ def ticks(body: str, edits: Sequence[Edit], *, complete: bool) -> Ticks:
     behind = not edits or edits[0].body is None or not same(edits[0].body, body)
     history = _History(edits, complete=complete)
     found = tuple(
-        _tick(row, None, f"{_BEHIND}.") if behind else _tick(row, *history.setter(row.stack, row.hash or ""))
+        _tick(row, None, f"{_BEHIND}.") if behind else _tick(row, *history.ticked_by(row.stack, row.hash or ""))
         for row in ticked
         if row.deployable
     )
@@ -97,7 +97,7 @@ def _tick(row: DashboardRow, by: Edit | None, why: str) -> Tick:
 
 
 def is_answered(row: DashboardRow, before: DashboardRow | None) -> bool:
-    """Tell whether an edit dealt with a tick on ``before``: it left no box, or a note that was not there (0108)."""
+    """Tell whether an edit dealt with a tick on ``before``: it left no box, or a new note (decision 0108)."""
     return not row.deployable or ("note" in row.marker.keys and (before is None or row.texts != before.texts))
 
 
@@ -110,11 +110,11 @@ class _History:
         self._end = _NOBODY if complete else _CUT_OFF
         self._boards: list[Board | None] = [None if edit.body is None else parse(edit.body) for edit in edits]
 
-    def setter(self, stack: str, diff_hash: str) -> tuple[Edit | None, str]:
+    def ticked_by(self, stack: str, diff_hash: str) -> tuple[Edit | None, str]:
         """Return the edit that ticked the row with this hash, or None and why it can't be told.
 
         It is the newest edit by anybody but our bot before which the row stood there unticked, and after which ticked.
-        What was ticked has to be a row that our bot drew: of any other, what it shows and its hash may be two things.
+        The ticked row has to be one that our bot drew: a row edited by hand may show one thing and approve another.
         """
         for index, edit in enumerate(self._edits):
             if edit.ours:
@@ -129,7 +129,9 @@ class _History:
             if before == after:
                 continue
             if after == "ticked":
-                if before == "absent" or _whole(self._row(index + 1, stack)) != _whole(self._row(index, stack)):
+                if before == "absent" or _marker_and_text(self._row(index + 1, stack)) != _marker_and_text(
+                    self._row(index, stack)
+                ):
                     return None, f"{_NOT_ONLY}."
                 forged = self._forged(index, stack)
                 return (None, f"{forged}.") if forged else (edit, "")
@@ -157,9 +159,11 @@ class _History:
         Our bot drew it where the edit that first had it is ours. We change rows that we carry, also forged ones: notes
         come and go, and a full body takes a failed deploy. So it has to hold for the row with and without these.
         """
-        return next(filter(None, (self._foreign(index, stack, form) for form in (_whole, as_drawn, at_least))), None)
+        return next(
+            filter(None, (self._not_ours(index, stack, form) for form in (_marker_and_text, as_drawn, at_least))), None
+        )
 
-    def _foreign(self, index: int, stack: str, form: Callable[[DashboardRow], object]) -> str | None:
+    def _not_ours(self, index: int, stack: str, form: Callable[[DashboardRow], object]) -> str | None:
         forms = [row and form(row) for row in (self._row(at, stack) for at in range(len(self._edits)))]
         having = [found is not None and found == forms[index] for found in forms]
         first = max(at for at, has in enumerate(having) if has)
@@ -171,11 +175,8 @@ class _History:
         return _UNSEEN if any(self._boards[at] is None for at in sources if at < len(having)) else None
 
     def _sources(self, index: int) -> list[int]:
-        """Return the edits that a write of ours may have a row from: the one before it, and those that we just covered.
-
-        What a write of ours covered, the next one brings back.
-        """
-        since = self._edits[index].at - _TRIED
+        """Return the edits that a write of ours may have copied a row from: the last one, and any we just overwrote."""
+        since = self._edits[index].at - _LONGEST_RETRY
         ours = [at for at, edit in enumerate(self._edits) if at > index and edit.ours and edit.at > since]
         return [at + 1 for at in (index, *ours)]
 
@@ -196,11 +197,11 @@ class _History:
         return all(root.scan_run != found.scan_run for found in older if found)
 
     def _is_settled(self, index: int, having: Sequence[bool]) -> bool:
-        """Tell whether it is known that nobody but us changed a row in the time that the run of an edit may have taken.
+        """Tell whether it is known that nobody but us changed a row while the run behind edit ``index`` was running.
 
         ``having`` tells after which edits the row stood there as it is.
         """
-        since = self._edits[index].at - _LONGEST
+        since = self._edits[index].at - _LONGEST_RUN
         within = [at for at in range(index, len(having)) if self._edits[at].at >= since]
         if within[-1] + 1 == len(having) or any(self._boards[at] is None for at in (*within, within[-1] + 1)):
             return False
@@ -220,5 +221,5 @@ class _History:
         return "ticked" if row.ticked else "unticked"
 
 
-def _whole(row: DashboardRow | None) -> object:
+def _marker_and_text(row: DashboardRow | None) -> object:
     return row and (row.marker, row.texts)

@@ -297,6 +297,12 @@ def failing(stack: str, row: DashboardRow) -> DashboardRow:
     return draw(pending(stack, row.hash or HASH, UPDATE), SETTINGS, preview_url=PREVIEW, failed=FAILED)
 
 
+@cache
+def all_failed() -> str:
+    """Return a full body after the deploy of each of its stacks failed."""
+    return built(replaced(full(), *(failing(stack, row) for stack, row in full().rows.items())))
+
+
 def essence(row: DashboardRow) -> object:
     return row.state, row.hash, row.ticked, row.deployment, row.destroys, row.deletes, row.drift
 
@@ -341,8 +347,7 @@ def test_what_notes_were_shortened_to_is_carried_byte_for_byte() -> None:
 
 
 def test_a_scan_draws_a_row_long_again_where_there_is_room() -> None:
-    before = full()
-    text = built(replaced(before, *(failing(stack, before.rows[stack]) for stack in STACKS)))
+    text = all_failed()
     old = next(row for row in parse(text).rows.values() if row.failed)
     again = body(board(draw(pending(old.stack), SETTINGS, preview_url=PREVIEW, failed=old.failed)))
     assert "- **The last deploy failed**, 2026-11-30 13:30 CET, [run 12345678901](" in again
@@ -357,8 +362,7 @@ def test_failed_deploys_in_a_full_body_are_told_without_why() -> None:
 
 
 def test_the_facts_of_failed_deploys_go_where_there_would_be_no_body() -> None:
-    before = full()
-    text = built(replaced(before, *(failing(stack, before.rows[stack]) for stack in STACKS)))
+    text = all_failed()
     told = sum(row.failed is not None for row in parse(text).rows.values())
     assert 150 < told < 300
     assert text.count("**last deploy failed**") == told
@@ -375,8 +379,7 @@ def test_a_row_of_one_line_that_lost_its_failed_deploy_is_a_shortened_one() -> N
 
 @pytest.mark.parametrize("state", ["pending", "deploying"])
 def test_carried_rows_lose_the_failed_deploy_before_there_is_no_body(state: str) -> None:
-    before = full()
-    failed = parse(built(replaced(before, *(failing(stack, before.rows[stack]) for stack in STACKS))))
+    failed = parse(all_failed())
     if state == "deploying":
         rows = [deploying(stack, DEPLOYING, SETTINGS, failed=failed.rows[stack].failed) for stack in STACKS[:200]]
         failed = parse(built(replaced(failed, *rows)))
@@ -412,7 +415,7 @@ def test_recent_deploys_give_way_before_the_last_level_of_rows() -> None:
 
 @for_each(range(20, 140, 10))
 def test_the_sentence_on_what_was_shortened_has_its_room(length: int) -> None:
-    rows = [draw(long_row(f"{'s' * length}{index}", 2_000), SETTINGS) for index in range(40)]
+    rows = [draw(long_row(f"{'s' * length}{index}", 4_000), SETTINGS) for index in range(20)]
     text = built(with_recent(board(*rows), *RECENTS[:3]))
     assert "rows are shortened" in text
     assert len(parse(text).recent) == 3

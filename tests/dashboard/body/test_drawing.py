@@ -294,7 +294,7 @@ def test_rows_of_open_records() -> None:
         '<!-- sluiceway:row stack="web" state="deploying" deployment="7" at="2026-11-30T12:30Z" by="octocat" run="12" '
         'failed="2026-11-30T12:30Z" failed-run="12" failed-why="The%20tool%20ended%20with%20an%20error." lines="1" -->'
     )
-    assert (row.deployment, row.at, row.by, row.run, row.ticked) == (7, AT, "octocat", "12", None)
+    assert (row.deployment, row.ticked) == (7, None)
     waiting = queued("web", Deployment(8, AT, "octocat", "", ("db", "a b")), SETTINGS)
     assert "queued since 2026-11-30 13:30 CET, ticked by `octocat`, waits for `db`, `a b` <!--" in waiting.text()
     assert (waiting.deployment, waiting.failed, waiting.hash) == (8, None, None)

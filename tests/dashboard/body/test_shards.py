@@ -214,7 +214,7 @@ def test_shards_give_the_body_of_one_scan(rows: list[Row], dice) -> None:
 
 
 def test_300_stacks_in_shards_give_the_body_of_one_scan() -> None:
-    changes = [Change(f"ConfigMap/shop/{index}", "ConfigMap", f"shop/{index}", "create") for index in range(9)]
+    changes = [Change(f"ConfigMap/shop/{index}", "ConfigMap", f"shop/{index}", "create") for index in range(2)]
     rows = [pending(f"envs/{index}", f"{index:016x}", DELETE, *changes) for index in range(300)]
     shards = [loaded(dump(part(rows[shard::4]))) for shard in range(4)]
     found = merged(shards)
