@@ -210,7 +210,7 @@ def _helm_diff(data: bytes) -> Iterator[str]:
 
 def _release(data: bytes) -> Iterator[str]:
     yield from _texts(release.read_release(Outcome("exited", 0, data, ""), "shop"))
-    yield from _texts(release.deployed_revision(Outcome("exited", 0, data, "")))
+    yield from _texts(release.parse_history(data))
 
 
 def _render(data: bytes) -> Iterator[str]:

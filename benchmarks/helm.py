@@ -22,7 +22,7 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm import drift
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.diff_plugin.structured import read_structured
-from sluiceway.adapters.helm.preview import row as preview
+from sluiceway.adapters.helm.preview import row
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, ProcessRunner
 from tests.recorded import HELMS
@@ -57,7 +57,7 @@ def _runner(cluster: Mapping[str, str], minor: str) -> ProcessRunner:
 def environment_of(cluster: Mapping[str, str], minor: str) -> dict[str, str]:
     """Return the environment with the cluster, its helm and the plugin."""
     helm, plugin = tools.need("helm", HELMS[minor]).path, tools.need(tools.PLUGIN, tools.PLUGIN_WANTED).path
-    path = f"{helm.parent}{os.pathsep}{os.environ['PATH']}"
+    path = f"{helm.parent}{os.pathsep}{cluster.get('PATH', os.environ['PATH'])}"
     return {**os.environ, **cluster, "PATH": path, "HELM_PLUGINS": str(plugin.parent)}
 
 
@@ -70,15 +70,15 @@ def write_chart(root: Path, objects: int, version: str) -> None:
 
 
 def _compare(place: Workplace, objects: int, rounds: int) -> None:
-    session = HelmClient.at(place)
-    commands, run = session.commands, place.runner.run
+    client = HelmClient.at(place)
+    commands, run = client.commands, place.runner.run
 
     def diff_alone() -> None:
         read_structured(run(commands.diff()).stdout, NAMESPACE)
 
-    def both_readings() -> preview.HelmPreview:
-        found = preview.preview(place)
-        if not isinstance(found, preview.HelmPreview):
+    def both_readings() -> row.HelmPreview:
+        found = row.preview(place)
+        if not isinstance(found, row.HelmPreview):
             raise SystemExit(repr(found))
         return found
 
@@ -86,10 +86,10 @@ def _compare(place: Workplace, objects: int, rounds: int) -> None:
         for command in (commands.three_way(), commands.three_way("diff")):
             run(command)
 
-    row = both_readings()
+    found = both_readings()
     print_ratio(f"{objects} objects, a preview against the plugin's diff alone", both_readings, diff_alone, rounds)
     print_ratio(
-        f"{objects} objects, drift side by side against in turn", lambda: drift.drift(place, row), in_turn, rounds
+        f"{objects} objects, drift side by side against in turn", lambda: drift.drift(place, found), in_turn, rounds
     )
 
 

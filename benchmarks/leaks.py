@@ -357,11 +357,11 @@ BUGS = {
     },
     "helm": {
         "preview": (
-            *_SHARED, f"{_H}.readings:_entries", f"{_H}.readings:compare", f"{_H}.preview:merge",
-            f"{_H}.manifests:secret_values", f"{_H}.values:values_of", f"{_H}.readings:_rendered",
+            *_SHARED, f"{_H}.preview.readings:_entries", f"{_H}.preview.readings:compare", f"{_H}.preview.row:merge",
+            f"{_H}.manifests:secret_values", f"{_H}.client:values_of", f"{_H}.manifests:parse",
         ),
-        "drift": (f"{_H}.drift:_read", f"{_H}.drift:judge", f"{_H}.drift:_drifted"),
-        "deploy": (f"{_H}.preview:_plan",),
+        "drift": (f"{_H}.drift:_read_diffs", f"{_H}.drift:drift_in", f"{_H}.diff_plugin.three_way:_by_address"),
+        "deploy": (f"{_H}.preview.row:HelmPlan",),
         "diff": (f"{_H}.tool_diff:_conceal_both_sides",),
     },
 }  # fmt: skip

@@ -32,7 +32,7 @@ class HelmAdapter:
         return check.check(stack, root)
 
     def check_version(self, runner: Runner, root: Path) -> Reason | None:
-        """Return why helm or its diff plugin can't serve, or None."""
+        """Return why helm or its diff plugin can't be used, or None."""
         from sluiceway.adapters.helm import versions
 
         return versions.check(runner, root)
@@ -69,7 +69,7 @@ class HelmAdapter:
         return tool_diff(place)
 
     def deploy(self, place: Workplace, plan: Plan, *, repair_drift: bool = False) -> Deployed | Failure:
-        """Put out exactly ``plan``. A repair takes fields back from other field managers where that is needed."""
+        """Deploy exactly ``plan``. A repair takes fields back from other field managers where that is needed."""
         from sluiceway.adapters.helm.deploy.upgrade import deploy
         from sluiceway.adapters.helm.preview.plan import HelmPlan
 
@@ -78,7 +78,7 @@ class HelmAdapter:
         return deploy(place, plan, repair_drift=repair_drift)
 
     def chance(self, place: Workplace, plan: Plan) -> Failure | None:
-        """Return what the chart renders otherwise than a moment ago, or None."""
+        """Return a failure if the chart renders something else than a moment ago, or None."""
         from sluiceway.adapters.helm.deploy.preflight import chance
         from sluiceway.adapters.helm.preview.plan import HelmPlan
 

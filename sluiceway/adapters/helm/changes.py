@@ -17,7 +17,7 @@ def joined(*sides: Iterable[Change]) -> list[Change]:
     return list(found.values())
 
 
-def beyond(changes: Iterable[Change], known: Sequence[Change]) -> Iterator[Change]:
+def without_paths_of(changes: Iterable[Change], known: Sequence[Change]) -> Iterator[Change]:
     """Yield the changes with only those paths that the ``known`` ones do not cover."""
     covered = {change.address: set(change.changed_keys) for change in known}
     for change in changes:
@@ -28,7 +28,7 @@ def beyond(changes: Iterable[Change], known: Sequence[Change]) -> Iterator[Chang
             yield replace(change, changed_keys=sorted_unique(keys), edits=edits)
 
 
-def beyond_lines(changes: Iterable[Change], known: Sequence[Change]) -> Iterator[Change]:
+def without_edits_of(changes: Iterable[Change], known: Sequence[Change]) -> Iterator[Change]:
     """Yield the changes without the lines of the ``known`` ones, at whatever index those have an item."""
     lines = {change.address: change.edits for change in known}
     for change in changes:
@@ -39,7 +39,7 @@ def beyond_lines(changes: Iterable[Change], known: Sequence[Change]) -> Iterator
             yield replace(change, changed_keys=sorted_unique(keys), edits=edits)
 
 
-def from_live(changes: Iterable[Change], held: Iterable[Change]) -> Iterator[Change]:
+def with_live_values(changes: Iterable[Change], held: Iterable[Change]) -> Iterator[Change]:
     """Yield the code's changes. A line that ``held`` has too starts from the cluster's value, not the stored one."""
     live = {(change.address, it.path): it for change in held for it in change.edits}
     for change in changes:

@@ -7,6 +7,7 @@ from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm.chart.charts import Chart, tree_of
 from sluiceway.adapters.helm.chart.values import values_of, with_cause
 from sluiceway.adapters.helm.commands import Commands
 from sluiceway.adapters.helm.errors import failed
@@ -23,16 +24,19 @@ class HelmClient:
     place: Workplace
     target: Target
     commands: Commands
+    charts: Mapping[str, Chart]
+    """The local chart and those that it depends on, by path."""
 
     @classmethod
     def at(cls, place: Workplace) -> "HelmClient":
         """Return the client for the stack of ``place``, and conceal what its values files hold."""
-        target = Target.of(place.stack)
-        place.conceal(values_of(place))
+        target, tree = Target.of(place.stack), tree_of(place.stack, place.root)
+        place.conceal(values_of(place, tree))
         place.spare((target.release, target.namespace))
         chart = str(place.built or target.chart)
         originals = {chart: target.chart} if place.built else {}
-        return cls(place, target, Commands(replace(target, chart=chart), place.directory, place.private, originals))
+        commands = Commands(replace(target, chart=chart), place.directory, place.private, originals)
+        return cls(place, target, commands, tree)
 
     @property
     def chart_directory(self) -> Path:

@@ -7,7 +7,20 @@ from pathlib import Path
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes.errors.quoted_values import QuotedValues
 from sluiceway.adapters.kubernetes.secrets import QUOTES
+from sluiceway.adapters.kubernetes.tool_versions import dotted
 from sluiceway.processes import Command
+
+OLDEST_HELM = (3, 18, 0)
+OLDEST_PLUGIN = (3, 15, 11)
+"""The oldest versions that know these command lines."""
+
+PLUGIN_NAME = "helm diff plugin"
+
+SOUND_HELM = (3, 18, 5)
+"""An older helm is served with a warning."""
+
+_INSTALL = f"helm plugin install https://github.com/databus23/helm-diff --version v{dotted(OLDEST_PLUGIN)}"
+INSTALL_PLUGIN = f"`{_INSTALL}`, with Helm 4 `{_INSTALL} --verify=false`"
 
 PLUGIN_VARIABLES = ("HELM_DIFF_*", "HELM_DEBUG")
 """A person's own settings: some turn the plugin's diff into another one, one adds words to it."""

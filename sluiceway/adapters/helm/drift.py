@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm.changes import beyond, beyond_lines, joined, with_holders
+from sluiceway.adapters.helm.changes import joined, with_holders, without_edits_of, without_paths_of
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.diff_plugin.structured import read_structured
 from sluiceway.adapters.helm.diff_plugin.text import read_diff_output
@@ -85,15 +85,17 @@ def _with_ours(
     client: HelmClient, readings: Readings, ours: Forecast, found: DriftFound, changes: Sequence[Change]
 ) -> DriftFound | Failure:
     """Add the drift that only the live objects show, and what a repair would do beside it."""
-    found = replace(found, drift=tuple(beyond_lines(beyond(found.drift, ours.spared), changes)))
-    unseen = list(beyond(ours.unseen, joined(changes, found.drift)))
-    lasting = list(beyond(unseen, joined(ours.outside, ours.conflicts)))
-    drifted = joined(found.drift, unseen, beyond(ours.conflicts, found.drift), _shifted(ours.outside, changes))
+    found = replace(found, drift=tuple(without_edits_of(without_paths_of(found.drift, ours.spared), changes)))
+    unseen = list(without_paths_of(ours.unseen, joined(changes, found.drift)))
+    lasting = list(without_paths_of(unseen, joined(ours.outside, ours.conflicts)))
+    drifted = joined(
+        found.drift, unseen, without_paths_of(ours.conflicts, found.drift), _shifted(ours.outside, changes)
+    )
     notes = (*found.notes, *_not_repaired(client, readings, lasting))
     found = DriftFound(sort_changes([as_drift(it) for it in with_holders(drifted, ours.held)]), notes)
     if changes or not drifted:
         return found
-    if not any(beyond(drifted, lasting)):
+    if not any(without_paths_of(drifted, lasting)):
         return replace(found, repairable=False)
     # Nothing but drift calls for a deploy, and a repair is an upgrade like any other.
     hooked = readings.hooks.foresee(client, readings.live, ())
@@ -106,7 +108,7 @@ def _with_ours(
 
 def _shifted(outside: Sequence[Change], changes: Sequence[Change]) -> Iterator[Change]:
     """Yield the drift whose paths the code changes only because it puts another item at that index."""
-    return beyond_lines(beyond(outside, list(beyond(outside, changes))), changes)
+    return without_edits_of(without_paths_of(outside, list(without_paths_of(outside, changes))), changes)
 
 
 def _not_repaired(client: HelmClient, readings: Readings, lasting: Sequence[Change]) -> Iterator[str]:

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Literal, cast
 
-from sluiceway.adapters.helm import floors
+from sluiceway.adapters.helm import commands
 from sluiceway.adapters.kubernetes.errors import conflicts
 from sluiceway.adapters.kubernetes.errors.exits import not_exited, unexplained
 from sluiceway.adapters.kubernetes.errors.table import LOGIN_FAILED, NAME, ErrorTables, Match
@@ -119,9 +119,9 @@ def no_plugin(cause: str) -> Reason:
     """Return the reason for a diff plugin that helm can't run; ``cause`` is in our words."""
     return Reason(
         "tool-missing",
-        f"{floors.PLUGIN_NAME} can't be started: {cause}",
-        f"Run {floors.INSTALL_PLUGIN}; helm looks for it in HELM_PLUGINS.",
-        names={"tool": floors.PLUGIN_NAME, "needed": dotted(floors.PLUGIN)},
+        f"{commands.PLUGIN_NAME} can't be started: {cause}",
+        f"Run {commands.INSTALL_PLUGIN}; helm looks for it in HELM_PLUGINS.",
+        names={"tool": commands.PLUGIN_NAME, "needed": dotted(commands.OLDEST_PLUGIN)},
     )
 
 

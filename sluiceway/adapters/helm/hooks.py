@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.helm import release
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.live.apply import ObjectApply, setting, taken_over
+from sluiceway.adapters.helm.live.apply import ObjectApply, as_change, taken_over
 from sluiceway.adapters.helm.live.lookup import ClusterState, revision_ref
 from sluiceway.adapters.helm.manifests import (
     ANY,
@@ -133,7 +133,7 @@ class HookRun:
             return of_the_code
         applying = self._applying(self.left_over)
         if applying.differing:
-            return setting(applying, applying.differing)
+            return as_change(applying, applying.differing)
         return of_the_code and taken_over(applying, made)
 
     @property

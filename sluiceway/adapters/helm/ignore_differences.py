@@ -116,8 +116,8 @@ def reset_by_rollback(
     there = (it for item in concerned(ignored, stored) if (it := live.get(item.ref)))
     server_side = not helm_3 and all(map(is_applied, there))
     forth = IgnoredFields(ignored, by_address(stored), live, server_side)
-    put_out = (replace(item, tree=forth.stated(item)) for item in concerned(ignored, items))
-    back = replace(forth, before=by_address(put_out))
+    applied = (replace(item, tree=forth.stated(item)) for item in concerned(ignored, items))
+    back = replace(forth, before=by_address(applied))
     reset = [
         item.address
         for item in concerned(ignored, stored)

@@ -1,8 +1,8 @@
-"""The version checks of helm and its diff plugin."""
+"""Checks the versions of helm and of its diff plugin."""
 
 from pathlib import Path
 
-from sluiceway.adapters.helm import commands, floors
+from sluiceway.adapters.helm import commands
 from sluiceway.adapters.helm.errors import failed
 from sluiceway.adapters.kubernetes.tool_versions import Version, dotted, read
 from sluiceway.model.reasons import Reason
@@ -10,21 +10,21 @@ from sluiceway.processes import Outcome, Runner
 
 
 def check(runner: Runner, root: Path) -> Reason | None:
-    """Return why helm or its diff plugin can't serve, or None: can't be started, prints no version, or is too old."""
+    """Return why helm or its diff plugin can't be used, or None: can't be started, prints no version, or is too old."""
     helm, plugin = (runner.start(command) for command in (commands.helm_version(root), commands.plugin_version(root)))
     outcomes = helm.wait(), plugin.wait()
     return unfit(outcomes[0]) or _unfit_plugin(outcomes[1])
 
 
 def unfit(outcome: Outcome) -> Reason | None:
-    """Return why the helm that printed its version can't serve, or None."""
+    """Return why the helm that printed its version can't be used, or None."""
     if outcome.ended != "exited":
         return failed(outcome, "helm version")
     version = _version(outcome)
-    needed = f"v{dotted(floors.HELM)}"
+    needed = f"v{dotted(commands.OLDEST_HELM)}"
     if version is None:
         return _unreadable("helm", needed, "Check that the helm on PATH is helm", outcome)
-    if version.older_than(floors.HELM):
+    if version.older_than(commands.OLDEST_HELM):
         return _too_old("helm", version, needed, "Install a newer helm.")
     return None
 
@@ -32,33 +32,33 @@ def unfit(outcome: Outcome) -> Reason | None:
 def is_helm_3(outcome: Outcome) -> bool:
     """Tell whether the helm that printed its version is Helm 3, which renders and applies otherwise than Helm 4."""
     version = _version(outcome)
-    return version is not None and version.major == floors.HELM[0]
+    return version is not None and version.major == commands.OLDEST_HELM[0]
 
 
 def warning(outcome: Outcome) -> str:
     """Return what is known to be wrong with the helm that printed its version; empty for nothing."""
     version = _version(outcome)
-    if version is None or not version.older_than(floors.SOUND_HELM):
+    if version is None or not version.older_than(commands.SOUND_HELM):
         return ""
     fault = (
         "renders some charts wrongly: it takes the number 0 in values for true"
         if version.numbers == (3, 18, 0)
         else "has known security faults in reading charts"
     )
-    return f"warning: helm v{dotted(version.numbers)} {fault}. Install v{dotted(floors.SOUND_HELM)} or newer."
+    return f"warning: helm v{dotted(version.numbers)} {fault}. Install v{dotted(commands.SOUND_HELM)} or newer."
 
 
 def _unfit_plugin(outcome: Outcome) -> Reason | None:
     version = _version(outcome)
-    needed = dotted(floors.PLUGIN)
+    needed = dotted(commands.OLDEST_PLUGIN)
     if version is None:
         reason = failed(outcome, "helm diff version")
         if outcome.ended != "exited" or reason.kind == "tool-missing":
             return reason
-        return _unreadable(floors.PLUGIN_NAME, needed, "Check that HELM_PLUGINS holds databus23/helm-diff", outcome)
-    if version.older_than(floors.PLUGIN):
-        fix = f"Run `helm plugin uninstall diff`, then {floors.INSTALL_PLUGIN}."
-        return _too_old(floors.PLUGIN_NAME, version, needed, fix)
+        return _unreadable(commands.PLUGIN_NAME, needed, "Check that HELM_PLUGINS holds databus23/helm-diff", outcome)
+    if version.older_than(commands.OLDEST_PLUGIN):
+        fix = f"Run `helm plugin uninstall diff`, then {commands.INSTALL_PLUGIN}."
+        return _too_old(commands.PLUGIN_NAME, version, needed, fix)
     return None
 
 

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from sluiceway.adapters.helm.changes import beyond_lines, from_live, joined, with_holders
+from sluiceway.adapters.helm.changes import joined, with_holders, with_live_values, without_edits_of
 from sluiceway.model.changes import Change, Edit, Holder, ShownValue
 
 OF_THE_CODE = Edit("change", "env[A].value", ("env[0].value",), (ShownValue("env[A].value", "1", "2"),))
@@ -29,12 +29,14 @@ def test_a_line_has_the_holders_of_its_item_and_not_those_of_its_index() -> None
 
 
 def test_a_line_starts_from_what_the_cluster_holds() -> None:
-    assert list(from_live([change(OF_THE_CODE)], [change(LIVE)])) == [change(replace(LIVE, keys=OF_THE_CODE.keys))]
+    assert list(with_live_values([change(OF_THE_CODE)], [change(LIVE)])) == [
+        change(replace(LIVE, keys=OF_THE_CODE.keys))
+    ]
 
 
 def test_the_codes_line_is_no_drift_at_another_index_and_an_order_explains_no_item() -> None:
     code = change(OF_THE_CODE, Edit("reorder", "env"))
-    assert list(beyond_lines([change(LIVE, OTHER)], [code])) == [change(OTHER)]
+    assert list(without_edits_of([change(LIVE, OTHER)], [code])) == [change(OTHER)]
 
 
 def test_what_two_readings_find_is_one_line() -> None:

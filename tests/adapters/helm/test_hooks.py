@@ -9,13 +9,12 @@ import pytest
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.deploy.preflight import check_cluster
-from sluiceway.adapters.helm.deploy.result import ReleaseState
 from sluiceway.adapters.helm.hooks import HookEffects, Hooks
 from sluiceway.adapters.helm.live.lookup import ClusterState, revision_ref
 from sluiceway.adapters.helm.manifests import BEFORE, FAILED, HOOK, HOOK_DELETE, SUCCEEDED, Manifest
 from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.preview.readings import Readings
-from sluiceway.adapters.helm.release import History, Release
+from sluiceway.adapters.helm.release import Release
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
@@ -243,7 +242,7 @@ def checked(root: Path, tree: Tree, there: Tree) -> HelmPlan | Failure:
     (item,) = read(tree)
     last = Release("deployed", 1, [item])
     plan = HelmPlan(Readings([item], last, last), (object_changes.create(item.object),))
-    now = ReleaseState(History(), ClusterState({it.ref: it.object for it in read(there)}))
+    now = Readings(live=ClusterState({it.ref: it.object for it in read(there)}))
     return check_cluster(HelmClient.at(world(root, {}).place), plan, now)
 
 

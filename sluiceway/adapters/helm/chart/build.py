@@ -14,7 +14,6 @@ from sluiceway.adapters.helm import commands
 from sluiceway.adapters.helm.chart import charts, dependencies
 from sluiceway.adapters.helm.chart.charts import Chart, Dependency, within
 from sluiceway.adapters.helm.errors import dependency_build_failed
-from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.model.order import code_units
 from sluiceway.model.reasons import Reason
@@ -23,33 +22,13 @@ from sluiceway.model.stacks import Stack
 from sluiceway.processes import Runner
 
 
-def _begin_copy(private: Path, missing: Iterable[Dependency]) -> Path:
-    """Make a chart in ``private`` that lists ``missing`` and holds nothing else, for helm to build."""
-    copy = private / f"chart-{os.urandom(8).hex()}"
-    copy.mkdir(0o700)
-    says = {"apiVersion": "v2", "name": "missing", "version": "1.0.0", "dependencies": list(map(asdict, missing))}
-    (copy / charts.FILE).write_text(json.dumps(says, ensure_ascii=False), "utf-8", "surrogateescape")
-    (copy / dependencies.SUBCHARTS).mkdir()
-    return copy
-
-
-def _finish_copy(copy: Path, chart: Path, stale: Collection[str]) -> None:
-    """Keep the packages that helm put into ``copy``, and add all of ``chart`` but its ``stale`` subcharts."""
-    for file in (charts.FILE, charts.LOCK):
-        (copy / file).unlink(missing_ok=True)
-    for entry in (*chart.iterdir(), *(it for it in dependencies.subchart_files(chart) if it.name not in stale)):
-        link = copy / entry.relative_to(chart)
-        if not link.exists():
-            link.symlink_to(entry.absolute())
-
-
 def build(stacks: Sequence[Stack], root: Path, runner: Runner, private: Path) -> dict[str, Path | Failure]:
     """Build every local chart of ``stacks`` that needs it, lowest level first, and in path order within one.
 
     Returns the copy in ``private`` for each stack whose chart can't be used as it stands, and a failure for exactly the
     stacks that need a chart that could not be built. A chart that needs such a one is not built either.
     """
-    trees = {stack.id: tree for stack in stacks if (tree := _tree(stack, root))}
+    trees = {stack.id: tree for stack in stacks if (tree := charts.tree_of(stack, root))}
     built: dict[str, Path] = {}
     failures: dict[str, Failure] = {}
     for chart in in_order(trees.values()):
@@ -82,11 +61,6 @@ def in_order(trees: Iterable[dict[str, Chart]]) -> list[Chart]:
     return sorted(charts_by_path.values(), key=lambda chart: (chart.level, code_units(chart.path)))
 
 
-def _tree(stack: Stack, root: Path) -> dict[str, Chart]:
-    target = Target.of(stack)
-    return charts.tree(root / stack.path / target.chart, root) if target.is_local else {}
-
-
 def _build(chart: Chart, root: Path, runner: Runner, private: Path, built: Mapping[str, Path]) -> Path | Failure | None:
     """Return the chart's copy, or None where it needs none."""
     directory, needs = root / chart.path, dependencies.needs(chart.path, root)
@@ -111,3 +85,23 @@ def _from_anywhere(dependency: Dependency, directory: Path, root: Path, built: M
         return dependency
     source = built.get(within(place, root) or "") or os.path.normpath(place.absolute())
     return replace(dependency, repository=f"{charts.LOCAL}{source}")
+
+
+def _begin_copy(private: Path, missing: Iterable[Dependency]) -> Path:
+    """Make a chart in ``private`` that lists ``missing`` and holds nothing else, for helm to build."""
+    copy = private / f"chart-{os.urandom(8).hex()}"
+    copy.mkdir(0o700)
+    says = {"apiVersion": "v2", "name": "missing", "version": "1.0.0", "dependencies": list(map(asdict, missing))}
+    (copy / charts.FILE).write_text(json.dumps(says, ensure_ascii=False), "utf-8", "surrogateescape")
+    (copy / dependencies.SUBCHARTS).mkdir()
+    return copy
+
+
+def _finish_copy(copy: Path, chart: Path, stale: Collection[str]) -> None:
+    """Keep the packages that helm put into ``copy``, and add all of ``chart`` but its ``stale`` subcharts."""
+    for file in (charts.FILE, charts.LOCK):
+        (copy / file).unlink(missing_ok=True)
+    for entry in (*chart.iterdir(), *(it for it in dependencies.subchart_files(chart) if it.name not in stale)):
+        link = copy / entry.relative_to(chart)
+        if not link.exists():
+            link.symlink_to(entry.absolute())

@@ -3,14 +3,16 @@
 import os
 import re
 import stat
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
 from sluiceway import yaml_errors
+from sluiceway.adapters.helm.target import is_local
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import items, mapping, text
+from sluiceway.model.stacks import Stack
 from sluiceway.model.trees import Float
 
 LARGEST_MIB = 16
@@ -31,10 +33,10 @@ class Unread:
 def within(path: Path, root: Path) -> str | None:
     """Return ``path`` relative to ``root`` with every link followed, or None when it leads out of it."""
     try:
-        real, real_root = Path(os.path.realpath(path)), Path(os.path.realpath(root))
+        real, top = (os.path.realpath(it).removesuffix("/") + "/" for it in (path, root))
     except ValueError:  # text that no file system takes
         return None
-    return real.relative_to(real_root).as_posix() if real.is_relative_to(real_root) else None
+    return (real[len(top) : -1] or ".") if real.startswith(top) else None
 
 
 def text_of(path: Path, root: Path) -> str | Unread:
@@ -155,6 +157,12 @@ def read(directory: Path, root: Path) -> dict[str, Any] | Unread:
     return mapping_of(directory / FILE, root)
 
 
+def tree_of(stack: Stack, root: Path) -> dict[str, Chart]:
+    """Return the :func:`tree` of a stack's chart, which is the last of it; empty for a chart from elsewhere."""
+    chart = str(stack.options.get("chart", ""))
+    return tree(root / stack.path / chart, root) if is_local(chart) else {}
+
+
 def tree(directory: Path, root: Path) -> dict[str, Chart]:
     """Return the chart in ``directory`` and the local charts of its whole tree, by path, each behind those it needs.
 
@@ -171,7 +179,7 @@ def tree(directory: Path, root: Path) -> dict[str, Chart]:
         if isinstance(says, Unread):
             return None
         dependencies = _dependencies(mapping_of(place / OLDER_FILE, root), says)
-        found = [follow(it, (*above, path)) for it in _places(dependencies, root / path)]
+        found = [follow(there, (*above, path)) for it in dependencies if (there := it.place(root / path))]
         needs = {it.path: it.level for it in found if it}
         level = 1 + max(needs.values(), default=0)
         done[path] = Chart(path, text(_value(says, "name")), bool(dependencies), tuple(needs), level)
@@ -179,11 +187,6 @@ def tree(directory: Path, root: Path) -> dict[str, Chart]:
 
     follow(directory, ())
     return done
-
-
-def needed(directory: Path, root: Path) -> list[Path]:
-    """Return where the chart in ``directory`` says that its local dependencies are, be they there or not."""
-    return list(_places(listed(directory, root), directory))
 
 
 def listed(directory: Path, root: Path) -> list[Dependency]:
@@ -207,10 +210,6 @@ def _dependencies(*files: dict[str, Any] | Unread) -> list[Dependency]:
     lists = (_value(says, "dependencies") for says in files if not isinstance(says, Unread))
     entries = map(mapping, items(next((found for found in lists if found is not None), None)))
     return [Dependency(stated(it, "name"), stated(it, "version"), stated(it, "repository")) for it in entries]
-
-
-def _places(dependencies: list[Dependency], directory: Path) -> Iterator[Path]:
-    return filter(None, (dependency.place(directory) for dependency in dependencies))
 
 
 def _value(says: Mapping[str, Any], key: str) -> Any:

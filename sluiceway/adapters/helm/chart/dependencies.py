@@ -33,6 +33,39 @@ class Subchart:
         return self.file.endswith(_PACKAGE)
 
 
+@dataclass(frozen=True, slots=True)
+class Needs:
+    """``missing`` has to be fetched or packaged; ``stale`` are the files in ``charts`` that must not be rendered."""
+
+    missing: tuple[Dependency, ...]
+    stale: frozenset[str]
+
+
+def needs(path: str, root: Path) -> Needs | Reason:
+    """Hold the subcharts of the chart at ``path`` against its list and its lock. One that neither names stays."""
+    directory = root / path
+    listed, lock = charts.listed(directory, root), charts.locked(directory, root)
+    held = held_by(directory) if listed or lock else []
+    for subchart in held:
+        if _is_left_over(subchart, listed, lock):
+            return _left_over(path, subchart.file)
+    unpacked = [it for it in held if not it.packed]  # somebody put these there, whatever the lock says
+    missing, used = [], set()
+    for dependency in listed:
+        pin = _pin(dependency, listed, lock)
+        found = _serving(pin or dependency, held, directory) or _serving(dependency, unpacked, directory)
+        if found is not None:
+            used.add(found)
+        elif not dependency.repository:
+            return _not_held(path, dependency.name)
+        elif lock and dependency.is_remote and pin is None:
+            return _not_locked(path, dependency.name)
+        else:
+            missing.append(pin or dependency)
+    names = {dependency.name for dependency in listed}
+    return Needs(tuple(missing), frozenset(it.file for it in held if it.name in names and it not in used))
+
+
 def subchart_files(chart: Path) -> list[Path]:
     """Return all that lies in the ``charts`` directory of ``chart``, which need not have one."""
     return sorted((chart / SUBCHARTS).iterdir()) if os.path.isdir(chart / SUBCHARTS) else []  # noqa: PTH112 - Path's raises
@@ -65,39 +98,6 @@ def _packed(package: Path) -> Any:
             return goyaml.load(file.read(LARGEST_MIB * 1024 * 1024).decode("utf-8-sig")) if file else None
     except (OSError, EOFError, UnicodeDecodeError, zlib.error, tarfile.TarError, goyaml.UnreadableYAML):
         return None
-
-
-@dataclass(frozen=True, slots=True)
-class Needs:
-    """``missing`` has to be fetched or packaged; ``stale`` are the files in ``charts`` that must not be rendered."""
-
-    missing: tuple[Dependency, ...]
-    stale: frozenset[str]
-
-
-def needs(path: str, root: Path) -> Needs | Reason:
-    """Hold the subcharts of the chart at ``path`` against its list and its lock. One that neither names stays."""
-    directory = root / path
-    listed, lock = charts.listed(directory, root), charts.locked(directory, root)
-    held = held_by(directory) if listed or lock else []
-    for subchart in held:
-        if _is_left_over(subchart, listed, lock):
-            return left_over(path, subchart.file)
-    unpacked = [it for it in held if not it.packed]  # somebody put these there, whatever the lock says
-    missing, used = [], set()
-    for dependency in listed:
-        pin = _pin(dependency, listed, lock)
-        found = _serving(pin or dependency, held, directory) or _serving(dependency, unpacked, directory)
-        if found is not None:
-            used.add(found)
-        elif not dependency.repository:
-            return not_held(path, dependency.name)
-        elif lock and dependency.is_remote and pin is None:
-            return not_locked(path, dependency.name)
-        else:
-            missing.append(pin or dependency)
-    names = {dependency.name for dependency in listed}
-    return Needs(tuple(missing), frozenset(it.file for it in held if it.name in names and it not in used))
 
 
 def _pin(dependency: Dependency, listed: Sequence[Dependency], lock: Sequence[Dependency]) -> Dependency | None:
@@ -141,7 +141,7 @@ def _serving(dependency: Dependency, held: Sequence[Subchart], directory: Path) 
     return max(fitting, key=lambda it: (semver.order(it.version) or (), not it.packed), default=None)
 
 
-def left_over(chart: str, file: str) -> Reason:
+def _left_over(chart: str, file: str) -> Reason:
     """Return the reason for a package of which nobody can tell whether it is still meant."""
     return _reason(
         chart,
@@ -150,7 +150,7 @@ def left_over(chart: str, file: str) -> Reason:
     )
 
 
-def not_held(chart: str, name: str) -> Reason:
+def _not_held(chart: str, name: str) -> Reason:
     """Return the reason for a dependency that can come from nowhere."""
     return _reason(
         chart,
@@ -159,7 +159,7 @@ def not_held(chart: str, name: str) -> Reason:
     )
 
 
-def not_locked(chart: str, name: str) -> Reason:
+def _not_locked(chart: str, name: str) -> Reason:
     """Return the reason for a lock that is older than the list."""
     return _reason(
         chart,

@@ -10,7 +10,6 @@ from pathlib import Path
 from sluiceway.adapters.base import Proposal
 from sluiceway.adapters.helm.chart import charts
 from sluiceway.adapters.helm.chart.charts import Unread, mapping_of, within
-from sluiceway.adapters.helm.target import is_local
 from sluiceway.adapters.kubernetes.source_tree import directories
 from sluiceway.adapters.layout import and_above, environment_of, is_base, samples_above, words_of
 from sluiceway.model.stacks import Stack
@@ -152,9 +151,9 @@ def reads(stack: Stack, root: Path) -> tuple[str, ...]:
 
     A chart above the root, which discovery doesn't follow, is helm's to build: it counts as well.
     """
-    directory, chart = root / stack.path, str(stack.options.get("chart", ""))
-    local = charts.tree(directory / chart, root) if is_local(chart) else {}
-    above = [need for path in local for need in charts.needed(root / path, root) if within(need, root) is None]
+    directory, local = root / stack.path, charts.tree_of(stack, root)
+    needed = (it.place(root / path) for path in local for it in charts.listed(root / path, root))
+    above = [need for need in needed if need and within(need, root) is None]
     values = [within(Path(os.path.normpath(directory / file)), root) for file in stack.options.get("valuesFiles", ())]
     places = {*local, *(os.path.relpath(need.resolve(), root.resolve()) for need in above)}
     return tuple(sorted({*(f"{path}/**" for path in places), *(path for path in values if path is not None)}))

@@ -1,14 +1,13 @@
 """Collects the values of a stack's own files, which are masked in the job log (decision 0092)."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm.chart import charts
-from sluiceway.adapters.helm.chart.charts import Unread, mapping_in, text_of
+from sluiceway.adapters.helm.chart.charts import Chart, Unread, mapping_in, text_of
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.secrets import as_go_prints
@@ -24,21 +23,17 @@ FEWEST_DIGITS = 6
 _SEPARATOR = re.compile(r"^---(?=\s|\Z)", re.MULTILINE)
 
 
-def values_of(place: Workplace) -> list[str]:
+def values_of(place: Workplace, tree: Mapping[str, Chart]) -> list[str]:
     """Return each text and each long number that the stack's files hold, once, in the spellings that helm prints.
 
-    These are its values files, and the ``values.yaml`` of its local chart and of the local charts of its tree. A file
-    that can't be read holds nothing. The stack's own names (release, namespace, chart) are left out.
+    These are its values files, and the ``values.yaml`` of each local chart in its ``tree``. A file that
+    can't be read holds nothing. The stack's own names (release, namespace, chart) are left out.
     """
     target = Target.of(place.stack)
-    tree = charts.tree(place.directory / target.chart, place.root) if target.is_local else {}
-    files = [
-        *(place.directory / file for file in target.values_files),
-        *(place.root / path / FILE for path in tree),
-    ]
+    files = [*(place.directory / it for it in target.values_files), *(place.root / path / FILE for path in tree)]
     own = {target.release, target.namespace, target.chart, target.chart.rpartition("/")[2]}
     own |= {chart.name for chart in list(tree.values())[-1:]}
-    found = dict.fromkeys(value for file in files for value in _values_in(file, place.root))
+    found = dict.fromkeys(value for file in files for value in _scalars(documents_of(file, place.root)))
     return [Setting(value) for value in found if value not in own]
 
 
@@ -68,27 +63,19 @@ def documents(text: str) -> Iterator[Any]:
             yield Unread("is no YAML", error.line)
 
 
-def _values_in(file: Path, root: Path) -> Iterator[str]:
+def documents_of(file: Path, root: Path) -> list[Any]:
+    """Return the :func:`documents` of a file in the repo; none of one that can't be read."""
     text = text_of(file, root)
-    return _scalars(None if isinstance(text, Unread) else list(documents(text)))
+    return [] if isinstance(text, Unread) else list(documents(text))
 
 
 def _scalars(node: Any) -> Iterator[str]:
-    if isinstance(node, dict):
-        for child in node.values():
+    """Yield the texts, and each long number as it is and as Go prints it once it is a float: ``1.234567e+06``."""
+    if isinstance(node, dict | list):
+        for child in node.values() if isinstance(node, dict) else node:
             yield from _scalars(child)
-    elif isinstance(node, list):
-        for child in node:
-            yield from _scalars(child)
-    elif isinstance(node, (int, Float)) and not isinstance(node, bool):
-        yield from _number(node)
+    elif isinstance(node, int | Float):
+        if sum(map(str.isdigit, str(node))) >= FEWEST_DIGITS:
+            yield from (str(node), *as_go_prints(node))
     elif isinstance(node, str) and len(node) >= SHORTEST:
         yield node
-
-
-def _number(node: int | Float) -> Iterator[str]:
-    """Yield a long number as it is, and as Go prints it once it is a float: ``1.234567e+06``."""
-    written = str(node)
-    if sum(map(str.isdigit, written)) >= FEWEST_DIGITS:
-        yield written
-        yield from as_go_prints(node)

@@ -22,7 +22,7 @@ _MOST = 12
 """How many files the command in a note names."""
 
 
-def of_an_upgrade(client: HelmClient, compared: Iterable[ObjectDiff], mode: RenderMode) -> Crds | Reason:
+def crds_for_upgrade(client: HelmClient, compared: Iterable[ObjectDiff], mode: RenderMode) -> Crds | Reason:
     """Read the ``crds`` where an upgrade changes a custom object, or anything of a chart that plainly has some."""
     changed = [it.either for it in compared if it.op != "same"]
     plainly = client.target.is_local and (client.chart_directory / "crds").is_dir()
@@ -30,7 +30,7 @@ def of_an_upgrade(client: HelmClient, compared: Iterable[ObjectDiff], mode: Rend
     return read_crds(client, ask_crds(client), mode) if needed else Crds()
 
 
-def wanted(compared: Iterable[ObjectDiff], brought: Crds) -> Iterator[ObjectRef]:
+def definitions_wanted(compared: Iterable[ObjectDiff], brought: Crds) -> Iterator[ObjectRef]:
     """Yield the definitions that have to be read from the cluster."""
     yield from (item.ref for item in brought.items)
     kinds = {it.either.group_kind for it in compared if it.op in ("create", "update")} - brought.kinds.keys()
@@ -39,7 +39,7 @@ def wanted(compared: Iterable[ObjectDiff], brought: Crds) -> Iterator[ObjectRef]
         yield from (ObjectRef(crd.API_VERSION, crd.KIND, "", name) for name in names)
 
 
-def explained(client: HelmClient, reason: Reason, mode: RenderMode) -> Reason:
+def with_crds_hint(client: HelmClient, reason: Reason, mode: RenderMode) -> Reason:
     """Return why a render failed; with the way out where it lacks a kind that the chart's ``crds`` have."""
     brought = read_crds(client, ask_crds(client), mode) if reason.detail == "kind-unknown" else None
     return _with_command(client, reason, brought, mode) if isinstance(brought, Crds) else reason
@@ -95,12 +95,12 @@ class CustomKinds:
 
     def marked(self, changes: Iterable[Change]) -> tuple[Change, ...]:
         """Return the changes, those as unchecked whose kinds the cluster does not serve yet."""
-        new = {item.address for item in self._put_out() if item.ref in self.live.unserved}
+        new = {item.address for item in self._applied() if item.ref in self.live.unserved}
         return tuple(replace(it, unchecked=it.address in new) for it in changes)
 
     def notes(self) -> Iterator[str]:
         """Say what the row can't."""
-        if self.mode.new_kinds and any(self._put_out()):
+        if self.mode.new_kinds and any(self._applied()):
             yield (
                 "the kinds of the chart's crds are made first, and the release only if the chart then renders what was "
                 "previewed"
@@ -117,7 +117,7 @@ class CustomKinds:
         for gone in self._deleted().values():
             yield f"{gone.address} is deleted with every object of its kind, in every namespace"
 
-    def _put_out(self) -> Iterator[Manifest]:
+    def _applied(self) -> Iterator[Manifest]:
         return (it.after for it in self.compared if it.after and it.after.made_by(self.event))
 
     def _deleted(self) -> dict[tuple[str, str], LiveObject]:
@@ -147,8 +147,8 @@ class CustomKinds:
     def _unserved(self) -> Iterator[Reason]:
         """Yield what no render has told: helm does not look at the kinds of hooks, nor at any in a render to files."""
         first = crd.by_kind(item.object for item in self.made)
-        later = first | crd.by_kind(item.object for item in self._put_out())
-        for item in self._put_out():
+        later = first | crd.by_kind(item.object for item in self._applied())
+        for item in self._applied():
             named, definition = item.ref, (later if item.hook else first).get(item.group_kind)
             if named not in self.live.unserved or (definition and named.api_version in crd.schemas(definition)):
                 continue
@@ -158,9 +158,9 @@ class CustomKinds:
 
     def _misfits(self) -> Iterator[_Misfit]:
         there = crd.by_kind([*self.live.objects.values(), *(item.object for item in self.made)])
-        charts = self.brought.kinds | crd.by_kind(item.object for item in self._put_out())
+        charts = self.brought.kinds | crd.by_kind(item.object for item in self._applied())
         changed = {it.address for it in self.compared if it.op != "same"}
-        for item in self._put_out():
+        for item in self._applied():
             if item.address in changed and item.group_kind in there:
                 found = crd.misfits(item.object, there[item.group_kind])
                 own = charts.get(item.group_kind)

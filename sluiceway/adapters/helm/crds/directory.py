@@ -8,7 +8,6 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.helm import manifests
-from sluiceway.adapters.helm.chart import charts
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import Capabilities, RenderMode
 from sluiceway.adapters.helm.crds import unserved
@@ -60,9 +59,8 @@ def may_have_crds(client: HelmClient) -> bool:
     """Tell from the repo's files whether the chart can have any."""
     if not client.target.is_local:
         return True
-    chart, root = client.chart_directory, client.place.root
-    there = any((chart / name).is_dir() for name in ("crds", "charts"))
-    return there or any(found.lists_dependencies for found in charts.tree(chart, root).values())
+    there = any((client.chart_directory / name).is_dir() for name in ("crds", "charts"))
+    return there or any(found.lists_dependencies for found in client.charts.values())
 
 
 def read_crds(client: HelmClient, asked: Running | None, mode: RenderMode) -> Crds | Reason:
@@ -125,9 +123,8 @@ def _rendering(client: HelmClient, mode: RenderMode) -> Iterator[str]:
     """Yield the steps that write them to ``$d``. A chart that lacks dependencies gets them in a copy."""
     place, chart = client.place, shlex.quote(client.target.chart)
     if place.built:
-        tree = charts.tree(place.directory / client.target.chart, place.root)
-        yield f'tar -chf - {shlex.join(f"./{path}" for path in tree)} | tar -xf - -C "$d"'
-        for path, found in tree.items():  # the stack's own is the last
+        yield f'tar -chf - {shlex.join(f"./{path}" for path in client.charts)} | tar -xf - -C "$d"'
+        for path, found in client.charts.items():  # the stack's own is the last
             chart = f'"$d"/{shlex.quote(path)}'
             if found.lists_dependencies:
                 yield f"helm dependency build {chart}"
@@ -144,5 +141,5 @@ def _in_the_repo(client: HelmClient, name: str) -> str:
     root, chart = client.place.root, client.chart_directory
     below = name.partition("/")[2]
     subchart, _, rest = below.rpartition("charts/")[2].partition("/")
-    others = (root / it.path / rest for it in charts.tree(chart, root).values() if it.name == subchart)
+    others = (root / it.path / rest for it in client.charts.values() if it.name == subchart)
     return next((os.path.relpath(file, root) for file in (chart / below, *others) if file.exists()), "")

@@ -6,7 +6,6 @@ from dataclasses import replace
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.deploy.result import ReleaseState
 from sluiceway.adapters.helm.live.forecast import Forecast, forecast
 from sluiceway.adapters.helm.manifests import Manifest
 from sluiceway.adapters.helm.preview.plan import HelmPlan
@@ -57,7 +56,7 @@ def _other_objects(objects: tuple[str, ...]) -> Reason:
     )
 
 
-def check_cluster(client: HelmClient, plan: HelmPlan, now: ReleaseState) -> HelmPlan | Failure:
+def check_cluster(client: HelmClient, plan: HelmPlan, now: Readings) -> HelmPlan | Failure:
     """Return the plan as helm will carry it out, or why it must not start: a person may take long to agree."""
     then = plan.readings
     if now.history.told and (now.history.last, now.history.state) != (then.history.last, then.history.state):

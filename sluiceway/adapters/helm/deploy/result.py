@@ -48,21 +48,13 @@ _ENDINGS: dict[State | None, str] = {
 _UNKNOWN = re.compile(r'\bunknown field \\?"([A-Za-z0-9_.\[\]/-]{1,200})\\?"')
 
 
-@dataclass(frozen=True, slots=True)
-class ReleaseState:
-    """The release and its objects at one time."""
-
-    history: History
-    live: ClusterState
-
-
-def read_state(client: HelmClient, plan: HelmPlan) -> ReleaseState | Reason:
-    """Read the release, and all that its deploy may touch."""
+def read_state(client: HelmClient, plan: HelmPlan) -> Readings | Reason:
+    """Return the plan's readings with the history, and all objects that its deploy may touch, as they are now."""
     history, then = read_history(client), plan.readings
     if isinstance(history, Reason):
         return history
     live = lookup.read(client, [*_touched(client.target, then), *then.hooks.wanted(client), key_ref(client.target)])
-    return live if isinstance(live, Reason) else ReleaseState(history, live)
+    return live if isinstance(live, Reason) else replace(then, history=history, live=live)
 
 
 def _touched(target: Target, then: Readings) -> Iterator[ObjectRef]:
@@ -74,7 +66,7 @@ def _touched(target: Target, then: Readings) -> Iterator[ObjectRef]:
         yield namespace_ref(target)
 
 
-def result_of(client: HelmClient, plan: HelmPlan, before: ReleaseState, outcome: Outcome) -> Deployed | Failure:
+def result_of(client: HelmClient, plan: HelmPlan, before: Readings, outcome: Outcome) -> Deployed | Failure:
     """Return what the upgrade did, given how helm ended."""
     if succeeded(outcome):
         found = _went_through(client, plan, before)
@@ -96,7 +88,7 @@ def _state(client: HelmClient, history: History) -> str:
     return f"the release {client.target.release} is {history.state} now{revision}"
 
 
-def _went_through(client: HelmClient, plan: HelmPlan, before: ReleaseState) -> Deployed | Failure:
+def _went_through(client: HelmClient, plan: HelmPlan, before: Readings) -> Deployed | Failure:
     deletes = [change.address for change in plan.changes if change.op == "delete"]
     applied = tuple(f"applied {address}" for address in plan.applied if address not in deletes)
     after = read_state(client, plan)

@@ -9,7 +9,7 @@ from sluiceway.adapters.helm import rollback, versions
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import CRDS_MADE
 from sluiceway.adapters.helm.deploy.preflight import check_cluster, other_render
-from sluiceway.adapters.helm.deploy.result import NOTHING, ReleaseState, read_state, result_of
+from sluiceway.adapters.helm.deploy.result import NOTHING, read_state, result_of
 from sluiceway.adapters.helm.ignore_differences import PostRendering, by_address, set_up
 from sluiceway.adapters.helm.live.forecast import Forecast
 from sluiceway.adapters.helm.live.lookup import has_namespace
@@ -27,13 +27,12 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
     All but the upgrade itself comes first: a render, a version or a metadata that can't be read deploys nothing.
     """
     client = HelmClient.at(place)
-    before = other_render(client, plan.readings) or read_state(client, plan)
-    if not isinstance(before, ReleaseState):
-        return _stopped(before)
-    checked = check_cluster(client, plan, before)
+    now = other_render(client, plan.readings) or read_state(client, plan)
+    if not isinstance(now, Readings):
+        return _stopped(now)
+    checked = check_cluster(client, plan, now)
     if isinstance(checked, Failure):
         return _stopped(checked)
-    now = replace(plan.readings, history=before.history, live=before.live)
     objection = rollback_objection(client, now, checked.forecast)
     flags = _flags(client, now, checked.forecast, undo=client.target.rollback and not objection, repair=repair_drift)
     if isinstance(flags, Reason):
@@ -42,7 +41,7 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
     if isinstance(post, Reason):
         return _stopped(post)
     upgrade = post.on(client.commands.upgrade(*flags))
-    ended = _create_crds(client, checked) or result_of(client, checked, before, client.run(upgrade))
+    ended = _create_crds(client, checked) or result_of(client, checked, now, client.run(upgrade))
     return replace(ended, notes=(*rollback.notes(client.target, objection), *ended.notes))
 
 

@@ -314,7 +314,7 @@ def _twins(node: Any, at: Path) -> Iterator[Path]:
             yield from _twins(child, (*at, number))
 
 
-def setting(
+def as_change(
     one: ObjectApply,
     fields: Sequence[Field],
     more: Mapping[Path, Any] | None = None,

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.comparison import ObjectDiff, changed
 from sluiceway.adapters.helm.errors import ERRORS
-from sluiceway.adapters.helm.live.apply import REPLICAS, ObjectApply, setting, stand_ins, taken_over
+from sluiceway.adapters.helm.live.apply import REPLICAS, ObjectApply, as_change, stand_ins, taken_over
 from sluiceway.adapters.helm.live.lookup import ClusterState, deleted_claims
 from sluiceway.adapters.helm.manifests import MARK, POLICY
 from sluiceway.adapters.helm.release import ApplyMethod
@@ -114,7 +114,7 @@ def forecast(
 def not_arrived(
     client: HelmClient, compared: Sequence[ObjectDiff], live: ClusterState, method: ApplyMethod
 ) -> tuple[Change, ...]:
-    """Return what the cluster lacks of the objects that a deploy has just put out."""
+    """Return what the cluster lacks of the objects that a deploy has just applied."""
     objects = _objects(client, [it for it in compared if not it.either.hook], live, method)
     try:
         return _each(objects, lambda it: [one for one in it.differing if _is_lost(it, one)])
@@ -141,8 +141,8 @@ def _change(one: ObjectApply, shows: Callable[[str], bool]) -> Change | None:
     """Return what the deploy changes of an object beyond what the code changed."""
     more = dict.fromkeys(one.removed) | ({REPLICAS: 1} if one.falls_to_one else {})
     if one.before is None:
-        return taken_over(one, setting(one, one.written, more, shows))
-    return setting(one, one.written, more, shows) if one.written or more else None
+        return taken_over(one, as_change(one, one.written, more, shows))
+    return as_change(one, one.written, more, shows) if one.written or more else None
 
 
 def _each(
@@ -150,7 +150,7 @@ def _each(
     fields: Callable[[ObjectApply], Sequence[Field]],
     shows: Callable[[str], bool] = lambda _path: False,
 ) -> tuple[Change, ...]:
-    return tuple(setting(one, found, shows=shows) for one in objects if (found := fields(one)))
+    return tuple(as_change(one, found, shows=shows) for one in objects if (found := fields(one)))
 
 
 def _of_objects(settled: Sequence[ObjectDiff], live: ClusterState) -> Iterator[str]:
@@ -172,7 +172,7 @@ def _of_fields(one: ObjectApply) -> Iterator[str]:
             "To leave it to an autoscaler, name it in options.ignoreDifferences"
         )
     if one.staying:
-        stays = setting(one, one.staying)
+        stays = as_change(one, one.staying)
         why = "another manager holds it" if stays.holders else "a key of stringData is never taken out"
         yield f"no longer in the chart, and stays in the cluster, since {why}: {fields_and_holders([stays])}"
     if one.is_done_by_hand:
@@ -183,7 +183,7 @@ def _of_fields(one: ObjectApply) -> Iterator[str]:
             "the chart drops the map or list around it, or has a null there. An empty one in the chart keeps it"
         )
     if one.before is None and one.shared:
-        shared = fields_and_holders([setting(one, one.shared)])
+        shared = fields_and_holders([as_change(one, one.shared)])
         yield f"others go on holding {shared}: its first change takes --repair-drift"
     if one.mixed_up:
         yield (
@@ -191,7 +191,7 @@ def _of_fields(one: ObjectApply) -> Iterator[str]:
             "one name or port: helm patches this release client-side, takes them for one, and may lose either"
         )
     if one.before is None and one.differing and one.is_patched_blindly:
-        unset = fields_and_holders([setting(one, one.differing)])
+        unset = fields_and_holders([as_change(one, one.differing)])
         yield f"helm takes a custom resource over as it is, and does not set {unset}"
     elif (
         one.before is None

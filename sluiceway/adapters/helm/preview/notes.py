@@ -2,11 +2,9 @@
 
 from collections.abc import Iterator
 from itertools import islice, takewhile
-from typing import Any
 
 from sluiceway.adapters.helm import rollback
-from sluiceway.adapters.helm.chart.charts import Unread, text_of
-from sluiceway.adapters.helm.chart.values import documents
+from sluiceway.adapters.helm.chart.values import documents_of
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.comparison import comparable
 from sluiceway.adapters.helm.diff_plugin.merge import Merged
@@ -86,7 +84,8 @@ def _added_fields(readings: Readings, last: Release) -> Iterator[str]:
 def dropped_values(client: HelmClient, start: Release, *, helm_3: bool) -> Iterator[str]:
     """Name the values of revision ``start`` that no values file sets: every deploy resets the values."""
     given = [path for path in leaves(start.given) if at_path(start.given, path) != {}]
-    files = list(_values_documents(client, helm_3=helm_3)) if given else []
+    read = (documents_of(client.place.directory / file, client.place.root) for file in client.target.values_files)
+    files = [it for found in (read if given else ()) for it in islice(filter(None, found), 1 if helm_3 else None)]
     lost = [path for path in given if all(at_path(file, path) is MISSING for file in files)]
     if not lost:
         return
@@ -98,13 +97,6 @@ def dropped_values(client: HelmClient, start: Release, *, helm_3: bool) -> Itera
         f"them from `helm get values {client.target.release} {client.target.namespace_flag()} "
         f"--revision={start.revision}` into a file of options.valuesFiles"
     )
-
-
-def _values_documents(client: HelmClient, *, helm_3: bool) -> Iterator[Any]:
-    for file in client.target.values_files:
-        text = text_of(client.place.directory / file, client.place.root)
-        if not isinstance(text, Unread):
-            yield from islice(filter(None, documents(text)), 1 if helm_3 else None)
 
 
 def _missing_namespace(client: HelmClient, live: ClusterState) -> Iterator[str]:

@@ -192,12 +192,12 @@ def _with_render(client: HelmClient, readings: Readings, version: Outcome, chart
     render, mode, brought = rendered
     items = client.read_render(render)
     if isinstance(items, Reason):
-        return failed_install(client, custom_objects.explained(client, items, mode), mode)
+        return failed_install(client, custom_objects.with_crds_hint(client, items, mode), mode)
     if reason := other_version(client, chart) or rendered_twice(items):
         return reason
     client.spare_names((*items, *stored))
     compared = compare(stored, items, client.target.ignored)
-    crds = custom_objects.of_an_upgrade(client, compared, mode) if upgrade else brought
+    crds = custom_objects.crds_for_upgrade(client, compared, mode) if upgrade else brought
     if isinstance(crds, Reason):
         return crds
     if kinds := manifests.clusterwide(crds.items):  # only now is it known that their objects have no namespace
@@ -241,7 +241,7 @@ def _wanted(client: HelmClient, readings: Readings) -> Iterator[ObjectRef]:
     stored = readings.stored
     sides = (side for it in readings.compared for side in (it.before, it.after) if side)
     yield from (item.ref for item in (*readings.items, *stored, *sides) if not item.only_a_test)
-    yield from custom_objects.wanted(readings.compared, readings.crds)
+    yield from custom_objects.definitions_wanted(readings.compared, readings.crds)
     yield from (*deleted_claims(stored, readings.items), *deleted_claims(readings.items, stored))
     yield key_ref(client.target)
     if readings.release is not None:

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.base import Preview, Workplace
-from sluiceway.adapters.helm.changes import from_live, joined, with_holders
+from sluiceway.adapters.helm.changes import joined, with_holders, with_live_values
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.crds.custom_objects import CustomKinds
 from sluiceway.adapters.helm.diff_plugin.merge import Merged, merge
@@ -72,7 +72,7 @@ def _row(client: HelmClient, readings: Readings, merged: Merged, *, keep: bool) 
         )
         if isinstance(hooked, Reason):
             return hooked
-        with_lines = from_live(_with_stored_hooks(hooked.changes, readings), expected.held)
+        with_lines = with_live_values(_with_stored_hooks(hooked.changes, readings), expected.held)
         changes = kinds.marked(with_holders(with_lines, expected.held))
         drawn = readings.drawn.notes(readings.event, readings.stored, live, client.target.ignored)
         notes = [*hooked.notes, *drawn, *expected.notes(), *deploy_notes(client, readings, expected), *notes]

@@ -28,7 +28,7 @@ def words(client: HelmClient) -> frozenset[str] | None:
 
     None where some of the chart can't be read here.
     """
-    tree, root = _tree(client), client.place.root
+    tree, root = client.charts, client.place.root
     if not tree or any(it.is_remote for chart in tree for it in charts.listed(root / chart, root)):
         return None
     files = [*_of_the_chart(client), *_of_the_stack(client)]
@@ -54,11 +54,6 @@ def _digested(data: bytes | None, *, parsed: bool) -> str:
     return hashlib.sha256(canonical(said) if readable else held).hexdigest()
 
 
-def _tree(client: HelmClient) -> dict[str, charts.Chart]:
-    place, target = client.place, client.target
-    return charts.tree(place.directory / target.chart, place.root) if target.is_local else {}
-
-
 def _of_the_stack(client: HelmClient) -> Iterator[File]:
     for name in client.target.values_files:
         yield PurePosixPath(name), _read(client.place.directory / name, client.place.root)
@@ -67,7 +62,7 @@ def _of_the_stack(client: HelmClient) -> Iterator[File]:
 def _of_the_chart(client: HelmClient) -> Iterator[File]:
     """Yield what helm renders, and the other files of a chart whose templates read some."""
     root = client.place.root
-    for chart in _tree(client):
+    for chart in client.charts:
         files = [file for name in _RENDERED for file in _below(PurePosixPath(chart, name), root)]
         reads_others = any(data and b".Files" in data for _, data in files)
         yield from _below(PurePosixPath(chart), root) if reads_others else files

@@ -85,10 +85,10 @@ def test_of_two_that_fit_only_the_higher_one_is_rendered(tmp_path: Path) -> None
 @pytest.mark.parametrize(
     ("listed", "lock", "reason"),
     [
-        ("2.0.0", "", dependencies.not_held("web", "db")),
-        (f"2.0.0 {FAR}", f"1.0.0 {FAR}", dependencies.not_locked("web", "db")),
-        ("", "1.0.0 file://../db", dependencies.left_over("web", "db-1.0.0.tgz")),
-        (f"1.0.0 {FAR}/fork", f"1.0.0 {FAR}", dependencies.left_over("web", "db-1.0.0.tgz")),
+        ("2.0.0", "", dependencies._not_held("web", "db")),
+        (f"2.0.0 {FAR}", f"1.0.0 {FAR}", dependencies._not_locked("web", "db")),
+        ("", "1.0.0 file://../db", dependencies._left_over("web", "db-1.0.0.tgz")),
+        (f"1.0.0 {FAR}/fork", f"1.0.0 {FAR}", dependencies._left_over("web", "db-1.0.0.tgz")),
     ],
 )
 def test_nothing_is_guessed(tmp_path: Path, listed: str, lock: str, reason: Reason) -> None:

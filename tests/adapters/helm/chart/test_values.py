@@ -6,6 +6,7 @@ import pytest
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm.chart import check
+from sluiceway.adapters.helm.chart.charts import tree_of
 from sluiceway.adapters.helm.chart.values import values_of
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.model.stacks import Stack
@@ -45,7 +46,8 @@ def test_so_does_the_reason_where_only_helm_reads_it(tmp_path: Path, file: str, 
 def values(root: Path, **options: Any) -> list[str]:
     chosen = {"release": "web-eu", "namespace": "shop", "chart": "../charts/web", **options}
     (root / "apps").mkdir(exist_ok=True)
-    return values_of(Workplace(Stack("apps", "apps", "helm", chosen), root, FakeRunner(), root))
+    stack = Stack("apps", "apps", "helm", chosen)
+    return values_of(Workplace(stack, root, FakeRunner(), root), tree_of(stack, root))
 
 
 def write(root: Path, path: str, content: str) -> None:

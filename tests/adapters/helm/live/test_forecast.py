@@ -12,7 +12,6 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import RenderMode
 from sluiceway.adapters.helm.comparison import compare
 from sluiceway.adapters.helm.deploy.preflight import check_cluster
-from sluiceway.adapters.helm.deploy.result import ReleaseState
 from sluiceway.adapters.helm.errors import ERRORS
 from sluiceway.adapters.helm.live import lookup
 from sluiceway.adapters.helm.live.forecast import Forecast, forecast
@@ -21,7 +20,7 @@ from sluiceway.adapters.helm.manifests import ObjectRef
 from sluiceway.adapters.helm.preview import refusals
 from sluiceway.adapters.helm.preview.plan import HelmPlan, rollback_objection
 from sluiceway.adapters.helm.preview.readings import Readings
-from sluiceway.adapters.helm.release import ApplyMethod, History
+from sluiceway.adapters.helm.release import ApplyMethod
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.stated_fields import stated_fields
 from sluiceway.adapters.kubernetes.wording import fields_and_holders
@@ -250,8 +249,8 @@ def test_what_happens_while_a_person_thinks_moves_the_deploy(
     then = there(config(a="1"), helm="data.a")
     change = Change("ConfigMap/shop/a", "ConfigMap", "shop/a", "update" if after else "delete")
     plan = HelmPlan(Readings(compared=compared(config(a="1"), after), live=then, method=ApplyMethod(True)), (change,))
-    assert check_cluster(client, plan, ReleaseState(History(), then)) == plan
-    assert check_cluster(client, plan, ReleaseState(History(), now)).moved
+    assert check_cluster(client, plan, Readings(live=then)) == plan
+    assert check_cluster(client, plan, Readings(live=now)).moved
 
 
 TREES = trees(one_of(None, True, False, between(-2, 2), "", "a", "1m"), ["a", "data", "limits"])
