@@ -43,8 +43,8 @@ from sluiceway.commands.arguments import Arguments
 from sluiceway.commands.context import unanswered
 from sluiceway.commands.output import Output
 from sluiceway.config.schema import json_schema
-from sluiceway.dashboard.result import result_schema
 from sluiceway.reports.lines import Line
+from sluiceway.reports.result_file import result_schema
 from sluiceway.reports.schema import output_schema
 
 ROOT = Path(__file__).resolve().parents[1]

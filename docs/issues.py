@@ -12,8 +12,6 @@ from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from functools import cache
 from html import escape
-from types import SimpleNamespace
-from typing import Any
 
 import measures
 
@@ -134,8 +132,7 @@ def _last_failed() -> str:
 
 
 def _noted(row: DashboardRow) -> DashboardRow:
-    desk: Any = SimpleNamespace(facts=SimpleNamespace(run=RUN))
-    return cleared(row, signed(desk, STALE))
+    return cleared(row, signed(STALE, RUN))
 
 
 def _cleared() -> str:

@@ -333,8 +333,7 @@ def scan(  # noqa: PLR0913 - each an option of the command line
     """
     from sluiceway.dashboard import entry
 
-    given = entry.Asked(result, drift, shard, rows, tuple(merge or ()))
-    return entry.run_scan(args, output, given)
+    return entry.Invocation("scan", result, drift=drift, shard=shard, rows=rows, merge=merge or ()).run(args, output)
 
 
 @command("sluiceway resolve --result result.json", without=[*_QUIET_END, "concurrency"])
@@ -345,7 +344,7 @@ def resolve(args: Arguments, output: "Output", *, result: ResultFile = None) -> 
     """
     from sluiceway.dashboard import entry
 
-    return entry.run_resolve(args, output, entry.Asked(result))
+    return entry.Invocation("resolve", result).run(args, output)
 
 
 @command("sluiceway apply --deployment-id 123456", without=["replay", "concurrency"])
@@ -362,8 +361,7 @@ def apply(
     """
     from sluiceway.dashboard import entry
 
-    given = entry.Asked(result)
-    return entry.run_apply(args, output, deployment_id, given)
+    return entry.Invocation("apply", result, deployment=deployment_id).run(args, output)
 
 
 @command("sluiceway settle", without=[*_QUIET_END, "concurrency"])
@@ -374,7 +372,7 @@ def settle(args: Arguments, output: "Output", *, result: ResultFile = None) -> i
     """
     from sluiceway.dashboard import entry
 
-    return entry.run_settle(args, output, entry.Asked(result))
+    return entry.Invocation("settle", result).run(args, output)
 
 
 @command("sluiceway auto", without=["replay"])
@@ -385,7 +383,7 @@ def auto(args: Arguments, output: "Output", *, result: ResultFile = None) -> int
     """
     from sluiceway.dashboard import entry
 
-    return entry.run_auto(args, output, entry.Asked(result))
+    return entry.Invocation("auto", result).run(args, output)
 
 
 @command(

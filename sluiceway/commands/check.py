@@ -54,13 +54,13 @@ def _workflows(args: Arguments) -> WorkflowReport:
 
 def _branch(args: Arguments, top: Path) -> str | None:
     """Return the default branch, by the event of the job where there is one."""
-    from sluiceway.commands.github_run import facts, home  # noqa: PLC0415 - only for a filter of pushes
+    from sluiceway.commands.github_run import WorkflowRun  # noqa: PLC0415 - only for a filter of pushes
 
     try:
-        told = home(facts(args))
+        branch = WorkflowRun.of(args).default_branch
     except UsageProblem:
-        told = None
-    return told.branch if told else default_branch(top)
+        branch = ""
+    return branch or default_branch(top)
 
 
 def _render(form: Format, problems: Sequence[Problem], stacks: Sequence[Stack]) -> str:

@@ -18,7 +18,7 @@ def _schema(which: SchemaName) -> dict[str, object]:
 
         return output_schema()
     if which is SchemaName.RESULT:
-        from sluiceway.dashboard.result import result_schema  # noqa: PLC0415 - only for this one
+        from sluiceway.reports.result_file import result_schema  # noqa: PLC0415 - only for this one
 
         return result_schema()
     from sluiceway.config.schema import json_schema  # noqa: PLC0415 - only for this one

@@ -1,1 +1,1 @@
-"""The commands around the dashboard issue: scan, resolve, apply, settle, init, auto."""
+"""The commands that work on the dashboard issue: scan, resolve, apply, settle and auto. They start in ``entry``."""

@@ -1,4 +1,4 @@
-"""``sluiceway apply``: one deployment record, deployed exactly as it was approved."""
+"""``sluiceway apply``: deploys one deployment record, exactly as it was approved, and shows the result."""
 
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -6,241 +6,217 @@ from secrets import token_hex
 
 from sluiceway.commands.arguments import Exit
 from sluiceway.commands.reporting import report
-from sluiceway.dashboard.age import age, passed
-from sluiceway.dashboard.behind import look_again
-from sluiceway.dashboard.body import (
-    Board,
-    FailedDeploy,
-    Recent,
-    cleared,
-    draw,
-    failed_why,
-    replaced,
-    with_recent,
-)
-from sluiceway.dashboard.errors import Halt, sure
-from sluiceway.dashboard.github import Problem, State
-from sluiceway.dashboard.issue import find
-from sluiceway.dashboard.records import Standing, one_standing, own_statuses, rival, tell
-from sluiceway.dashboard.result import DeploymentDocument, Fate
-from sluiceway.dashboard.step import Desk
-from sluiceway.dashboard.writing import BEFORE_VALUES, post, signed, write
+from sluiceway.dashboard.body import Board, FailedDeploy, Recent, cleared, draw, failed_why, replaced, with_recent
+from sluiceway.dashboard.errors import DashboardError, GitHubError
+from sluiceway.dashboard.github import State
+from sluiceway.dashboard.issue import board_of, find_dashboard
+from sluiceway.dashboard.records import Record, find_rival, own_statuses, read_record, set_status
+from sluiceway.dashboard.scan import fresh_rows
+from sluiceway.dashboard.scope import SUPERSEDED, is_superseded, unknown_row
+from sluiceway.dashboard.step import Step
+from sluiceway.dashboard.writing import BEFORE_VALUES, comment, signed, write
 from sluiceway.model.rows import Outcome, Row
-from sluiceway.model.stacks import Stack
 from sluiceway.model.text import code, escaped
+from sluiceway.runs.dependencies import dependencies
 from sluiceway.runs.deploy import NO_KEY_HERE, VALUES_COUNT_NOW, VALUES_HINT, Approved, deploy_stack, tells_of_move
 from sluiceway.runs.preview import preview_stack
 
-_STATES: dict[Outcome, State] = {
-    "deployed": State.SUCCESS,
-    "in-sync": State.SUCCESS,
-    "moved": State.ERROR,
-    "refused": State.ERROR,
-    "failed": State.FAILURE,
+_RESULTS: dict[Outcome, tuple[State, str]] = {
+    "deployed": (State.SUCCESS, "Deployed."),
+    "in-sync": (State.SUCCESS, "Nothing was left to deploy: the stack is in sync."),
+    "moved": (State.ERROR, "Moved: what a deploy would do is no longer what was approved. Nothing was deployed."),
+    "refused": (State.ERROR, "Interrupted: nothing was deployed."),
+    "failed": (State.FAILURE, "The deploy failed; the run's log and summary say why."),
 }
-_WORDS: dict[Outcome, str] = {
-    "deployed": "Deployed.",
-    "in-sync": "Nothing was left to deploy: the stack is in sync.",
-    "moved": "Moved: what a deploy would do is no longer what was approved. Nothing was deployed.",
-    "refused": "Interrupted: nothing was deployed.",
-    "failed": "The deploy failed; the run's log and summary say why.",
-}
-_CAUSES = {
+_WHY_MOVED = {
     VALUES_HINT: VALUES_HINT,
     VALUES_COUNT_NOW: BEFORE_VALUES,
     NO_KEY_HERE: "The job that deploys can't read the key that covers values.",
 }
-"""What the note of a stack that moved may say is behind it, and the same for who ticked."""
+"""The hints in the command line's note on a stack that moved, and the same for who ticked."""
 
 
 @dataclass(frozen=True, slots=True)
-class Ended:
-    """How a record ended: the deploy's own row, and a fresh one where that shows nothing that could be approved."""
+class _Deploy:
+    """How a deploy ended, and the row to show for it. ``why_moved`` and ``why_failed`` are empty where it didn't."""
 
-    one: Standing
+    record: Record
+    outcome: Outcome
     row: Row
-    shown: Row
-
-    @property
-    def outcome(self) -> Outcome:
-        """The deploy's outcome."""
-        return self.row.outcome or "failed"
+    why_moved: str
+    why_failed: str
 
 
-def apply(desk: Desk, number: int) -> int:
-    """Deploy record ``number`` and return the exit code. Only this run's queued records are deployed, each once.
+def apply(step: Step, number: int) -> int:
+    """Deploy record ``number`` and return the exit code. Only this attempt's queued records are deployed, each once.
 
-    Raises ``Halt`` where GitHub gives no answer before the deploy begins: nothing is deployed then. Where it gives none
-    afterwards, the deploy was made, and the run ends red; ``settle`` gives the record its result.
+    Where GitHub stops answering before the deploy, nothing is deployed; after it, ``settle`` gives the record a result.
     """
-    one = one_standing(desk, number)
-    stack = None if one is None else desk.stacks.get(one.ticket.stack)
-    if one is None:
-        raise Halt(f"There is no deployment record {number} of Sluiceway: nothing was deployed.")
-    if one.state is not State.QUEUED or one.owner != desk.facts.needed():
-        return _not_ours(desk, one)
-    if stack is None:
-        return _ended_before(desk, one, f"There is no stack {one.ticket.stack} any more. Nothing was deployed.")
-    if why := _hindrance(desk, one):
-        return _ended_before(desk, one, why)
-    if not _claimed(desk, one):
-        raise Halt(f"Another job deploys record {number}: nothing was deployed here.")
-    return _deployed(desk, one, stack)
+    record = read_record(step, number)
+    if record is None:
+        raise DashboardError(f"There is no deployment record {number} of Sluiceway: nothing was deployed.")
+    if record.state is not State.QUEUED or record.owner != step.run.require_attempt():
+        return _decline(step, record)
+    if why := _obstacle(step, record):
+        why = f"{why} Nothing was deployed."
+        set_status(step, record, State.ERROR, why)
+        step.fail(f"{record.stack}: {why}")
+        step.result.deployments.append(record.document("error", why))
+        return Exit.FAILED
+    if not _claim(step, record):
+        raise DashboardError(f"Another job deploys record {number}: nothing was deployed here.")
+    with step.context.signals.deferred():
+        deploy = _deploy(step, record)
+        at = _record_result(step, deploy)
+        _show(step, deploy, at or step.now())
+    if deploy.outcome == "deployed":
+        _retry_dependents(step, record.stack)
+    return Exit.DONE if at and deploy.outcome in ("deployed", "in-sync") else Exit.FAILED
 
 
-def _not_ours(desk: Desk, one: Standing) -> int:
-    """Say why nothing is deployed: a job that was run again finds a record that has had its job."""
-    words = f"Record {one.id} of {one.ticket.stack} is not deployed again"
-    if one.succeeded:
-        desk.notice(f"{words}: it was deployed.")
+def _decline(step: Step, record: Record) -> int:
+    """Say why a record is not this job's to deploy, as a job finds that is run again."""
+    words, owner = f"Record {record.id} of {record.stack} is not deployed again", record.owner
+    if record.succeeded:
+        step.notice(f"{words}: it was deployed.")
         return Exit.DONE
-    stands = f"it ended as {one.state}. {one.description}" if not one.open else _owned(desk, one)
-    desk.fail(f"{words}: {stands}")
+    if not record.open:
+        why = f"it ended as {record.state}. {record.description}"
+    elif (own := step.run.require_attempt()) == owner:
+        why = "another job of this run deploys it."
+    elif owner is None:
+        why = "it waits for other stacks."
+    else:
+        whose = f"attempt {owner.number} of this run" if owner.run == own.run else f"run {owner.run}"
+        why = f"it belongs to {whose}. Its result comes from there, or from `settle`; then tick the row again."
+    step.fail(f"{words}: {why}")
     return Exit.FAILED
 
 
-def _owned(desk: Desk, one: Standing) -> str:
-    """Say whose an open record is that is not this job's."""
-    own = desk.facts.needed()
-    if one.owner is None:
-        return "it waits for other stacks."
-    if one.owner == own:
-        return "another job of this run deploys it."
-    whose = f"attempt {one.owner.number} of this run" if one.owner.run == own.run else f"run {one.owner.run}"
-    return f"it belongs to {whose}. Its result comes from there, or from `settle`; then tick the row again."
+def _obstacle(step: Step, record: Record) -> str | None:
+    if record.stack not in step.stacks:
+        return f"There is no stack {record.stack} any more."
+    if not step.config.deploys:
+        return "Deploys are turned off (`deploys: false`)."
+    rival = find_rival(step, record)
+    return f"Another record ({rival.id}) has the same tick." if rival else None
 
 
-def _hindrance(desk: Desk, one: Standing) -> str | None:
-    if not desk.config.deploys:
-        return "Deploys are turned off (`deploys: false`). Nothing was deployed."
-    other = rival(desk, one)
-    return f"Another record ({other.id}) has the same tick. Nothing was deployed." if other else None
+def _claim(step: Step, record: Record) -> bool:
+    """Take the record: of several jobs that try, the one whose status is the oldest has it."""
+    # Words of its own, so that a claim whose answer was lost is not taken for that of another job.
+    own = set_status(step, record, State.IN_PROGRESS, f"Deploying ({token_hex(4)}).")
+    statuses = own_statuses(step, record.id)
+    if result := next((status for status in statuses if not status.state.open), None):
+        step.github.create_status(record.id, result.state, result.description, result.log_url)  # ours came after it
+        return False
+    claims = [status.id for status in statuses if status.state is State.IN_PROGRESS]
+    return claims[-1:] == [own.id]
 
 
-def _ended_before(desk: Desk, one: Standing, why: str) -> int:
-    sure(tell(desk, one.id, State.ERROR, why))
-    desk.fail(f"{one.ticket.stack}: {why}")
-    desk.result.deployments.append(_document(one, "error", why))
-    return Exit.FAILED
+def _deploy(step: Step, record: Record) -> _Deploy:
+    stack, approval, progress = step.stacks[record.stack], record.approval, step.context.progress
+    progress.expect(1)
+    progress.begin(stack)
+    row = deploy_stack(step.job, stack, approve=lambda _row: Approved(approval.hash), repair_drift=approval.drift)
+    progress.end(stack, row)
+    outcome = row.outcome or "failed"
+    # What failed half-way shows nothing that a person could approve, so what is left is previewed. So is a stack with
+    # something left to put in order, which only a preview's notes tell.
+    is_stuck = outcome == "failed" or (outcome == "moved" and row.reason is not None)
+    again = is_stuck or (row.upkeep and row.state == "in-sync" and not step.job.interrupted())
+    shown = preview_stack(step.job, stack, drift=approval.drift) if again else row
+    report(step.context, [row], "deploy")
+    # The note on what moved is for the command line: it has hashes and an option.
+    shown = replace(shown, notes=tuple(note for note in shown.notes if not tells_of_move(note, approval.hash)))
+    reason = row.reason or row.drift_reason
+    why_failed = failed_why(reason, step.settings) if outcome == "failed" and reason else ""
+    return _Deploy(record, outcome, shown, _why_moved(step, row, approval.hash), why_failed)
 
 
-def _claimed(desk: Desk, one: Standing) -> bool:
-    """Take the record: of several jobs that try, the one whose status is the oldest has it.
-
-    Each claim has words of its own: one whose answer was lost is not to be taken for that of another job.
-    """
-    own = sure(tell(desk, one.id, State.IN_PROGRESS, f"Deploying ({token_hex(4)})."))
-    statuses = own_statuses(desk, one.id)
-    claims = [status for status in statuses if status.state is State.IN_PROGRESS]
-    result = next((status for status in statuses if not status.state.open), None)
-    if result is not None:  # ours came after it, and must not stand over it
-        sure(desk.github.create_status(one.id, result.state, description=result.description, log_url=result.log_url))
-    return result is None and bool(claims) and claims[-1].id == own.id
-
-
-def _deployed(desk: Desk, one: Standing, stack: Stack) -> int:
-    desk.session.progress.expect(1)
-    with desk.session.signals.deferred():
-        ended = _put_out(desk, one, stack)
-        report(desk.session, [ended.row], "deploy")
-        cause = _cause(desk, ended)
-        note = f"Moved: nothing was deployed. {cause}" if cause else _WORDS[ended.outcome]
-        desk.result.deployments.append(_document(one, ended.outcome, note))
-        if ended.outcome in ("moved", "refused"):
-            desk.fail(f"{stack.id}: {note}")
-        told = tell(desk, one.id, _STATES[ended.outcome], _why_failed(desk, ended) or note)
-        if isinstance(told, Problem):
-            desk.fail(f"{stack.id}: the result could not be recorded. {told.note}")
-        _show(desk, ended, desk.now() if isinstance(told, Problem) else told.created_at)
-    if ended.outcome == "deployed":
-        look_again(desk, stack.id)
-    well = ended.outcome in ("deployed", "in-sync") and not isinstance(told, Problem)
-    return Exit.DONE if well else Exit.FAILED
-
-
-def _put_out(desk: Desk, one: Standing, stack: Stack) -> Ended:
-    desk.session.progress.begin(stack)
-    row = deploy_stack(desk.job, stack, approve=lambda _row: Approved(one.ticket.hash), repair_drift=one.ticket.drift)
-    desk.session.progress.end(stack, row)
-    stuck = row.outcome == "failed" or (row.outcome == "moved" and row.reason is not None)
-    # What failed half-way shows nothing that a person could approve: look at what is left. Likewise at what is left
-    # to put in order, which only a preview's notes tell.
-    again = stuck or (row.upkeep and row.state == "in-sync" and not desk.job.interrupted())
-    shown = preview_stack(desk.job, stack, drift=one.ticket.drift) if again else row
-    return Ended(one, row, shown)
-
-
-def _show(desk: Desk, ended: Ended, at: datetime) -> None:
-    """Draw the stack's row, and say in a comment that it moved. The record has its result already."""
-    issue = find(desk).issue
-    if issue is None:
-        desk.notice("There is no open dashboard to show this on.")
-        return
-    desk.result.url = issue.url
-    write(desk, issue.number, lambda board: _drawn(desk, board, ended, at))
-    if ended.outcome == "moved":
-        stack, words = ended.one.ticket.stack, "was not deployed: what a deploy would do is no longer what was ticked."
-        run = f"([run {desk.facts.run}]({desk.facts.run_page}), record {ended.one.id})"
-        cause = _cause(desk, ended)
-        text = " ".join(
-            filter(None, (code(stack), words, escaped(cause), "Its row shows what is known of it now.", run))
-        )
-        post(desk, issue.number, text, f"{stack} {words}")
-
-
-def _cause(desk: Desk, ended: Ended) -> str:
-    """Return what may be behind a deploy that moved, whose row may well read as before; else nothing."""
-    if ended.outcome != "moved":
+def _why_moved(step: Step, row: Row, approved: str) -> str:
+    """Return what may be behind a deploy that moved: its row may well read as before."""
+    if row.outcome != "moved":
         return ""
-    if ended.row.reason is not None:
-        return failed_why(ended.row.reason, desk.settings)
-    note = next((note for note in ended.row.notes if tells_of_move(note, ended.one.ticket.hash)), "")
-    return next((words for hint, words in _CAUSES.items() if hint in note), "")
+    if row.reason is not None:
+        return failed_why(row.reason, step.settings)
+    note = next((note for note in row.notes if tells_of_move(note, approved)), "")
+    return next((words for hint, words in _WHY_MOVED.items() if hint in note), "")
 
 
-def _drawn(desk: Desk, board: Board, ended: Ended, at: datetime) -> Board:
-    """Return the board with the stack's row as the deploy left it."""
-    ticket = ended.one.ticket
-    is_passed = not age(desk, board, desk.facts.sha).tells(ticket.stack)
-    row = passed(ticket.stack, ended.shown.tool) if is_passed else _for_tickers(ended)
-    fresh = draw(row, desk.settings, preview_url=desk.facts.run_page, failed=_failure(desk, board, ended, at))
-    if ended.outcome == "moved":
-        words = f"What was ticked is no longer what a deploy would do: it was not deployed. {_cause(desk, ended)}"
-        fresh = cleared(fresh, signed(desk, words.rstrip()))
-    board = replaced(board, fresh)
-    if ended.outcome != "deployed":
+def _record_result(step: Step, deploy: _Deploy) -> datetime | None:
+    """Give the record its result and return when; None where GitHub didn't take it."""
+    record, (state, note) = deploy.record, _RESULTS[deploy.outcome]
+    if deploy.why_moved:
+        note = f"Moved: nothing was deployed. {deploy.why_moved}"
+    step.result.deployments.append(record.document(deploy.outcome, note))
+    if state is State.ERROR:
+        step.fail(f"{record.stack}: {note}")
+    try:
+        return set_status(step, record, state, deploy.why_failed or note).created_at
+    except GitHubError as error:
+        step.fail(f"{record.stack}: the result could not be recorded. {error}")
+        return None
+
+
+def _show(step: Step, deploy: _Deploy, at: datetime) -> None:
+    """Draw the stack's row, and say in a comment where it moved."""
+    issue = find_dashboard(step)
+    if issue is None:
+        step.notice("There is no open dashboard to show this on.")
+        return
+    step.result.url = issue.url
+    write(step, issue.number, lambda board: _with_result(step, board, deploy, at))
+    if deploy.outcome == "moved":
+        stack, words = deploy.record.stack, "was not deployed: what a deploy would do is no longer what was ticked."
+        run = f"([run {step.run.id}]({step.run.url}), record {deploy.record.id})"
+        parts = (code(stack), words, escaped(deploy.why_moved), "Its row shows what is known of it now.", run)
+        comment(step, issue.number, " ".join(filter(None, parts)), f"{stack} {words}")
+
+
+def _with_result(step: Step, board: Board, deploy: _Deploy, at: datetime) -> Board:
+    stack, row = deploy.record.stack, deploy.row
+    if is_superseded(step, board, stack):
+        row = unknown_row(stack, row.tool, SUPERSEDED)
+    failed = FailedDeploy(at, step.run.id, deploy.why_failed) if deploy.why_failed else None
+    if deploy.outcome in ("moved", "refused"):  # no deploy has made up for one that failed before
+        failed = _earlier_failure(board, stack)
+    fresh = draw(row, step.settings, preview_url=step.run.url, failed=failed)
+    if deploy.outcome == "moved":
+        words = f"What was ticked is no longer what a deploy would do: it was not deployed. {deploy.why_moved}"
+        fresh = cleared(fresh, signed(words.rstrip(), step.run.id))
+    if deploy.outcome == "deployed":
+        board = with_recent(board, Recent(stack, at, deploy.record.approval.ticker, step.run.id))
+    return replaced(board, fresh)
+
+
+def _earlier_failure(board: Board, stack: str) -> FailedDeploy | None:
+    """Return the failed deploy that a row tells of, without its reason: a person may have written that."""
+    old = board.rows.get(stack)
+    return old.failed.unexplained() if old and old.failed else None
+
+
+def _retry_dependents(step: Step, deployed: str) -> None:
+    """Preview again the dependents of ``deployed`` whose preview failed: it may have made what they lacked."""
+
+    def is_stuck(board: Board, stack: str) -> bool:
+        row = board.rows.get(stack)
+        return row is not None and row.state == "preview-failed" and not is_superseded(step, board, stack)
+
+    def change(board: Board) -> Board:
+        for row in rows:
+            if is_stuck(board, row.stack):
+                failed = _earlier_failure(board, row.stack)
+                board = replaced(board, draw(row, step.settings, preview_url=step.run.url, failed=failed))
         return board
-    return with_recent(board, Recent(ticket.stack, at, ticket.ticker, desk.facts.run))
 
-
-def _for_tickers(ended: Ended) -> Row:
-    """Return the row to show without the note on what moved, which is for the command line: hashes and an option."""
-    approved = ended.one.ticket.hash
-    return replace(ended.shown, notes=tuple(note for note in ended.shown.notes if not tells_of_move(note, approved)))
-
-
-def _failure(desk: Desk, board: Board, ended: Ended, at: datetime) -> FailedDeploy | None:
-    """Return the failed deploy that the row tells of: this one, or one before that no deploy has made up for."""
-    if why := _why_failed(desk, ended):
-        return FailedDeploy(at, desk.facts.run, why)
-    old = board.rows.get(ended.one.ticket.stack)
-    failed = old.failed if old and ended.outcome in ("moved", "refused") else None
-    return failed and failed.unexplained()
-
-
-def _why_failed(desk: Desk, ended: Ended) -> str:
-    """Return why a deploy failed, or nothing where it did not."""
-    reason = ended.row.reason or ended.row.drift_reason
-    return failed_why(reason, desk.settings) if ended.outcome == "failed" and reason else ""
-
-
-def _document(one: Standing, outcome: Fate, note: str) -> DeploymentDocument:
-    ticket = one.ticket
-    return {
-        "deployment": one.id,
-        "stack": ticket.stack,
-        "hash": ticket.hash,
-        "ticker": ticket.ticker,
-        "outcome": outcome,
-        "note": note,
-    }
+    known = list(step.stacks.values())
+    dependents = [stack for stack in known if deployed in dependencies(stack, known)]
+    issue = find_dashboard(step) if dependents else None
+    before = board_of(issue)
+    stuck = [stack for stack in dependents if is_stuck(before, stack.id)]
+    if issue is None or not stuck:
+        return
+    if rows := [row for row in fresh_rows(step.context, step.job, stuck) if row.state != "preview-failed"]:
+        report(step.context, rows, "scan")
+        write(step, issue.number, change)

@@ -1,111 +1,86 @@
-"""What becomes of each tick."""
+"""Decides which ticks count: those of a person with write access, asked live, whom the stack's ``tickers`` allow."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
+from functools import cache
 
-from sluiceway.dashboard.body import Board, Tick
-from sluiceway.dashboard.records import Standing
-from sluiceway.dashboard.step import Desk
-from sluiceway.dashboard.tickers import Doorkeeper
-from sluiceway.model.stacks import Stack
+from sluiceway.dashboard.body import Tick
+from sluiceway.dashboard.github import Kind, Role
+from sluiceway.dashboard.records import Approval, Record
+from sluiceway.dashboard.step import Step
 from sluiceway.model.text import visible
-from sluiceway.runs.dependencies import dependencies, in_order
-
-_DONE = ("in-sync", "drift")
-"""The states of a stack that holds nobody back: all that its code says is out."""
+from sluiceway.runs.dependencies import in_order
 
 
 @dataclass(frozen=True, slots=True)
-class Refused:
-    """A tick that deploys nothing: its box is cleared. ``told`` puts it into the run's comment."""
+class Refusal:
+    """A tick that deploys nothing: its box is cleared with ``why``. ``comment`` puts that into a comment too."""
 
-    tick: Tick
+    stack: str
+    hash: str
+    ticker: str | None
     why: str
-    told: bool = True
+    comment: bool = True
 
 
-@dataclass(frozen=True, slots=True)
-class Granted:
-    """A tick of somebody who may, ``stack`` being what it deploys."""
+class Tickers:
+    """Tells who may deploy a stack, and asks GitHub about each person once."""
 
-    tick: Tick
-    stack: Stack
+    def __init__(self, step: Step) -> None:
+        self._config = step.config
+        self._permission = cache(step.github.permission)
 
-
-@dataclass(frozen=True, slots=True)
-class Waits:
-    """A granted tick that stays where it is until ``others`` are deployed."""
-
-    tick: Tick
-    others: tuple[str, ...]
-
-
-@dataclass(frozen=True, slots=True)
-class Judged:
-    """All ticks of a dashboard. ``granted`` are in the order of ``dependsOn``."""
-
-    granted: tuple[Granted, ...] = ()
-    refused: tuple[Refused, ...] = ()
-
-
-def judge(desk: Desk, ticks: Sequence[Tick], records: Mapping[int, Standing]) -> Judged:
-    """Return who is granted what. All that is asked of GitHub is asked here, before any record is opened.
-
-    Raises ``Halt`` where GitHub gives no answer.
-    """
-    door = Doorkeeper(desk)
-    granted: list[Granted] = []
-    refused: list[Refused] = []
-    for tick in ticks:
-        found = _judged(desk, door, tick, records.values())
-        (granted if isinstance(found, Granted) else refused).append(found)  # type: ignore[arg-type]  # as it is
-    by_stack = {one.stack.id: one for one in granted}
-    ordered = in_order([one.stack for one in granted], list(desk.stacks.values()))
-    return Judged(tuple(by_stack[stack.id] for stack in ordered), tuple(refused))
+    def why_not(self, login: str, stack: str) -> str | None:
+        """Return why the account ``login`` may not deploy ``stack`` now; None where it may."""
+        permission = self._permission(login)
+        if permission is None:
+            return f"There is no account {login} any more."
+        if permission.user.kind is not Kind.PERSON:
+            return f"{login} is no person; only a person can approve."
+        if permission.role < Role.WRITE:
+            return f"{login} has no write access to this repository."
+        entry = self._config.entry(stack)
+        rule = entry.tickers if entry else self._config.tickers
+        if isinstance(rule, str):
+            may = permission.role >= Role[rule.upper()]
+            return None if may else f"{login} lacks the right `{rule}`, which `tickers` asks for."
+        may = login.lower() in {name.lower() for name in rule}
+        return None if may else f"{login} is not among those whom `tickers` lets deploy this stack."
 
 
-def _judged(desk: Desk, door: Doorkeeper, tick: Tick, records: Iterable[Standing]) -> Granted | Refused:
-    stack = desk.stacks.get(tick.stack)
-    if stack is None:
-        return Refused(tick, f"There is no stack {visible(tick.stack)} any more.")
-    if taken := _taken(tick, records):
-        return taken
-    if not desk.config.deploys:
-        return Refused(tick, "Deploys are turned off (`deploys: false`).")
-    if desk.config.dashboard.read_only:
-        return Refused(tick, "The dashboard is read-only (`dashboard.readOnly`).")
-    if tick.by is None:
-        return Refused(tick, tick.why)
-    why = door.refusal(tick.by, stack)
-    return Granted(tick, stack) if why is None else Refused(tick, why)
+def review_ticks(
+    step: Step, ticks: Sequence[Tick], records: Collection[Record]
+) -> tuple[list[Approval], list[Refusal]]:
+    """Return the ticks that count, in the order of ``dependsOn``, and those that don't. Nothing is written."""
+    tickers = Tickers(step)
+    reviewed = [_review(step, tickers, tick, records) for tick in ticks]
+    approvals = {one.stack: one for one in reviewed if isinstance(one, Approval)}
+    ordered = in_order([step.stacks[stack] for stack in approvals], list(step.stacks.values()))
+    return [approvals[stack.id] for stack in ordered], [one for one in reviewed if isinstance(one, Refusal)]
 
 
-def _taken(tick: Tick, records: Iterable[Standing]) -> Refused | None:
-    """Return why a tick is dropped: a record for its stack is open, or it has had its record already.
+def _review(step: Step, tickers: Tickers, tick: Tick, records: Collection[Record]) -> Approval | Refusal:
+    login, when = (tick.by.editor, tick.by.at.isoformat()) if tick.by else (None, None)
 
-    One whose record ended without a deploy is told: the note on its row lasts until the next scan, which may follow.
-    """
-    own = [one for one in records if one.ticket.stack == tick.stack]
-    if any(one.open for one in own):
-        return Refused(tick, "A deployment of this stack is already under way.", told=False)
-    if tick.by is not None:
-        same = (tick.stack, tick.hash, when(tick))
-        past = next((one for one in own if one.ticket.tick == same), None)
-        if past is not None:
-            why = f"This tick was taken before, and ended as {past.state}: {past.description} Tick again to try again."
-            return Refused(tick, why, told=past.failed)
-    return None
+    def refused(why: str, *, comment: bool = True) -> Refusal:
+        return Refusal(tick.stack, tick.hash, login, why, comment)
 
-
-def when(tick: Tick) -> str:
-    """Return the moment of a tick as a record's payload holds it."""
-    return tick.by.at.isoformat() if tick.by else ""
-
-
-def held_back(desk: Desk, one: Granted, board: Board, under_way: Mapping[str, Standing]) -> Waits | Mapping[str, int]:
-    """Return what a granted tick waits for: stacks that nobody deploys yet, or the records it is to be behind."""
-    before = sorted(dependencies(one.stack, list(desk.stacks.values())))
-    behind = {stack: under_way[stack].id for stack in before if stack in under_way}
-    rows = {stack: board.rows.get(stack) for stack in before if stack not in behind}
-    stuck = tuple(stack for stack, row in rows.items() if row is None or row.state not in _DONE)
-    return Waits(one.tick, stuck) if stuck else behind
+    if tick.stack not in step.stacks:
+        return refused(f"There is no stack {visible(tick.stack)} any more.")
+    if any(record.open and record.stack == tick.stack for record in records):
+        return refused("A deployment of this stack is already under way.", comment=False)
+    if past := [record for record in records if record.approval.tick == (tick.stack, tick.hash, when)]:
+        # Where nothing was deployed a comment says so: the note on the row lasts only until the next scan.
+        ended = f"ended as {past[-1].state}: {past[-1].description}"
+        return refused(f"This tick was taken before, and {ended} Tick again to try again.", comment=past[-1].failed)
+    if not step.config.deploys:
+        return refused("Deploys are turned off (`deploys: false`).")
+    if step.config.dashboard.read_only:
+        return refused("The dashboard is read-only (`dashboard.readOnly`).")
+    if tick.by is None or when is None:
+        return refused(tick.why)
+    if login is None:
+        return refused("The account that ticked this is deleted.")
+    if why := "A bot ticked this; only a person can approve." if tick.by.bot else tickers.why_not(login, tick.stack):
+        return refused(why)
+    return Approval(tick.stack, tick.hash, login, when, step.run.require_attempt(), tick.drift)

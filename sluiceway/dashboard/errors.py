@@ -1,18 +1,38 @@
-"""How a command of the dashboard ends where it can't go on: red, with one sentence, and nothing deployed."""
+"""The errors that stop a dashboard command: the job ends red with one sentence, and nothing is done on a guess.
 
-from typing import TypeVar
+* DashboardError
+    * GitHubError
+        * NotFound
+        * Denied
+        * Invalid
+        * Unreachable
+        * Outdated
+"""
 
-from sluiceway.dashboard.github import Problem
 
-T = TypeVar("T")
-
-
-class Halt(Exception):
-    """The command can't go on; the text is a sentence for a person. Ends with ``Exit.FAILED``."""
+class DashboardError(Exception):
+    """The command can't go on. The text is a sentence for a person, and never holds the token."""
 
 
-def sure(answer: T | Problem) -> T:
-    """Return what GitHub answered. Raises :class:`Halt` where it gave none: nothing is done on a guess."""
-    if isinstance(answer, Problem):
-        raise Halt(answer.note)
-    return answer
+class GitHubError(DashboardError):
+    """A request to GitHub failed."""
+
+
+class NotFound(GitHubError):
+    """GitHub has no such thing, or this token may not see it (404, 410)."""
+
+
+class Denied(GitHubError):
+    """The token is not valid, or may not do this (401, 403)."""
+
+
+class Invalid(GitHubError):
+    """GitHub refuses what the request holds (409, 422 and the like), and would refuse it again."""
+
+
+class Unreachable(GitHubError):
+    """No try brought a usable answer. Where a write may have been made all the same, the text says so."""
+
+
+class Outdated(GitHubError):
+    """Somebody edited the issue between two tries to write its body. Their edit was not overwritten."""

@@ -1,86 +1,81 @@
-"""What each event of GitHub's asks of ``sluiceway auto``. The event only wakes us: what stands is asked of GitHub."""
+"""Which work each GitHub event asks of ``sluiceway auto``, and where no command may run (decision 0111).
+
+An event only wakes us: what is ticked, and by whom, is asked of GitHub.
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Literal
 
-from sluiceway.commands.github_run import Facts, Home, home
+from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.dashboard.body import is_dashboard
+from sluiceway.dashboard.errors import DashboardError
 from sluiceway.model.text import visible
 
-Work = Literal["scan", "all", "ticks", "check"]
+Work = Literal["scan", "ticks", "all", "check"]
+
+UNSAFE_EVENT = "pull_request_target"
+WHY_UNSAFE = (
+    "pull_request_target gives a stranger's branch this repository's token: Sluiceway doesn't run on it. "
+    "Use pull_request."
+)
 
 
 @dataclass(frozen=True, slots=True)
-class Nothing:
+class Skip:
     """The event asks for nothing; ``why`` is a sentence."""
 
     why: str
 
 
-@dataclass(frozen=True, slots=True)
-class NotHere:
-    """Sluiceway must not run on this event, or here; ``why`` is a sentence. The job ends red."""
-
-    why: str
-
-
-def asked(facts: Facts) -> Work | Nothing | NotHere:
-    """Return what the event asks for: ``scan`` alone, ``ticks`` alone, ``all`` of it, or ``check``."""
-    if facts.event == "pull_request":
+def work_for(run: WorkflowRun) -> Work | Skip:
+    """Return what the event asks for. Raises :class:`DashboardError` where Sluiceway must not run."""
+    if run.event == "pull_request":
         return "check"
-    if why := refused_event(facts):
-        return why
-    told = home(facts)
-    if told is not None and told.fork:
-        return _FORK
-    if facts.event == "push" and facts.payload.get("deleted") is True:
-        return Nothing("A branch was deleted.")
-    if facts.event == "issues":
-        return _edited(facts.payload)
-    works: dict[str, Work] = {"push": "scan", "schedule": "all", "workflow_dispatch": "all"}
-    if facts.event not in works:
-        return Nothing(f"The event {visible(facts.event) or '(none)'} asks for nothing.")
-    elsewhere = told and _elsewhere(facts, told)
-    if elsewhere and facts.event != "workflow_dispatch":
-        return Nothing(elsewhere.why)
-    return elsewhere or works[facts.event]
+    _refuse_strangers(run)
+    if run.event == "issues":
+        return _work_for_edit(run.payload)
+    if run.event not in ("push", "schedule", "workflow_dispatch"):
+        return Skip(f"The event {visible(run.event) or '(none)'} asks for nothing.")
+    if run.event == "push" and run.payload.get("deleted") is True:
+        return Skip("A branch was deleted.")
+    if run.event == "workflow_dispatch":  # somebody asked for this run, and is to see why it does nothing
+        require_default_branch(run)
+    elif why := _other_branch(run):
+        return Skip(why)
+    return "scan" if run.event == "push" else "all"
 
 
-_FORK = NotHere("This is a fork: its dashboard would deploy what is another repository's. Nothing was done.")
+def require_default_branch(run: WorkflowRun) -> None:
+    """Raise :class:`DashboardError` on another branch, in a fork, and on ``pull_request_target``."""
+    _refuse_strangers(run)
+    if why := _other_branch(run):
+        raise DashboardError(why)
 
 
-def refused_event(facts: Facts) -> NotHere | None:
-    """Return why no command may run on this event, whatever it is called by."""
-    if facts.event != "pull_request_target":
+def _refuse_strangers(run: WorkflowRun) -> None:
+    if run.event == UNSAFE_EVENT:
+        raise DashboardError(WHY_UNSAFE)
+    if run.fork:
+        why = "This is a fork: its dashboard would deploy what is another repository's. Nothing was done."
+        raise DashboardError(why)
+
+
+def _other_branch(run: WorkflowRun) -> str | None:
+    if not run.default_branch or run.ref in ("", f"refs/heads/{run.default_branch}"):
         return None
-    return NotHere(
-        "pull_request_target gives a stranger's branch this repository's token: Sluiceway doesn't run on it. "
-        "Use pull_request."
-    )
+    here = visible(run.ref.removeprefix("refs/heads/"))
+    return f"The dashboard shows the branch {visible(run.default_branch)}, not {here}."
 
 
-def refused_here(facts: Facts, home: Home) -> NotHere | None:
-    """Return why no command that reads or writes the dashboard may run here: in a fork, or on another branch."""
-    return refused_event(facts) or (_FORK if home.fork else _elsewhere(facts, home))
-
-
-def _elsewhere(facts: Facts, home: Home) -> NotHere | None:
-    """Return why a branch is none of ours: the dashboard shows the default branch."""
-    if not facts.ref or facts.ref == f"refs/heads/{home.branch}":
-        return None
-    here = visible(facts.ref.removeprefix("refs/heads/"))
-    return NotHere(f"The dashboard shows the branch {visible(home.branch)}, not {here}.")
-
-
-def _edited(payload: Mapping[str, Any]) -> Work | Nothing:
+def _work_for_edit(payload: Mapping[str, Any]) -> Work | Skip:
     issue, sender = _mapping(payload.get("issue")), _mapping(payload.get("sender"))
     if payload.get("action") != "edited" or "body" not in _mapping(payload.get("changes")):
-        return Nothing("The text of the issue wasn't edited.")
+        return Skip("The text of the issue wasn't edited.")
     if sender.get("type") == "Bot":
-        return Nothing("A bot edited the issue: only a person's edit starts anything.")
+        return Skip("A bot edited the issue: only a person's edit starts anything.")
     if _mapping(issue.get("user")).get("type") != "Bot" or not is_dashboard(str(issue.get("body") or "")):
-        return Nothing("The issue that was edited is no dashboard.")
+        return Skip("The issue that was edited is no dashboard.")
     return "ticks"
 
 

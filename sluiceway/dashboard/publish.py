@@ -1,136 +1,189 @@
-"""The board that a scan writes, made anew from the board as it is whenever another has written in between."""
+"""Writes a scan's rows into the dashboard issue, and keeps the issue itself: one, open, labelled, titled and pinned."""
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime
 
-from sluiceway.dashboard.age import Age, age
-from sluiceway.dashboard.body import Board, DashboardRow, FailedDeploy, Root, draw, scanned
-from sluiceway.dashboard.body.rows import WORKING
-from sluiceway.dashboard.github import State
-from sluiceway.dashboard.records import Standing, all_standing, one_standing, working_row
-from sluiceway.dashboard.settle import end_dead, open_by_stack, with_shown
-from sluiceway.dashboard.sharding import Meanwhile
-from sluiceway.dashboard.step import Desk
-from sluiceway.dashboard.writing import BEFORE_VALUES, signed, stale_noted, with_notes
+from sluiceway.dashboard.body import (
+    WORKING,
+    Board,
+    DashboardRow,
+    FailedDeploy,
+    Root,
+    draw,
+    is_dashboard,
+    parse,
+    scanned,
+)
+from sluiceway.dashboard.errors import Denied, Invalid
+from sluiceway.dashboard.github import Issue, State
+from sluiceway.dashboard.issue import closed_dashboard, open_dashboards
+from sluiceway.dashboard.records import Record, open_by_stack, read_record, read_records, shown_records, working_row
+from sluiceway.dashboard.scope import is_superseded, untouched_stacks
+from sluiceway.dashboard.settle import end_dead
+from sluiceway.dashboard.step import Step
+from sluiceway.dashboard.writing import BEFORE_VALUES, STALE, Written, body_of, comment, unticked, with_notes, write
 from sluiceway.model.rows import Row
 from sluiceway.runs.deploy import is_from_before_values
 
+COLOR, ABOUT = "0e6ba8", "The dashboard of Sluiceway"
 
-@dataclass
-class Publishing:
-    """What a scan found.
 
-    ``rows`` are fresh, of all stacks where ``full``. ``before`` is the board when it began, ``at`` when its previews
-    were done; ``meanwhile`` tells of the records that got their result in between. ``kept`` are stacks that are to be
-    looked at again: others drew their rows, or their deploys ended, in between.
+@dataclass(frozen=True, slots=True)
+class Previews:
+    """The fresh rows of a scan, of all stacks where ``full``, done ``at``. ``before`` is the board when it began.
+
+    ``ended`` tells whether a record may have got its result since then, so that the preview of its stack is past
+    (decision 0113). A scan that can't preview again says by ``instead`` which row such a stack gets.
     """
 
-    desk: Desk
     rows: Sequence[Row]
     before: Board
     at: datetime
     full: bool
-    meanwhile: Meanwhile
-    kept: set[str] = field(default_factory=set)
-    _stale: set[str] = field(default_factory=set)
-    _early: set[str] = field(default_factory=set)
-    _newest: int = 0
-    _records: dict[int, Standing] = field(default_factory=dict)
+    ended: Callable[[Record], bool]
+    instead: Callable[[Record, Row], Row] | None = None
 
-    def prepare(self) -> None:
-        """Read the deployment records, as late as can be. Raises ``Halt`` where GitHub gives no answer."""
-        found = with_shown(self.desk, self.before, all_standing(self.desk))
-        self._newest = max(found, default=0)
-        self._records = {number: one for number, one in found.items() if one is not None}
-        for number, one in self._records.copy().items():
-            if one.state is State.INACTIVE and self.meanwhile.ended(one):  # since when it succeeded, all statuses tell
-                self._records[number] = one_standing(self.desk, number) or one
-        if self.desk.facts.attempt is not None:
-            end_dead(self.desk, self._records)
+
+def publish(step: Step, previews: Previews) -> Written:
+    """Write the rows into the dashboard, which is reopened or created where none is open.
+
+    What is ``taken`` has a row that another run drew meanwhile, and is to be previewed again.
+    """
+    config, github = step.config.dashboard, step.github
+    found = open_dashboards(step)
+    closed = None if found else closed_dashboard(step)
+    change, made, body = _Change(step, previews), None, ""
+    if closed is not None:
+        found = [github.update_issue(closed.number, state="open")]
+    elif not found:
+        body = body_of(step, change(Board()))
+        github.ensure_label(config.label, color=COLOR, description=ABOUT)
+        made = github.create_issue(title=config.title, body=body, labels=[config.label])
+        found = open_dashboards(step) or [made]  # another scan may have made one too: the lower number stays
+    issue = found[0]
+    step.result.url = issue.url
+    _close_others(step, issue, found[1:])
+    if issue.locked:
+        step.notice(
+            f"The dashboard {issue.url} is locked. It works all the same, but takes no comments: the log has them."
+        )
+    if made is not None and made.number == issue.number:
+        step.notice(f"The dashboard was made: {issue.url}")
+        written = Written(parse(body))
+        step.result.board = written.board
+    else:
+        written = write(step, issue.number, change, anew=True)
+    _restore_label_title_and_pin(step, issue)
+    return Written(written.board, written.taken | change.kept)
+
+
+def _close_others(step: Step, issue: Issue, known: Sequence[Issue]) -> None:
+    """Close the ``known`` other dashboards, and those that lost their label."""
+    label = step.config.dashboard.label
+    unlabelled = [one for one in step.github.open_issues(step.bot.login) if not one.has_label(label)]
+    others = {one.number: one for one in (*known, *(one for one in unlabelled if is_dashboard(one.body)))}
+    others.pop(issue.number, None)
+    for other in others.values():
+        words = f"There are two dashboards: #{issue.number} stays, this one is closed (run {step.run.id})."
+        comment(step, other.number, words, words)
+        step.github.update_issue(other.number, state="closed", state_reason="not_planned")
+        step.notice(f"A second dashboard was closed: {other.url}")
+
+
+def _restore_label_title_and_pin(step: Step, issue: Issue) -> None:
+    config, github = step.config.dashboard, step.github
+    if not issue.has_label(config.label):
+        github.ensure_label(config.label, color=COLOR, description=ABOUT)
+        github.add_label(issue.number, config.label)
+    if issue.title != config.title:
+        github.update_issue(issue.number, title=config.title)
+    if config.pin:
+        try:
+            github.pin(issue)
+        except (Invalid, Denied) as error:
+            step.notice(f"The dashboard can't be pinned: {error}")
+
+
+class _Change:
+    """Makes the board after a scan from the board as it is, again whenever another run has written in between.
+
+    ``kept`` are the stacks whose row it left, because that is newer than their preview.
+    """
+
+    def __init__(self, step: Step, previews: Previews) -> None:
+        self._step, self._previews = step, previews
+        self._notes: dict[str, str] = {}
+        self.kept: set[str] = set()
+        self._records = read_records(step, previews.before)
+        self._newest = max({0, *self._records, *shown_records(previews.before)})
+        for number, record in self._records.items():
+            if record.state is State.INACTIVE and previews.ended(record):  # only all statuses tell when it succeeded
+                self._records[number] = read_record(step, number) or record
+        if step.run.attempt is not None:
+            end_dead(step, self._records)
 
     def __call__(self, board: Board) -> Board:
-        """Return the board with what the scan found."""
-        desk, board = self.desk, self._mended(board)
-        own = age(desk, board, desk.facts.sha)
+        step, previews = self._step, self._previews
+        if board.root is None:  # its first line was damaged: no tick of that body deploys anything
+            self._notes |= {stack: STALE for stack, row in board.rows.items() if row.deployable and row.ticked}
+            board = replace(board, rows={stack: row.with_tick(False) for stack, row in board.rows.items()})
+        # Where a later commit was scanned, the board stays that scan's, and so do stacks that only it knows.
+        later = board.root if untouched_stacks(step, board, step.run.sha) is not None else None
         found = scanned(
             board,
-            list(self._drawn(board, own)),
-            self._root(board, own),
-            known=tuple(stack for stack in {**desk.stacks, **board.rows} if stack in desk.stacks or own.older),
-            full=self.full,
-            open_rows=self._working(board),
-            # This scan answers who asked before it began, if it looks at all.
-            rescan=board.rescan and not (self.full and self.before.rescan),
+            list(self._rows(board)),
+            later or Root(step.run.sha, step.run.id, previews.at, project=step.directory),
+            known={**step.stacks, **board.rows} if later else step.stacks,
+            full=previews.full,
+            open_rows=list(self._working_rows(board)),
+            # A full scan answers who asked for one before it began.
+            rescan=board.rescan and not (previews.full and previews.before.rescan),
         )
-        after = found.board
-        if own.older and self.full and after.root is not None:
-            after = replace(after, root=replace(after.root, full_scan_at=self.at))
-        self._stale |= set(found.stale)
-        unticked = {stack for stack in self._stale if not (row := after.rows.get(stack)) or not row.ticked}
-        hashes = {stack: board.rows[stack].hash for stack in found.stale}
-        self._early |= {
-            row.stack for row in self.rows if row.stack in hashes and is_from_before_values(row, hashes[row.stack])
-        }
-        after = with_notes(after, dict.fromkeys(unticked & self._early, signed(desk, BEFORE_VALUES)))
-        return stale_noted(desk, after, unticked - self._early)
+        after = (
+            replace(found.board, root=replace(later, full_scan_at=previews.at))
+            if later and previews.full
+            else found.board
+        )
+        for row in previews.rows:
+            if row.stack in found.stale and is_from_before_values(row, board.rows[row.stack].hash):
+                self._notes[row.stack] = BEFORE_VALUES
+        self._notes = dict.fromkeys(found.stale, STALE) | self._notes
+        return with_notes(step, after, {stack: self._notes[stack] for stack in unticked(after, self._notes)})
 
-    def _root(self, board: Board, own: Age) -> Root:
-        """Return whose scan the board is: a later one's, where that has seen a later commit."""
-        if own.older and board.root is not None:
-            return board.root
-        return Root(self.desk.facts.sha, self.desk.facts.run, self.at, project=self.desk.project)
+    def _working_rows(self, board: Board) -> Iterator[DashboardRow]:
+        """Yield the rows of open records, also of stacks that are gone: by its row such a record is found again."""
+        for row in board.rows.values():
+            if row.state in WORKING and (row.deployment or 0) > self._newest:  # opened after the records were read
+                yield row
+        for stack, record in open_by_stack(self._records.values()).items():
+            yield working_row(self._step, record, board.rows.get(stack))
 
-    def _mended(self, board: Board) -> Board:
-        """Return a board without ticks where its first line was damaged: whatever that body says deploys nothing."""
-        if board.root is not None:
-            return board
-        self._stale |= {stack for stack, row in board.rows.items() if row.deployable and row.ticked}
-        return replace(board, rows={stack: row.with_tick(ticked=False) for stack, row in board.rows.items()})
-
-    def _working(self, board: Board) -> list[DashboardRow]:
-        under_way = open_by_stack(self._records.values()).items()
-        newer = [row for row in board.rows.values() if row.state in WORKING and self._is_newer(row)]
-        # A stack that is gone from sluiceway.yaml keeps its row until its record has a result: by that it is found.
-        return [*newer, *(working_row(self.desk, one, board.rows.get(stack)) for stack, one in under_way)]
-
-    def _is_newer(self, row: DashboardRow) -> bool:
-        """Tell whether a row's record was opened after the records were read."""
-        return row.deployment is not None and row.deployment > self._newest
-
-    def _drawn(self, board: Board, own: Age) -> Iterator[DashboardRow]:
-        """Yield the fresh rows, and in place of those that are no longer so what stands there."""
+    def _rows(self, board: Board) -> Iterator[DashboardRow]:
+        """Yield the fresh rows, but the board's own where that is of a later commit or was drawn meanwhile."""
+        step, previews = self._step, self._previews
+        idle = {stack: row for stack, row in board.rows.items() if row.state not in WORKING}
+        yield from (row for stack, row in idle.items() if is_superseded(step, board, stack))
+        ended = {record.stack: record for record in self._records.values() if previews.ended(record)}
         self.kept.clear()
-        yield from (row for row in board.rows.values() if not own.tells(row.stack) and row.state not in WORKING)
-        by_number = sorted(self._records.items())
-        ended = {one.ticket.stack: one for _, one in by_number if self.meanwhile.ended(one)}
-        for row in self._wanted(own):
-            now, one = board.rows.get(row.stack), ended.get(row.stack)
-            if one and (told := self.meanwhile.row(one, row)):
-                yield self._fresh(told, now)
-            elif now and now.state not in WORKING and (one or self._is_anew(now)):
-                self.kept.add(row.stack)
-                yield now
+        for row in previews.rows:
+            stack, then = row.stack, previews.before.rows.get(row.stack)
+            if is_superseded(step, board, stack):
+                continue
+            if stack in ended and previews.instead:
+                yield self._drawn(previews.instead(ended[stack], row), board)
+            elif stack in idle and (stack in ended or (then is not None and then.marker != idle[stack].marker)):
+                self.kept.add(stack)
+                yield idle[stack]
             else:
-                yield self._fresh(row, now)
+                yield self._drawn(row, board)
 
-    def _wanted(self, own: Age) -> Iterator[Row]:
-        """Yield the fresh rows of stacks that this checkout can still tell of."""
-        yield from (row for row in self.rows if own.tells(row.stack))
+    def _drawn(self, row: Row, board: Board) -> DashboardRow:
+        old = board.rows.get(row.stack)
+        failed = self._explained(row.stack, old.failed) if old and old.failed else None
+        return draw(row, self._step.settings, preview_url=self._step.run.url, failed=failed)
 
-    def _is_anew(self, now: DashboardRow) -> bool:
-        """Tell whether another run drew a row while the previews ran."""
-        then = self.before.rows.get(now.stack)
-        return then is not None and now.marker != then.marker
-
-    def _fresh(self, row: Row, now: DashboardRow | None) -> DashboardRow:
-        page = self.desk.facts.run_page
-        return draw(row, self.desk.settings, preview_url=page, failed=self._failed(now) if now else None)
-
-    def _failed(self, now: DashboardRow) -> FailedDeploy | None:
-        """Return the last deploy of a row if it failed, and why by its record: a person may have written the row."""
-        if now.failed is None:
-            return None
-        records = (one for _, one in sorted(self._records.items(), reverse=True) if one.ticket.stack == now.stack)
-        why = next((one.description for one in records if one.failed and one.run == now.failed.run), "")
-        return replace(now.failed, why=why)
+    def _explained(self, stack: str, failed: FailedDeploy) -> FailedDeploy:
+        """Return a row's failed deploy with the reason that its record gives: a person may have written the row's."""
+        records = (record for record in reversed(self._records.values()) if record.stack == stack and record.failed)
+        return replace(failed, why=next((record.description for record in records if record.run == failed.run), ""))

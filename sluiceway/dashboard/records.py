@@ -1,30 +1,32 @@
-"""Deployment records: the lock and the history of a stack's deploys (decision 0107)."""
+"""Deployment records: the GitHub deployments that are the lock and the history of a stack's deploys (decision 0107)."""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Any
+from typing import Any, Self
 
-from sluiceway.commands.github_run import Attempt, attempt_of
+from sluiceway.commands.github_run import Attempt
 from sluiceway.dashboard import body
-from sluiceway.dashboard.body import DashboardRow
-from sluiceway.dashboard.errors import sure
-from sluiceway.dashboard.github import Actor, Deployment, NotFound, Problem, Record, State, Status
-from sluiceway.dashboard.github.deployments import LONGEST_DESCRIPTION
-from sluiceway.dashboard.step import Desk
+from sluiceway.dashboard.body import WORKING, Board, DashboardRow
+from sluiceway.dashboard.github import Deployment, State, Status
+from sluiceway.dashboard.step import Step
+from sluiceway.reports.result_file import DeploymentDocument, Fate
 
 TASK = "sluiceway:"
 VERSION = 1
+ENVIRONMENT = "sluiceway"
+"""The GitHub environment of a stack that names none."""
 MOST = 300
-"""How many of an environment's newest records are looked at; more where the oldest of them are still open."""
-_FORMS: Mapping[str, type] = {"hash": str, "ticker": str, "ticked": str, "run": str, "attempt": int, "drift": bool}
+"""How many of an environment's newest records are read; more where the oldest of them are still open."""
+_RIVALS_LOOKED_AT = 10
+_TYPES: Mapping[str, type] = {"hash": str, "ticker": str, "ticked": str, "run": str, "attempt": int, "drift": bool}
 
 
 @dataclass(frozen=True, slots=True)
-class Ticket:
-    """What a record was opened for: a tick. ``ticked`` is when, which makes two ticks of one person two.
+class Approval:
+    """The tick that a record was opened for, as its payload holds it. ``ticked`` is when the box was ticked.
 
-    ``attempt`` opened it. ``behind`` are the records, by stack, that have to succeed first.
+    ``attempt`` opened the record. ``behind`` are the records, by stack, that have to succeed first.
     """
 
     stack: str
@@ -35,10 +37,22 @@ class Ticket:
     drift: bool = False
     behind: Mapping[str, int] = field(default_factory=dict)
 
-    @property
-    def tick(self) -> tuple[str, str, str]:
-        """What is the same of two records only where both are for one tick. People may change their login."""
-        return self.stack, self.hash, self.ticked
+    @classmethod
+    def of(cls, deployment: Deployment) -> Self | None:
+        """Read a deployment's payload; None where it is not Sluiceway's, or malformed."""
+        payload, behind = deployment.payload, deployment.payload.get("behind", {})
+        if not (
+            deployment.task.startswith(TASK)
+            and payload.get("version") == VERSION
+            and all(type(payload.get(key)) is kind for key, kind in _TYPES.items())
+            and payload["run"].isascii()
+            and payload["run"].isdigit()
+            and isinstance(behind, dict)
+            and all(type(number) is int for number in behind.values())
+        ):
+            return None
+        stack, attempt = deployment.task.removeprefix(TASK), Attempt(int(payload["run"]), payload["attempt"])
+        return cls(stack, payload["hash"], payload["ticker"], payload["ticked"], attempt, payload["drift"], behind)
 
     @property
     def payload(self) -> dict[str, Any]:
@@ -54,29 +68,44 @@ class Ticket:
             "behind": dict(self.behind),
         }
 
+    @property
+    def tick(self) -> tuple[str, str, str]:
+        """What tells one tick from another. The login is no part of it: people may change theirs."""
+        return self.stack, self.hash, self.ticked
+
 
 @dataclass(frozen=True, slots=True)
-class Standing:
-    """A record of ours, and where it stands. ``state`` is None before it has a status, ``sha`` the commit it is of.
+class Record:
+    """A deployment of ours, of commit ``sha`` and opened ``at``. ``state`` is None before it has a status.
 
-    ``at`` is when it was opened, ``since`` when it came to stand there, ``page`` that of the run which said so.
-    ``owner`` is the attempt that deploys it; None of one that waits for others, which nobody does yet.
+    ``since``, ``description`` and ``log_url`` are of the status that counts.
+    ``owner`` is the attempt that deploys it; None while it waits for other stacks.
     """
 
     id: int
-    ticket: Ticket
+    approval: Approval
+    sha: str
     at: datetime
     since: datetime
+    owner: Attempt | None
     state: State | None = None
-    owner: Attempt | None = None
     description: str = ""
-    sha: str = ""
-    page: str = ""
+    log_url: str = ""
+
+    @property
+    def stack(self) -> str:
+        """The id of the stack that it deploys."""
+        return self.approval.stack
 
     @property
     def open(self) -> bool:
         """Whether it has no result yet."""
         return self.state is None or self.state.open
+
+    @property
+    def waiting(self) -> bool:
+        """Whether it is queued behind others and nobody has started it."""
+        return self.open and self.owner is None
 
     @property
     def succeeded(self) -> bool:
@@ -91,169 +120,137 @@ class Standing:
     @property
     def run(self) -> str:
         """The id of the workflow run that deploys it, or that opened it where none does yet."""
-        return str((self.owner or self.ticket.attempt).run)
+        return str((self.owner or self.approval.attempt).run)
 
-    @property
-    def waiting(self) -> bool:
-        """Whether it is queued behind others and nobody has started it."""
-        return self.open and self.owner is None
-
-
-def ticket_of(deployment: Deployment) -> Ticket | None:
-    """Return what a record was opened for, or None where it is none of ours, or not well-formed."""
-    payload, behind = deployment.payload, deployment.payload.get("behind", {})
-    if not deployment.task.startswith(TASK) or payload.get("version") != VERSION:
-        return None
-    if not all(type(payload.get(key)) is form for key, form in _FORMS.items()) or not _is_behind(behind):
-        return None
-    if not (payload["run"].isascii() and payload["run"].isdigit()):
-        return None
-    return Ticket(
-        stack=deployment.task.removeprefix(TASK),
-        hash=payload["hash"],
-        ticker=payload["ticker"],
-        ticked=payload["ticked"],
-        attempt=Attempt(int(payload["run"]), payload["attempt"]),
-        drift=payload["drift"],
-        behind=behind,
-    )
+    def document(self, outcome: Fate, note: str = "") -> DeploymentDocument:
+        """Return its entry in the result file."""
+        entry: DeploymentDocument = {
+            "deployment": self.id,
+            "stack": self.stack,
+            "hash": self.approval.hash,
+            "ticker": self.approval.ticker,
+            "outcome": outcome,
+        }
+        return {**entry, "note": note} if note else entry
 
 
-def _is_behind(behind: Any) -> bool:
-    return isinstance(behind, dict) and all(type(number) is int for number in behind.values())
+def _record(step: Step, deployment: Deployment, statuses: Sequence[Status]) -> Record | None:
+    """Return a record from our statuses, the newest first; None where somebody else made the deployment.
 
-
-def standing(deployment: Deployment, statuses: Sequence[Status], bot: Actor) -> Standing | None:
-    """Return where a record stands, or None where it is none of ours: somebody else may have made one like it.
-
-    ``statuses`` are ours, the newest first. Where runs met, the first result stands, the first claim has the record,
-    and the first start decides whose it is; of the newest status alone it is the best that can be told.
+    Where runs met, the first result stands, the first claim has the record, and else the first start.
     """
-    ticket = ticket_of(deployment)
-    if ticket is None or deployment.creator != bot:
+    approval = Approval.of(deployment)
+    if approval is None or deployment.creator != step.bot:
         return None
-    at = deployment.created_at
+    opened = (deployment.id, approval, deployment.sha, deployment.created_at)
     if not statuses:
-        return Standing(deployment.id, ticket, at, at, owner=ticket.attempt, sha=deployment.sha)
+        return Record(*opened, deployment.created_at, approval.attempt)
     results = [one for one in statuses if not one.state.open]
-    newest = results[-1] if results else statuses[0]
-    return Standing(
-        id=deployment.id,
-        ticket=ticket,
-        at=at,
-        since=newest.created_at,
-        state=newest.state,
-        owner=_owner(ticket, statuses),
-        description=newest.description,
-        sha=deployment.sha,
-        page=newest.log_url,
-    )
-
-
-def _owner(ticket: Ticket, statuses: Sequence[Status]) -> Attempt | None:
     claims = [one for one in statuses if one.state is State.IN_PROGRESS]
     starts = [one for one in statuses if one.state is State.QUEUED and one.log_url]
-    if ticket.behind and not starts and all(one.state is State.QUEUED for one in statuses):
-        return None
-    first = (claims or starts or [statuses[0]])[-1]
-    return attempt_of(first.log_url) or ticket.attempt
+    is_waiting = approval.behind and not starts and all(one.state is State.QUEUED for one in statuses)
+    owner = None if is_waiting else Attempt.of_url((claims or starts or statuses[:1])[-1].log_url) or approval.attempt
+    status = results[-1] if results else statuses[0]
+    return Record(*opened, status.created_at, owner, status.state, status.description, status.log_url)
 
 
-def all_standing(desk: Desk) -> dict[int, Standing]:
-    """Return the records of all environments that the stacks have, by id, the newest first."""
-    found: dict[int, Standing] = {}
-    for environment in sorted({desk.environment(stack) for stack in desk.stacks} | {desk.environment("")}):
-        found.update(_of_environment(desk, environment))
-    return dict(sorted(found.items(), reverse=True))
+def read_record(step: Step, number: int) -> Record | None:
+    """Return one record, by all of its statuses; None where there is no such record of ours."""
+    deployment = step.github.deployment(number)
+    return _record(step, deployment, own_statuses(step, number)) if deployment else None
 
 
-def _of_environment(desk: Desk, environment: str) -> dict[int, Standing]:
+def own_statuses(step: Step, number: int) -> list[Status]:
+    """Return the statuses that we gave a record, the newest first: whoever may write can give it others."""
+    return [status for status in step.github.statuses(number) if status.creator == step.bot]
+
+
+def read_records(step: Step, board: Board | None = None) -> dict[int, Record]:
+    """Return the newest records of the stacks' environments, and those that ``board`` shows at work; oldest first."""
+    found: dict[int, Record] = {}
+    for environment in sorted({ENVIRONMENT, *(_environment(step, stack) for stack in step.stacks)}):
+        found |= {record.id: record for record in _newest(step, environment)}
+    for number in sorted(shown_records(board or Board())):
+        # It may be too old to be among them, or inactive, which anybody can have made it before it had a result.
+        if number not in found or found[number].state is State.INACTIVE:
+            found.pop(number, None)
+            if record := read_record(step, number):
+                found[number] = record
+    return dict(sorted(found.items()))
+
+
+def shown_records(board: Board) -> set[int]:
+    """Return the ids of the records that rows show as queued or deploying."""
+    return {row.deployment for row in board.rows.values() if row.state in WORKING and row.deployment}
+
+
+def _environment(step: Step, stack: str) -> str:
+    entry = step.config.entry(stack)
+    return (entry.environment if entry else None) or ENVIRONMENT
+
+
+def _newest(step: Step, environment: str) -> list[Record]:
     most = MOST
     while True:
-        records = sure(desk.github.records(environment=environment, most=most))
-        found = _ours(desk, records)
-        oldest = _ours(desk, records[-MOST // 3 :])
-        if len(records) < most or not any(one.open for one in oldest.values()):
-            return found
+        found = [_by_latest(step, *pair) for pair in step.github.latest_statuses(environment, most)]
+        if len(found) < most or not any(record and record.open for record in found[-MOST // 3 :]):
+            return [record for record in found if record]
         most *= 2
 
 
-def _ours(desk: Desk, records: Iterable[Record]) -> dict[int, Standing]:
-    ours = (_by_newest(desk, record) for record in records)
-    return {one.id: one for one in ours if one is not None}
+def _by_latest(step: Step, deployment: Deployment, latest: Status | None) -> Record | None:
+    """Return a record by its newest status alone, unless somebody else gave it that one.
 
-
-def _by_newest(desk: Desk, record: Record) -> Standing | None:
-    """Return where a record stands by its newest status; by all of ours where somebody else gave it that one.
-
-    A success may have been made inactive in anybody's name.
+    A success may be made inactive in anybody's name.
     """
-    newest = record.newest
-    found = standing(record.deployment, [newest] if newest else [], desk.bot)
-    if found is None or newest is None or newest.creator == desk.bot or newest.state is State.INACTIVE:
-        return found
-    return one_standing(desk, found.id)
+    record = _record(step, deployment, [latest] if latest else [])
+    if record and latest and latest.creator != step.bot and latest.state is not State.INACTIVE:
+        return read_record(step, record.id)
+    return record
 
 
-def one_standing(desk: Desk, number: int) -> Standing | None:
-    """Return where one record stands, by all of its statuses, or None where there is no such record of ours."""
-    deployment = desk.github.deployment(number)
-    if isinstance(deployment, NotFound):
-        return None
-    return standing(sure(deployment), own_statuses(desk, number), desk.bot)
+def open_by_stack(records: Iterable[Record]) -> dict[str, Record]:
+    """Return the open record of each stack; of several, which only a race leaves for a moment, the oldest."""
+    return {record.stack: record for record in sorted(records, key=lambda one: -one.id) if record.open}
 
 
-def own_statuses(desk: Desk, number: int) -> tuple[Status, ...]:
-    """Return the statuses that we gave a record, the newest first: whoever may write can give it others."""
-    return tuple(one for one in sure(desk.github.statuses(number)) if one.creator == desk.bot)
-
-
-def opened(desk: Desk, ticket: Ticket) -> Standing:
-    """Open a record. It has no status yet, so nothing deploys it. Raises ``Halt`` without an answer."""
-    made = sure(
-        desk.github.create_deployment(
-            sha=desk.facts.sha,
-            task=f"{TASK}{ticket.stack}",
-            environment=desk.environment(ticket.stack),
-            payload=ticket.payload,
-            description=f"Ticked by {ticket.ticker}",
-        )
+def open_record(step: Step, approval: Approval) -> Record:
+    """Open a record. It has no status yet, so nothing deploys it."""
+    made = step.github.create_deployment(
+        sha=step.run.sha,
+        task=f"{TASK}{approval.stack}",
+        environment=_environment(step, approval.stack),
+        payload=approval.payload,
+        description=f"Ticked by {approval.ticker}",
     )
-    return Standing(made.id, ticket, made.created_at, made.created_at, owner=ticket.attempt, sha=made.sha)
+    return Record(made.id, approval, made.sha, made.created_at, made.created_at, approval.attempt)
 
 
-def rival(desk: Desk, own: Standing, over: Collection[int] = ()) -> Standing | None:
-    """Return an earlier record that stands in the way of ``own``: one for the same tick, or one that is open.
+def find_rival(step: Step, own: Record, ended: Collection[int] = ()) -> Record | None:
+    """Return an earlier record of the stack that is open, or for the same tick; those that ``ended`` are not open.
 
-    Two runs may open a record for one stack at the same time. Each looks after it did; the lower number stays. Records
-    that are known to be ``over`` are not asked about.
+    Two runs may open a record at the same time. Each looks afterwards, and the lower number stays.
     """
-    # Of whatever environment: sluiceway.yaml may have named another one while an earlier record was open.
-    found = sure(desk.github.deployments(task=f"{TASK}{own.ticket.stack}", most=_LOOKED_AT))
-    for deployment in found:
-        if deployment.id >= own.id or (ticket := ticket_of(deployment)) is None or deployment.creator != desk.bot:
+    # In any environment: sluiceway.yaml may have named another one while an earlier record was open.
+    for deployment in step.github.deployments(_RIVALS_LOOKED_AT, task=f"{TASK}{own.stack}"):
+        if deployment.id >= own.id or (known := _record(step, deployment, ())) is None:
             continue
-        if deployment.id in over and ticket.tick != own.ticket.tick:
-            continue
-        other = one_standing(desk, deployment.id)
-        if other is not None and (other.open or ticket.tick == own.ticket.tick):
-            return other
+        is_same_tick = known.approval.tick == own.approval.tick
+        if is_same_tick or deployment.id not in ended:
+            other = _record(step, deployment, own_statuses(step, deployment.id))
+            if other is not None and (is_same_tick or other.open):
+                return other
     return None
 
 
-_LOOKED_AT = 10
+def set_status(step: Step, record: Record, state: State, description: str) -> Status:
+    """Give a record a status whose link says that this attempt deploys it, or ended it."""
+    return step.github.create_status(record.id, state, description, step.run.url)
 
 
-def tell(desk: Desk, number: int, state: State, words: str, *, owned: bool = True) -> Status | Problem:
-    """Give a record a status. ``owned`` says that this attempt deploys it, or ended it."""
-    page = desk.facts.run_page if owned else ""
-    short = words if len(words) <= LONGEST_DESCRIPTION else f"{words[: LONGEST_DESCRIPTION - 1]}…"
-    return desk.github.create_status(number, state, description=short, log_url=page)
-
-
-def working_row(desk: Desk, one: Standing, old: DashboardRow | None) -> DashboardRow:
+def working_row(step: Step, record: Record, old: DashboardRow | None) -> DashboardRow:
     """Return the row of a stack whose record is open."""
-    ticket = one.ticket
-    deployment = body.Deployment(one.id, one.at, ticket.ticker, one.run, tuple(sorted(ticket.behind)))
-    drawn = body.queued if one.waiting else body.deploying
-    return drawn(ticket.stack, deployment, desk.settings, failed=old.failed if old else None)
+    approval = record.approval
+    deployment = body.Deployment(record.id, record.at, approval.ticker, record.run, tuple(sorted(approval.behind)))
+    draw = body.queued if record.waiting else body.deploying
+    return draw(record.stack, deployment, step.settings, failed=old.failed if old else None)

@@ -1,67 +1,113 @@
-"""Deploys that ended while a scan was at work: what it saw of their stacks may be past (decision 0113)."""
+"""``scan --shard`` and ``scan --merge``: a scan spread over jobs, of which only the last talks to GitHub."""
 
-from collections.abc import Mapping
+import re
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Protocol
+from pathlib import Path
+from typing import Self
 
-from sluiceway.dashboard.body import OpenReason
+from sluiceway.commands.arguments import Arguments, Exit, UsageProblem
+from sluiceway.commands.context import open_context
+from sluiceway.commands.github_run import WorkflowRun
+from sluiceway.commands.output import Output, write_whole
+from sluiceway.commands.reporting import report
+from sluiceway.dashboard import events
+from sluiceway.dashboard.body import Part, Repeated, dump, load, merged
 from sluiceway.dashboard.github import State
-from sluiceway.dashboard.records import Standing
+from sluiceway.dashboard.issue import board_of, find_dashboard
+from sluiceway.dashboard.publish import Previews, publish
+from sluiceway.dashboard.records import Record
+from sluiceway.dashboard.scan import Scanned, preview_and_report
+from sluiceway.dashboard.scope import unknown_row
+from sluiceway.dashboard.step import Step
 from sluiceway.model.rows import Row
+from sluiceway.model.text import visible
 
+LARGEST_MIB = 256
 CLOCKS_DIFFER = timedelta(seconds=10)
 """How much GitHub's clock and a runner's may differ."""
-LONGEST = timedelta(hours=6)
+LONGEST_DEPLOY = timedelta(hours=6)
 """How long a deploy takes from its tick on, at most: GitHub ends a job by then."""
 
 
-class Meanwhile(Protocol):
-    """Tells which records ended while a scan was at work, and what is known of their stacks then."""
-
-    def ended(self, one: Standing) -> bool:
-        """Tell whether a record may have got its result since the previews began."""
-
-    def row(self, one: Standing, seen: Row) -> Row | None:
-        """Return what takes the place of ``seen``, or None where the scan will look at the stack again."""
-
-
 @dataclass(frozen=True, slots=True)
-class Watched:
-    """A scan that read the records when it began: ``then``. It can look again."""
+class Shard:
+    """The ``number``-th of ``of`` parts of all stacks, counted from 1."""
 
-    then: Mapping[int, Standing]
+    number: int
+    of: int
 
-    def ended(self, one: Standing) -> bool:
-        """Tell whether a record got its result after ``then`` was read."""
-        before = self.then.get(one.id)
-        return not one.open and (before.open if before else one.id > max(self.then, default=0))
+    @classmethod
+    def parse(cls, text: str) -> Self:
+        """Return the shard that ``text`` names: ``2/5``. Raises :class:`UsageProblem` for anything else."""
+        found = re.fullmatch(r"(\d{1,4})/(\d{1,4})", text)
+        if not found or not 1 <= int(found[1]) <= int(found[2]):
+            raise UsageProblem(f"--shard {visible(text)}: it takes I/N, the first of five is 1/5")
+        return cls(int(found[1]), int(found[2]))
 
-    def row(self, one: Standing, seen: Row) -> None:
-        """Return None: it looks again."""
+    def scan(self, args: Arguments, output: Output, file: Path, drift: bool | None, now: Callable[[], datetime]) -> int:
+        """Preview this shard and write its rows to ``file``. A failed preview is for ``--merge`` to show."""
+        run = WorkflowRun.of(args)
+        if run.event == events.UNSAFE_EVENT:
+            raise UsageProblem(events.WHY_UNSAFE)
+        with open_context(args, output, "scan") as context:
+            # Every n-th stack, so that each shard has some of each directory.
+            stacks, began = context.project.stacks[self.number - 1 :: self.of], now()
+            rows = preview_and_report(context, context.job(), stacks, drift)
+        try:
+            write_whole(file, dump(Part(tuple(rows), began, now(), run.sha)).encode())
+        except OSError as error:
+            raise UsageProblem(f"--rows {visible(str(file))} can't be written: {error.strerror}") from None
+        return Exit.DONE
 
 
-@dataclass(frozen=True, slots=True)
-class Shards:
-    """Shards that began at ``began``, by the clocks of their machines, on commit ``sha``. Nobody looks again."""
+def merge(step: Step, files: Sequence[str]) -> Scanned:
+    """Write the issue from the rows of all shards. A stack that no shard has gets a row that says so."""
+    parts = [_read_part(Path(file), step.run.sha) for file in files]
+    found = merged(part.rows for part in parts)
+    if isinstance(found, Repeated):
+        raise UsageProblem(f"--merge: {', '.join(map(visible, found.stacks))} stands in more than one of these files")
+    rows = {row.stack: row for row in found if row.stack in step.stacks}
+    for stack in step.stacks.values():
+        why, advice = "No shard of the scan gave a row for this stack", "See the runs of the shards."
+        rows.setdefault(stack.id, unknown_row(stack.id, stack.tool, why, advice))
+    before = board_of(find_dashboard(step))
+    began, done = min(part.began for part in parts), max(part.done for part in parts)
+    if before.root and before.root.full_scan_at and before.root.full_scan_at > done:
+        step.notice("A later scan of all stacks was written already. Nothing is written.")
+        return Scanned()
 
-    began: datetime
-    sha: str
-
-    def ended(self, one: Standing) -> bool:
-        """Tell whether a record may have got its result after the shards began."""
-        late = not one.open and one.since > self.began - CLOCKS_DIFFER
+    def ended(record: Record) -> bool:
         # GitHub makes successes inactive long after: of those, a deploy that began long before is not meant.
-        return late and (one.state is not State.INACTIVE or one.at > self.began - LONGEST)
+        is_old = record.state is State.INACTIVE and record.at <= began - LONGEST_DEPLOY
+        return not record.open and record.since > began - CLOCKS_DIFFER and not is_old
 
-    def row(self, one: Standing, seen: Row) -> Row:
-        """Return the row that a deploy leaves which surely came later; one without a hash where that can't be told.
-
-        Where the stack was seen in sync, it is so whichever came later: as after a deploy that the shards waited for.
-        """
-        is_sure = seen.state == "in-sync" or one.since > self.began + CLOCKS_DIFFER
-        if one.succeeded and one.sha == self.sha and is_sure:
+    def instead(record: Record, seen: Row) -> Row:
+        # This job has no tools to preview again. A stack that a shard saw in sync is so whichever came later.
+        is_sure = seen.state == "in-sync" or record.since > began + CLOCKS_DIFFER
+        if record.succeeded and record.sha == step.run.sha and is_sure:
             return Row(seen.stack, seen.tool, "in-sync", outcome="deployed")
         why = "A deploy of this stack ended while the shards of the scan were at work"
-        reason = OpenReason("preparation-failed", why, "The next scan shows it.")
-        return Row(seen.stack, seen.tool, "preview-failed", reason=reason)
+        return unknown_row(seen.stack, seen.tool, why)
+
+    reported = report(step.context, list(rows.values()), "scan")
+    return Scanned(
+        reported, publish(step, Previews(reported, before, done, full=True, ended=ended, instead=instead)).board
+    )
+
+
+def _read_part(file: Path, sha: str) -> Part:
+    name = f"--merge: {visible(str(file))}"
+    try:
+        if file.stat().st_size > LARGEST_MIB * 1024 * 1024:
+            raise UsageProblem(f"{name} is larger than {LARGEST_MIB} MiB")
+        part = load(file.read_text(encoding="utf-8"))
+    except (OSError, UnicodeDecodeError) as error:
+        why = error.strerror if isinstance(error, OSError) else "is no text"
+        raise UsageProblem(f"{name} can't be read: {why}") from None
+    if part is None:
+        raise UsageProblem(f"{name} is no file that `scan --shard` wrote")
+    if part.sha != sha:  # what it says of its stacks would stand there as what this commit says
+        raise UsageProblem(f"{name} is of commit {visible(part.sha[:7]) or '(none)'}, and this run of {sha[:7]}")
+    return part

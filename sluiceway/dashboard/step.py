@@ -1,99 +1,66 @@
-"""The desk: what every command of the dashboard works with."""
+"""The workflow step that a dashboard command runs as: its project, its run, GitHub, its log and its result."""
 
 import os
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
-from dataclasses import dataclass, field, replace
-from datetime import UTC, datetime
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from datetime import datetime
 from functools import cached_property
-from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from sluiceway.commands.arguments import Arguments
-from sluiceway.commands.context import CommandContext, open_context
-from sluiceway.commands.github_run import Facts, Home, facts, home
-from sluiceway.commands.output import Output
-from sluiceway.commands.project import Project
+from sluiceway.commands.context import CommandContext
+from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.config import Config
 from sluiceway.dashboard import body
-from sluiceway.dashboard.errors import Halt, sure
-from sluiceway.dashboard.github import Actor, GitHub, Kind, connect
+from sluiceway.dashboard.errors import DashboardError
+from sluiceway.dashboard.github import Actor, GitHub, Kind
 from sluiceway.dashboard.result import Result
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import visible
 from sluiceway.runs.job import Job
 
-if TYPE_CHECKING:
-    from sluiceway.dashboard.age import Age
-
-
-def now() -> datetime:
-    """Return the time, by this machine."""
-    return datetime.now(UTC)
-
-
-@dataclass(frozen=True)
-class Place:
-    """Where GitHub is, and what time it is; tests hand in their own."""
-
-    github: GitHub
-    now: Callable[[], datetime] = now
-
 
 @dataclass
-class Desk:
-    """A session, GitHub, and the workflow run. ``result`` collects what the run's end says."""
+class Step:
+    """All that a dashboard command works with. What takes one may raise :class:`DashboardError`."""
 
-    session: CommandContext
+    context: CommandContext
     github: GitHub
-    facts: Facts
+    run: WorkflowRun
     now: Callable[[], datetime]
     result: Result
-    ages: "dict[tuple[str, str], Age]" = field(default_factory=dict)
-    """What GitHub said of a commit beside one that was scanned, asked once."""
+    untouched: dict[tuple[str, str], frozenset[str] | None] = field(default_factory=dict)
+    """The cache of :func:`sluiceway.dashboard.scope.untouched_stacks`."""
 
     @cached_property
     def bot(self) -> Actor:
-        """Who we are on GitHub. Raises :class:`~sluiceway.dashboard.errors.Halt`, also for a person.
-
-        What a person writes by a token can't be told from what they tick.
-        """
-        found = sure(self.github.viewer())
+        """Who we are on GitHub. A person's token is refused: what it writes can't be told from what they tick."""
+        found = self.github.viewer()
         if found.kind is not Kind.BOT:
-            raise Halt(
+            raise DashboardError(
                 f"The token is that of the account {visible(found.login)}: its ticks and ours can't be told apart. "
                 "Use the job's own token, or an app's."
             )
         return found
 
     @cached_property
-    def home(self) -> Home:
-        """What the repository is, from the event where that tells. Raises ``Halt`` where GitHub gives no answer."""
-        told = home(self.facts)
-        if told is None:
-            asked = sure(self.github.repository())
-            told = Home(asked.fork, asked.default_branch)
-        return told
-
-    @cached_property
-    def project(self) -> str:
+    def directory(self) -> str:
         """The directory of ``sluiceway.yaml``, from the top of the repo; empty where it is there."""
-        top = self.session.args.environ.get("GITHUB_WORKSPACE")
-        own = os.path.realpath(self.session.project.root)
+        top = self.context.args.environ.get("GITHUB_WORKSPACE")
+        own = os.path.realpath(self.context.project.root)
         place = os.path.relpath(own, os.path.realpath(top)) if top else "."
         return "" if place == "." else place
 
     @cached_property
     def job(self) -> Job:
-        """The job over all stacks: one for all that this process does, so that tools are asked once."""
-        return self.session.job()
+        """The job over all stacks: one for the whole step, so that each tool is asked for its version once."""
+        return self.context.job()
 
     @cached_property
     def settings(self) -> body.Settings:
         """The settings of the issue's body."""
         config = self.config.dashboard
         return body.Settings(
-            repository_url=self.facts.page,
+            repository_url=self.run.repository_url,
             zone=ZoneInfo(config.time_zone),
             redact=config.redact,
             read_only=config.read_only,
@@ -105,52 +72,23 @@ class Desk:
     @property
     def config(self) -> Config:
         """What ``sluiceway.yaml`` says."""
-        return self.session.project.config
+        return self.context.project.config
 
     @cached_property
     def stacks(self) -> dict[str, Stack]:
         """All stacks by id."""
-        return {stack.id: stack for stack in self.session.project.stacks}
-
-    def environment(self, stack: str) -> str:
-        """Return the GitHub environment of a stack's records."""
-        entry = self.config.entry(stack)
-        return (entry.environment if entry else None) or ENVIRONMENT
+        return {stack.id: stack for stack in self.context.project.stacks}
 
     def say(self, text: str) -> None:
         """Write a line to the job log."""
-        self.session.log.say(visible(text))
+        self.context.log.say(visible(text))
 
     def notice(self, text: str) -> None:
-        """Say something that GitHub shows beside the run."""
-        self.session.log.annotate("notice", visible(text))
+        """Write a notice, which GitHub shows beside the run."""
+        self.context.log.annotate("notice", visible(text))
 
     def fail(self, text: str) -> None:
-        """Say what is not well, once; the command ends red."""
-        if text in self.result.problems:
-            return
-        self.result.problems.append(text)
-        self.session.log.annotate("error", visible(text))
-
-
-_TOKENS = ("INPUT_TOKEN", "GITHUB_TOKEN")
-ENVIRONMENT = "sluiceway"
-"""The GitHub environment of a stack that names none."""
-
-
-def need_file(project: Project) -> None:
-    """Raise ``Halt`` where there is no ``sluiceway.yaml``: every row would go, and the job be green."""
-    if project.config.file is None:
-        raise Halt(f"{project.why_no_stacks()} Where it lies elsewhere, say so by the action's `root`.")
-
-
-@contextmanager
-def open_desk(settings: Arguments, output: Output, act: str, place: Place | None, result: Result) -> Iterator[Desk]:
-    """Open a session and GitHub for the command ``act``. Raises as :func:`session` does, and ``Halt``."""
-    found = facts(settings)
-    here = place or Place(sure(connect({**settings.environ, "GITHUB_REPOSITORY": found.repository})))
-    with open_context(replace(settings, by_tick=True), output, act) as opened:
-        need_file(opened.project)
-        # No tool gets it; should one learn it some other way, it must not print it.
-        opened.concealed.add(token for name in _TOKENS if (token := settings.environ.get(name)))
-        yield Desk(opened, here.github, found, here.now, result)
+        """Report an error, once, and go on: the command will end red."""
+        if text not in self.result.problems:
+            self.result.problems.append(text)
+            self.context.log.annotate("error", visible(text))

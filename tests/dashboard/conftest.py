@@ -1,29 +1,26 @@
-"""A world for each test."""
-
-from collections.abc import Iterator
-from pathlib import Path
+"""Fixtures: the stand-in of GitHub, and a repo on it."""
 
 import pytest
 
-from tests.dashboard.github.standin import GitHubServer, Person
+from tests.dashboard.github.standin import GitHubServer
 from tests.dashboard.world import Cluster, World
 
 
 @pytest.fixture
-def server() -> Iterator[GitHubServer]:
-    """A stand-in that has to have been asked as GitHub's descriptions say."""
-    with GitHubServer() as server:
-        yield server
+def server():
+    """A stand-in that has to have been asked, and to have answered, as GitHub's descriptions say."""
+    server = GitHubServer()
+    yield server
     assert server.violations == []
 
 
 @pytest.fixture
-def world(server: GitHubServer, tmp_path: Path) -> World:
+def world(server, tmp_path):
     """A repo of three stacks."""
     return World(tmp_path / "repo", server, Cluster(["db", "net", "web"]))
 
 
 @pytest.fixture
-def ada(server: GitHubServer) -> Person:
+def ada(server):
     """Who may deploy."""
     return server.person("ada", "write")

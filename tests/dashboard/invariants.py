@@ -1,4 +1,4 @@
-"""The account of a random run (``chance.py``): whose tick each deploy was, and what became of each tick and record."""
+"""What must hold after a random run: each deploy had a tick of its own, and each tick and record an answer."""
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence

@@ -1,6 +1,6 @@
 """Seeded random runs: people, pushes, jobs that die or overtake each other, and a GitHub that fails; then the account.
 
-``benchmarks/dashboard_runs.py`` runs many of them, ``test_chance.py`` a few.
+``benchmarks/dashboard_runs.py`` runs many of them, ``test_random_runs.py`` a few.
 """
 
 import random
@@ -10,14 +10,11 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from pathlib import Path
 
-from sluiceway.dashboard import entry
 from sluiceway.dashboard.body import parse
-from sluiceway.dashboard.entry import Asked
-from tests.dashboard.direct import Died, Fates, direct
-from tests.dashboard.github.standin import GitHubServer, Person
+from tests.dashboard.github.standin import Died, GitHubServer, InProcess, Person
 from tests.dashboard.github.standin.state import Issue, Run, Status
 from tests.dashboard.invariants import Account, Ticked
-from tests.dashboard.world import Came, Cluster, Command, World
+from tests.dashboard.world import Cluster, Outcome, World
 
 STACKS = ("a", "b", "c", "d")
 CONFIG = {"b": "dependsOn: [a]", "c": "drift: {enabled: true}", "d": "tickers: [bob]"}
@@ -31,7 +28,6 @@ class Game:
 
     seed: int
     root: Path
-    faults: bool = True
     told: list[str] = field(default_factory=list)
     ticks: list[Ticked] = field(default_factory=list)
     broken: list[str] = field(default_factory=list)
@@ -60,16 +56,12 @@ class Game:
 
     def play(self, steps: int) -> list[str]:
         """Play, let everything come to rest, and return what must not be."""
-        try:
-            if self.faults:
-                self.server.faults.by_chance(self.seed, 0.04)
-                self.server.faults.status = self.dice.choice([403, 429])
-            for _ in range(steps):
-                self._step()
-            self._rest()
-            return [*self.broken, *self._account()]
-        finally:
-            self.server._server.server_close()
+        self.server.faults.by_chance(self.seed, 0.04)
+        self.server.faults.status = self.dice.choice([403, 429])
+        for _ in range(steps):
+            self._step()
+        self._rest()
+        return [*self.broken, *self._account()]
 
     # What happens.
 
@@ -247,7 +239,7 @@ class Game:
         payload = self.world.edited(issue.number) if issue and event == "issues" else None
         self.past.append((self.world.run, event))
         with self._fated():
-            self._command(entry.run_auto, event, payload)
+            self._command("auto", event, payload)
 
     def _begin_late(self) -> None:
         """A run begins and waits: by the time it is its turn, its commit may be an old one."""
@@ -281,37 +273,35 @@ class Game:
         """Run resolve, apply and settle as jobs of one run that a tick woke, some of them not at all or twice."""
         self._tick()
         with self._workflow("issues"):
-            for number in self._planned(entry.run_resolve):
+            for number in self._planned("resolve"):
                 times = self.dice.choice([0, 1, 1, 1, 2])
                 self.cut |= set() if times else {self.world.run.id}
                 for again in range(times):
                     if again:
                         self._put_back()
                     with self._fated():
-                        self._command(_applied(number))
+                        self._command("apply", deployment=number)
                 if self.dice.random() < 0.2:  # what the first attempt left undone, none does
                     self.world.run.attempt += 1
                     self.cut.add(self.world.run.id)
-            for number in self._planned(entry.run_settle):
+            for number in self._planned("settle"):
                 with self._fated():
-                    self._command(_applied(number))
+                    self._command("apply", deployment=number)
 
     def _shards(self) -> None:
         """Scan in two shards and put them together, while others are at work."""
         with self._workflow("schedule"):
             files, touched = [self.root / f"rows-{number}.json" for number in (1, 2)], self.touched
             for number, file in enumerate(files, 1):
-                self._command(entry.run_scan, "schedule", given=Asked(shard=f"{number}/2", rows=file))
+                self._command("scan", "schedule", shard=f"{number}/2", rows=file)
                 for _ in range(self.dice.randint(0, 2)):
                     self.dice.choice([self._tick, self._push_only, self._overtake])()
             if self.dice.random() < 0.2:
                 self.world.run.attempt += 1
             with self._fated():
-                self._command(
-                    entry.run_scan, "schedule", given=Asked(merge=[str(file) for file in files]), touched=touched
-                )
+                self._command("scan", "schedule", merge=[str(file) for file in files], touched=touched)
 
-    def _planned(self, command: Command) -> list[int]:
+    def _planned(self, command: str) -> list[int]:
         """Return the records that a command plans apply jobs for; none where it died."""
         with self._fated():
             came = self._command(command)
@@ -330,8 +320,8 @@ class Game:
     @contextmanager
     def _fated(self) -> Iterator[None]:
         """Let the next command die, or be overtaken by a person or by another job, at one of its requests."""
-        fates, outer = Fates(), self.world.github
-        self.world.github = direct(self.server, fates)
+        fates, outer = InProcess(self.server), self.world.github
+        self.world.github = fates.client()
         drawn, cluster = self.dice.random(), self.world.cluster
         if drawn < 0.15:
             self.dice.choice([fates.before, fates.after])[self.dice.randint(1, 30)] = self._die
@@ -376,16 +366,16 @@ class Game:
 
     def _command(
         self,
-        command: Command,
+        command: str,
         event: str = "issues",
         payload: dict[str, object] | None = None,
-        given: Asked | None = None,
         touched: int | None = None,
-    ) -> Came:
-        self.told.append(f"{getattr(command, '__name__', command)} ({event}), run {self.world.run.id}")
+        **options: object,
+    ) -> Outcome:
+        self.told.append(f"{command} ({event}), run {self.world.run.id}")
         touched = self.touched if touched is None else touched
-        came = self.world.command(command, event, payload, given)
-        is_whole = event == "schedule" and not (given and given.shard) and self.world.run.sha == self.world.tip
+        came = self.world.command(command, event, payload, **options)
+        is_whole = event == "schedule" and "shard" not in options and self.world.run.sha == self.world.tip
         if is_whole and came.code == 0 and not self._nested:
             self.drawn = touched
         if self.drawn == self.touched:
@@ -415,11 +405,10 @@ class Game:
         for live in self.world.cluster.stacks.values():
             live.fails = False
         self.server.state.clock.advance(hours=2)
-        fates, self.world.github = Fates(), direct(self.server, Fates())
-        assert fates.count == 0
+        self.world.github = InProcess(self.server).client()
         for _ in range(3):
             with self._workflow("schedule"):
-                self._command(entry.run_auto, "schedule")
+                self._command("auto", "schedule")
 
     def _lies(self) -> Iterator[str]:
         """Yield the rows that show what neither the commit that was scanned nor a later one would do.
@@ -477,11 +466,3 @@ def _drawn(issue: Issue, stack: str) -> set[str]:
 def _unticked(body: str) -> list[str]:
     """Return the lines of a body without what is ticked."""
     return [line.replace("- [x] ", "- [ ] ", 1) for line in body.replace("\r\n", "\n").split("\n")]
-
-
-def _applied(number: int) -> Command:
-    def apply(*given: object) -> int:
-        settings, output, asked, place = given
-        return entry.run_apply(settings, output, number, asked, place)  # type: ignore[arg-type]
-
-    return apply

@@ -1,12 +1,13 @@
 """What one job asks GitHub for again, and that it costs nothing where nothing has changed."""
 
+from tests.dashboard.github.standin import InProcess, over_http
 from tests.dashboard.github.standin.server import Exchange
 from tests.dashboard.world import World
 
 
 def exchanged(world: World, event: str) -> list[Exchange]:
     """Run ``auto`` as a job of its own, which remembers nothing of the one before; return what it asked."""
-    world.github = world.connected()
+    world.github = InProcess(world.server).client()
     before = len(world.server.exchanges)
     assert world.job(event).code == 0
     return world.server.exchanges[before:]
@@ -27,7 +28,8 @@ def test_a_job_in_a_quiet_repo_pays_for_no_read_twice(world: World) -> None:
 
 def test_a_port_without_sockets_asks_alike(world: World) -> None:
     exchanged(world, "workflow_dispatch")
-    for port in (world.straight(), world.connected()):
-        before = len(world.server.exchanges)
-        assert port.issue(1) == port.issue(1)
-        assert [one.status for one in world.server.exchanges[before:]] == [200, 304]
+    with world.server:
+        for client in (InProcess(world.server).client(), over_http(world.server)):
+            before = len(world.server.exchanges)
+            assert client.issue(1) == client.issue(1)
+            assert [one.status for one in world.server.exchanges[before:]] == [200, 304]

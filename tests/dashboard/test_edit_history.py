@@ -2,12 +2,10 @@
 
 import pytest
 
-from sluiceway.dashboard import entry
 from sluiceway.dashboard.body.building import LIMIT
 from sluiceway.dashboard.body.markers import Marker
 from sluiceway.dashboard.body.rows import row_text, units
-from tests.dashboard.direct import Died
-from tests.dashboard.github.standin import GitHubServer, Person
+from tests.dashboard.github.standin import Died, GitHubServer, Person
 from tests.dashboard.test_settle import die
 from tests.dashboard.world import World
 
@@ -20,7 +18,6 @@ def bob(world: World, server: GitHubServer) -> Person:
     world.declare(web="tickers: [bob]")
     world.cluster.stacks["web"].code = 1
     world.cluster.stacks["web"].gone = True
-    world.github = world.straight()
     world.push("db")
     world.job("schedule")
     assert WARNS in world.row("web").text()
@@ -123,7 +120,6 @@ def test_a_forged_row_that_a_full_body_shortens_does_not_become_ours(
 
 
 def test_why_a_deploy_failed_is_told_by_its_record(world: World, ada: Person) -> None:
-    world.github = world.straight()
     world.push("db", "web")
     world.job("schedule")
     world.cluster.stacks["db"].fails = True
@@ -172,14 +168,13 @@ def test_a_tick_whose_record_was_opened_by_a_run_that_died_gets_no_other_one(wor
     world.push("web")
     world.job("schedule")
     ada.tick(1, "**`web`**")
-    world.github = world.straight()
     world.server.faults.before("repos/create-deployment-status", die)
     with pytest.raises(Died), world.workflow("issues", "cancelled"):
-        world.command(entry.run_resolve)
+        world.command("resolve")
     assert world.row("web").ticked
     with world.workflow("schedule"):
-        world.command(entry.run_settle)
-        came = world.command(entry.run_resolve)
+        world.command("settle")
+        came = world.command("resolve")
     assert (came.code, world.cluster.puts, world.records("web")) == (0, [], ["error"])
     assert "This tick was taken before" in world.row("web").text()
     world.job("schedule")  # a scan draws the row without the note
@@ -198,7 +193,7 @@ def test_a_tick_that_was_refused_twice_in_the_same_words_does_not_come_back(
     for _ in range(2):
         ada.tick(1, "**`web`**")
         world.run = run
-        assert world.command(entry.run_auto, "issues", world.edited()).code == 0
+        assert world.command("auto", "issues", world.edited()).code == 0
         run.attempt += is_rerun
     world.server.state.end_run(run)
     assert world.row("web").ticked is False

@@ -5,9 +5,7 @@ import json
 import pytest
 
 from sluiceway.commands.arguments import Exit
-from sluiceway.dashboard import entry
 from tests.dashboard.github.standin import Person
-from tests.dashboard.test_story import applied
 from tests.dashboard.world import World
 
 FIRST, OTHER = "environment: first", "environment: other"
@@ -21,7 +19,7 @@ def record(world: World, ada: Person) -> int:
     world.job("schedule")
     ada.tick(1, "**`web`**")
     world.run = world.server.state.start_run("issues")
-    came = world.command(entry.run_resolve)
+    came = world.command("resolve")
     world.declare(web=OTHER)
     (go,) = json.loads(came.outputs["matrix"])["include"]
     return int(go["deployment"])
@@ -31,14 +29,14 @@ def test_a_scan_leaves_its_row_as_it_is_and_the_deploy_goes_on(world: World, ada
     own = world.run
     world.push("db")
     with world.workflow("push"):
-        assert world.command(entry.run_scan, "push").code == Exit.DONE
+        assert world.command("scan", "push").code == Exit.DONE
     ada.tick(1, "**`db`**")  # a later record, so that the one of `web` is not the newest
     assert world.job("issues", world.edited()).code == Exit.DONE
     with world.workflow("schedule"):
-        assert world.command(entry.run_scan, "schedule").code == Exit.DONE
+        assert world.command("scan", "schedule").code == Exit.DONE
     assert (world.row("web").state, world.row("web").deployment) == ("deploying", record)
     world.run = own
-    assert world.command(applied(record)).code == Exit.DONE
+    assert world.apply(record).code == Exit.DONE
     assert (world.records("web"), world.states["web"]) == (["success"], "in-sync")
 
 

@@ -4,16 +4,14 @@ from typing import Any
 import pytest
 
 from sluiceway.commands.arguments import Arguments, UsageProblem
-from sluiceway.commands.github_run import Facts, attempt_of, facts
-from sluiceway.dashboard import entry
+from sluiceway.commands.github_run import Attempt, WorkflowRun
 from sluiceway.dashboard.body import Board, Built, build
 from sluiceway.dashboard.body import Settings as BodySettings
-from sluiceway.dashboard.entry import Asked
-from sluiceway.dashboard.events import NotHere, Nothing, asked
-from tests.dashboard.world import Command, World
+from sluiceway.dashboard.errors import DashboardError
+from sluiceway.dashboard.events import Skip, work_for
+from tests.dashboard.world import World
 
 MAIN = "refs/heads/main"
-REPOSITORY = {"fork": False, "default_branch": "main"}
 
 
 def body() -> str:
@@ -22,8 +20,8 @@ def body() -> str:
     return built.body
 
 
-def of(event: str, ref: str = MAIN, **payload: Any) -> Any:
-    return asked(Facts("octo/shop", event=event, ref=ref, payload={"repository": REPOSITORY, **payload}))
+def of(event: str, ref: str = MAIN, *, fork: bool = False, **payload: Any) -> Any:
+    return work_for(WorkflowRun("octo/shop", event=event, ref=ref, payload=payload, fork=fork, default_branch="main"))
 
 
 def edited(**more: Any) -> dict[str, Any]:
@@ -39,19 +37,20 @@ def test_each_event_has_its_work() -> None:
 
 
 def test_pull_request_target_and_forks_are_refused_with_the_reason() -> None:
-    assert "pull_request_target" in of("pull_request_target").why
+    with pytest.raises(DashboardError, match="pull_request_target"):
+        of("pull_request_target")
     for event in ("push", "schedule", "issues"):
-        found = of(event, repository={"fork": True, "default_branch": "main"})
-        assert isinstance(found, NotHere)
-        assert "fork" in found.why
-    assert of("pull_request", repository={"fork": True}) == "check"
+        with pytest.raises(DashboardError, match="fork"):
+            of(event, fork=True)
+    assert of("pull_request", fork=True) == "check"
 
 
 def test_the_default_branch_alone_is_shown() -> None:
-    assert isinstance(of("push", "refs/heads/topic"), Nothing)
-    assert isinstance(of("push", "refs/tags/v1"), Nothing)
-    assert isinstance(of("workflow_dispatch", "refs/heads/topic"), NotHere)
-    assert isinstance(of("push", deleted=True), Nothing)
+    assert isinstance(of("push", "refs/heads/topic"), Skip)
+    assert isinstance(of("push", "refs/tags/v1"), Skip)
+    with pytest.raises(DashboardError, match="not topic"):
+        of("workflow_dispatch", "refs/heads/topic")
+    assert isinstance(of("push", deleted=True), Skip)
 
 
 @pytest.mark.parametrize(
@@ -66,12 +65,12 @@ def test_the_default_branch_alone_is_shown() -> None:
     ],
 )
 def test_an_edit_that_ticks_nothing_starts_nothing(more: dict[str, Any]) -> None:
-    assert isinstance(of("issues", **edited(**more)), Nothing)
+    assert isinstance(of("issues", **edited(**more)), Skip)
 
 
 @pytest.mark.parametrize("event", ["", "release", "watch"])
 def test_another_event_is_a_notice(event: str) -> None:
-    assert isinstance(of(event), Nothing)
+    assert isinstance(of(event), Skip)
 
 
 def test_the_program_ends_as_the_event_asks(world: World) -> None:
@@ -81,14 +80,16 @@ def test_the_program_ends_as_the_event_asks(world: World) -> None:
     assert world.server.exchanges == []
 
 
-COMMANDS = [entry.run_scan, entry.run_resolve, entry.run_settle, entry.run_auto]
+COMMANDS = ["scan", "resolve", "settle", "auto"]
 
 
 @pytest.mark.parametrize("command", COMMANDS)
-def test_a_fork_is_refused_though_the_event_does_not_say_that_it_is_one(world: World, command: Command) -> None:
+def test_a_fork_is_refused_though_the_event_does_not_say_that_it_is_one(world: World, command: str) -> None:
     world.server.state.fork = True
     came = world.command(command, "schedule", {"repository": None})
     assert (came.code, "This is a fork" in came.log) == (1, True)
+    said = world.command(command, "schedule")
+    assert (said.code, "This is a fork" in said.log) == (1, True)
     assert world.server.state.issues == []
 
 
@@ -102,7 +103,7 @@ def test_a_fork_is_refused_though_the_event_does_not_say_that_it_is_one(world: W
     ],
 )
 def test_single_commands_are_refused_where_auto_is(
-    world: World, command: Command, event: str, ref: str, words: str
+    world: World, command: str, event: str, ref: str, words: str
 ) -> None:
     came = world.command(command, event, GITHUB_REF=ref)
     assert (came.code, words in came.log) == (1, True)
@@ -110,9 +111,8 @@ def test_single_commands_are_refused_where_auto_is(
 
 
 def test_a_shard_is_refused_on_pull_request_target(world: World, tmp_path: Path) -> None:
-    given = Asked(shard="1/1", rows=tmp_path / "rows.json")
-    came = world.command(entry.run_scan, "pull_request_target", given=given)
-    assert (came.code, given.rows and given.rows.exists()) == (2, False)
+    came = world.command("scan", "pull_request_target", shard="1/1", rows=tmp_path / "rows.json")
+    assert (came.code, (tmp_path / "rows.json").exists()) == (2, False)
 
 
 def test_a_pull_request_is_checked_without_a_token(world: World) -> None:
@@ -134,8 +134,8 @@ def test_a_pull_request_that_takes_the_file_away_is_red(world: World) -> None:
 
 @pytest.mark.parametrize("lacking", ["INPUT_TOKEN", "GITHUB_REPOSITORY"])
 def test_what_lacks_is_said(world: World, lacking: str) -> None:
-    without = lambda settings, output, given, _place: entry.run_resolve(settings, output, given)  # noqa: E731 - one use
-    came = world.command(without, **{lacking: ""})
+    world.github = None
+    came = world.command("resolve", **{lacking: ""})
     assert (came.code, came.result["outcome"]) == (1, "failed")
     assert "::error::" in came.log
     assert world.server.exchanges == []
@@ -147,14 +147,16 @@ def test_outside_of_a_workflow_run_no_record_is_opened(world: World) -> None:
 
 
 def test_a_page_of_an_attempt_is_read_back() -> None:
-    found = facts(Arguments(environ={"GITHUB_RUN_ID": "12", "GITHUB_RUN_ATTEMPT": "3", "GITHUB_REPOSITORY": "o/n"}))
-    assert found.run_page == "https://github.com/o/n/actions/runs/12/attempts/3"
-    assert attempt_of(found.run_page) == found.attempt
-    assert attempt_of("https://github.com/o/n/actions/runs/12") is None
+    found = WorkflowRun.of(
+        Arguments(environ={"GITHUB_RUN_ID": "12", "GITHUB_RUN_ATTEMPT": "3", "GITHUB_REPOSITORY": "o/n"})
+    )
+    assert found.url == "https://github.com/o/n/actions/runs/12/attempts/3"
+    assert Attempt.of_url(found.url) == found.attempt
+    assert Attempt.of_url("https://github.com/o/n/actions/runs/12") is None
 
 
 def test_an_event_that_can_not_be_read_is_said() -> None:
     with pytest.raises(UsageProblem, match="GITHUB_EVENT_PATH"):
-        facts(Arguments(environ={"GITHUB_EVENT_PATH": "/nowhere.json"}))
+        WorkflowRun.of(Arguments(environ={"GITHUB_EVENT_PATH": "/nowhere.json"}))
     with pytest.raises(UsageProblem, match="numbers"):
-        facts(Arguments(environ={"GITHUB_RUN_ID": "x"}))
+        WorkflowRun.of(Arguments(environ={"GITHUB_RUN_ID": "x"}))

@@ -8,7 +8,6 @@ ROOT = '<!-- sluiceway:dashboard v="1"'
 
 @pytest.fixture(autouse=True)
 def pending(world: World) -> None:
-    world.github = world.straight()
     world.push("web")
     world.job("schedule")
 

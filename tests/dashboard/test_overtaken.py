@@ -5,15 +5,11 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.dashboard import entry
-from sluiceway.dashboard.entry import Asked
-from tests.dashboard.direct import Died
-from tests.dashboard.github.standin import Person
+from tests.dashboard.github.standin import Died, Person
 from tests.dashboard.github.standin.state import Status
 from tests.dashboard.test_old_checkouts import at, began
 from tests.dashboard.test_settle import die
-from tests.dashboard.test_story import applied
-from tests.dashboard.world import Command, Live, World
+from tests.dashboard.world import Live, World
 
 
 def add(world: World, name: str, **entries: str) -> None:
@@ -47,7 +43,7 @@ def overtaken(world: World, by: Callable[[], None]) -> None:
 
     adapter.previews = {**adapter.previews, "web": overtake}
     with at(world, old):
-        world.command(entry.run_scan, "schedule")
+        world.command("scan", "schedule")
 
 
 def test_a_stack_that_came_since_keeps_its_row_and_its_tick(world: World, ada: Person) -> None:
@@ -82,7 +78,7 @@ def test_the_tick_of_a_stack_that_came_since_is_left_to_its_own_run(world: World
     ada.tick(1, "**`fresh`**")
     as_before(world)
     with at(world, old):
-        assert world.command(entry.run_auto, "schedule").code == 0
+        assert world.command("auto", "schedule").code == 0
     assert (world.row("fresh").ticked, world.issue().comments) == (True, [])
 
 
@@ -102,16 +98,16 @@ def test_an_older_run_leaves_records_that_wait_for_what_it_cannot_tell_of(
     ada.tick(1, f"**`{last}`**")
     ada.tick(1, "**`db`**")
     own = world.run = world.server.state.start_run("issues")
-    (go,) = world.command(entry.run_resolve).result["matrix"]
-    assert world.command(applied(go["deployment"])).code == 0
+    (go,) = world.command("resolve").result["matrix"]
+    assert world.apply(go["deployment"]).code == 0
     if is_new:
         as_before(world)
     with at(world, old):
-        assert world.command(entry.run_auto, "schedule").code == 0
+        assert world.command("auto", "schedule").code == 0
     assert (world.records(last), [put.stack for put in world.cluster.puts]) == (["queued"], ["db"])
     world.declare(**{last: "dependsOn: [db]"})
     world.run = own
-    assert [go["stack"] for go in world.command(entry.run_settle).result["matrix"]] == [last]
+    assert [go["stack"] for go in world.command("settle").result["matrix"]] == [last]
 
 
 def test_after_a_force_push_a_commit_of_the_branch_is_scanned_though_it_is_not_the_tip(world: World) -> None:
@@ -124,7 +120,7 @@ def test_after_a_force_push_a_commit_of_the_branch_is_scanned_though_it_is_not_t
     old = began(world, "schedule")
     world.push("net")
     with at(world, old):
-        assert world.command(entry.run_scan, "schedule").code == 0
+        assert world.command("scan", "schedule").code == 0
     assert world.states == {"db": "in-sync", "net": "in-sync", "web": "pending"}
 
 
@@ -133,10 +129,9 @@ def test_an_open_record_that_no_row_names_is_found_by_the_next_tick(world: World
     world.push("web")
     world.job("schedule")
     ada.tick(1, "**`web`**")
-    world.github = world.straight()
     world.server.faults.before("issues/update", die)
     with pytest.raises(Died), world.workflow("issues", "cancelled"):
-        world.command(entry.run_resolve)
+        world.command("resolve")
     world.declare(web="environment: other")
     world.push(files=["sluiceway.yaml"])
     world.job("push")
@@ -148,25 +143,22 @@ def test_an_open_record_that_no_row_names_is_found_by_the_next_tick(world: World
     assert world.states["web"] == "in-sync"
 
 
-@pytest.mark.parametrize(
-    ("command", "event"), [(entry.run_settle, "schedule"), (entry.run_scan, "schedule"), (entry.run_scan, "push")]
-)
+@pytest.mark.parametrize(("command", "event"), [("settle", "schedule"), ("scan", "schedule"), ("scan", "push")])
 def test_a_deploy_that_ends_after_its_record_was_read_does_not_go_on_by_its_row(
-    world: World, ada: Person, command: Command, event: str
+    world: World, ada: Person, command: str, event: str
 ) -> None:
     world.push("web")
     world.job("schedule")
     ada.tick(1, "**`web`**")
     own = world.run = world.server.state.start_run("issues")
-    (go,) = world.command(entry.run_resolve).result["matrix"]
+    (go,) = world.command("resolve").result["matrix"]
     if event == "push":
         world.push("db")
     other = world.run = world.server.state.start_run(event)
-    world.github = world.straight()
 
     def finish() -> None:
         world.run = own
-        assert world.command(applied(go["deployment"])).code == 0
+        assert world.apply(go["deployment"]).code == 0
         world.run = other
 
     world.server.faults.before("issues/get", finish)
@@ -175,13 +167,13 @@ def test_a_deploy_that_ends_after_its_record_was_read_does_not_go_on_by_its_row(
 
 
 @pytest.fixture
-def shard(tmp_path: Path) -> Asked:
-    return Asked(shard="1/1", rows=tmp_path / "rows.json")
+def rows(tmp_path: Path) -> Path:
+    return tmp_path / "rows.json"
 
 
 @pytest.mark.parametrize("is_pushed", [True, False])
 def test_a_success_that_turned_inactive_during_the_shards_is_an_old_one(
-    world: World, ada: Person, shard: Asked, *, is_pushed: bool
+    world: World, ada: Person, rows: Path, *, is_pushed: bool
 ) -> None:
     world.push("web")
     world.job("schedule")
@@ -193,35 +185,35 @@ def test_a_success_that_turned_inactive_during_the_shards_is_an_old_one(
     else:
         world.cluster.stacks["web"].out = 0  # somebody went back by hand
     world.run = world.server.state.start_run("schedule")
-    world.command(entry.run_scan, given=shard)
+    world.command("scan", shard="1/1", rows=rows)
     now = world.server.state.clock.advance(minutes=2)
     (record,) = world.server.state.deployments
     record.statuses.append(Status(world.server.state.next_id(), "inactive", "", "", "", world.server.state.bot, now))
     world.server.state.clock.advance(minutes=1)
-    world.command(entry.run_scan, given=Asked(merge=[str(shard.rows)]))
+    world.command("scan", merge=[str(rows)])
     assert (world.row("web").state, world.row("web").hash) == ("pending", world.cluster.hash("web"))
 
 
 def test_what_a_run_that_died_deployed_during_the_shards_is_not_as_they_saw_it(
-    world: World, ada: Person, shard: Asked
+    world: World, ada: Person, rows: Path
 ) -> None:
     world.push("web")
     world.job("schedule")
     ada.tick(1, "**`web`**")
     dead = world.run = world.server.state.start_run("issues")
-    (go,) = world.command(entry.run_resolve).result["matrix"]
+    (go,) = world.command("resolve").result["matrix"]
     run = world.server.state.start_run("schedule")
 
     def shards(_stack: str) -> None:
         world.server.state.clock.advance(minutes=1)
         world.run = run
-        assert world.command(entry.run_scan, given=shard).code == 0
+        assert world.command("scan", shard="1/1", rows=rows).code == 0
         world.run = dead
 
     world.cluster.before_deploy, world.cluster.after_deploy = shards, die
     with pytest.raises(Died):
-        world.command(applied(go["deployment"]))
+        world.apply(go["deployment"])
     world.server.state.end_run(dead, "cancelled")
     world.run = run
-    world.command(entry.run_scan, given=Asked(merge=[str(shard.rows)]))
+    world.command("scan", merge=[str(rows)])
     assert (world.records("web"), world.row("web").state, world.row("web").hash) == (["error"], "preview-failed", None)

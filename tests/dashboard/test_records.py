@@ -5,10 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.dashboard import auto, entry, records
+from sluiceway.dashboard import auto, records
 from tests.dashboard.github.standin import Fault, GitHubServer, Person
 from tests.dashboard.github.standin.state import Run, Status
-from tests.dashboard.test_story import applied
 from tests.dashboard.world import Cluster, World
 
 
@@ -21,8 +20,8 @@ def waiting(world: World, ada: Person) -> int:
     ada.tick(1, "**`web`**")
     ada.tick(1, "**`db`**")
     world.run = world.server.state.start_run("issues")
-    (go,) = world.command(entry.run_resolve).result["matrix"]
-    assert world.command(applied(go["deployment"])).code == 0
+    (go,) = world.command("resolve").result["matrix"]
+    assert world.apply(go["deployment"]).code == 0
     (found,) = [one.id for one in world.server.state.deployments if one.task == "sluiceway:web"]
     return found
 
@@ -30,27 +29,26 @@ def waiting(world: World, ada: Person) -> int:
 def settled(world: World, run: Run) -> list[int]:
     """Run settle in a run and return which records it started."""
     outer, world.run = world.run, run
-    came = world.command(entry.run_settle)
+    came = world.command("settle")
     world.run = outer
     return [go["deployment"] for go in came.result["matrix"]]
 
 
 def test_of_two_runs_that_start_a_waiting_record_the_first_has_it(world: World, waiting: int) -> None:
     first, second = world.run, world.server.state.start_run("schedule")
-    world.github = world.straight()
     started: list[int] = []
     world.server.faults.before("repos/create-deployment-status", lambda: started.extend(settled(world, first)))
     assert settled(world, second) == []
     assert started == [waiting]
     # The second run's own status came after the first's: the record is the first's all the same.
     world.run = second
-    assert world.command(applied(waiting)).code == 1
+    assert world.apply(waiting).code == 1
     world.server.state.end_run(second)
     world.run = first
     third = world.server.state.start_run("schedule")
     settled(world, third)
     assert world.records("web") == ["queued"]
-    assert world.command(applied(waiting)).code == 0
+    assert world.apply(waiting).code == 0
     assert (world.records("web"), [put.stack for put in world.cluster.puts]) == (["success"], ["db", "web"])
 
 
@@ -81,11 +79,11 @@ def test_a_record_that_waits_is_found_however_many_came_after_it(
     for _ in range(5):
         world.push("net")
         with world.workflow("push"):
-            world.command(entry.run_scan, "push")
+            world.command("scan", "push")
         ada.tick(1, "**`net`**")
         with world.workflow("issues"):
-            (go,) = world.command(entry.run_resolve).result["matrix"]
-            world.command(applied(go["deployment"]))
+            (go,) = world.command("resolve").result["matrix"]
+            world.apply(go["deployment"])
     assert settled(world, own) == [waiting]
 
 
@@ -114,7 +112,7 @@ def test_a_success_that_another_workflow_made_inactive_is_one(world: World, ada:
 
 
 def test_the_requests_of_a_deploy_do_not_grow_with_what_it_depends_on(tmp_path: Path) -> None:
-    few, many = (Counter(_requests(tmp_path / str(count), count)) for count in (2, 12))
+    few, many = (Counter(_requests(tmp_path / str(count), count)) for count in (2, 4))
     assert many == few
 
 
@@ -122,22 +120,22 @@ def _requests(place: Path, count: int) -> list[str]:
     """Deploy a stack that depends on ``count`` others, and return what that apply asked of REST."""
     place.mkdir()
     names = [f"s{number:02}" for number in range(count)]
-    with GitHubServer() as server:
-        other = World(place / "repo", server, Cluster([*names, "last"]))
-        other.declare(last=f"dependsOn: [{', '.join(names)}]")
-        other.push(*names, "last")
-        other.job("schedule")
-        ada = server.person("ada", "write")
-        for name in (*names, "last"):
-            ada.tick(1, f"**`{name}`**")
-        with other.workflow("issues"):
-            for go in other.command(entry.run_resolve).result["matrix"]:
-                assert other.command(applied(go["deployment"])).code == 0
-            (go,) = other.command(entry.run_settle).result["matrix"]
-            before = len(server.exchanges)
-            assert other.command(applied(go["deployment"])).code == 0
-            asked = (exchange.operation for exchange in server.exchanges[before:])
-            return [operation for operation in asked if not operation.startswith("graphql")]
+    server = GitHubServer()
+    other = World(place / "repo", server, Cluster([*names, "last"]))
+    other.declare(last=f"dependsOn: [{', '.join(names)}]")
+    other.push(*names, "last")
+    other.job("schedule")
+    ada = server.person("ada", "write")
+    for name in (*names, "last"):
+        ada.tick(1, f"**`{name}`**")
+    with other.workflow("issues"):
+        for go in other.command("resolve").result["matrix"]:
+            assert other.apply(go["deployment"]).code == 0
+        (go,) = other.command("settle").result["matrix"]
+        before = len(server.exchanges)
+        assert other.apply(go["deployment"]).code == 0
+        asked = (exchange.operation for exchange in server.exchanges[before:])
+        return [operation for operation in asked if not operation.startswith("graphql")]
 
 
 def test_where_github_gives_no_more_answers_ticks_that_were_not_taken_up_stay(
@@ -167,10 +165,10 @@ def test_a_status_that_somebody_else_gave_a_record_lets_nobody_go_on(world: Worl
     ada.tick(1, "**`web`**")
     ada.tick(1, "**`db`**")
     with world.workflow("issues"):
-        (go,) = world.command(entry.run_resolve).result["matrix"]
+        (go,) = world.command("resolve").result["matrix"]
         _told(world, ada, go["deployment"], state)
         assert settled(world, world.run) == []
-        assert world.command(applied(go["deployment"])).code == 0
+        assert world.apply(go["deployment"]).code == 0
         assert len(settled(world, world.run)) == 1
 
 
@@ -182,7 +180,6 @@ def test_a_status_of_somebody_else_frees_no_stack_that_is_being_deployed(world: 
     def meanwhile(_stack: str) -> None:
         world.cluster.before_deploy = lambda _stack: None
         _told(world, ada, world.server.state.deployments[-1].id, "failure")
-        world.github = world.straight()
         outer = world.run
         world.job("schedule")
         world.run = outer

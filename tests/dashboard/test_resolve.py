@@ -1,20 +1,14 @@
-from typing import Any
+from types import SimpleNamespace
 
 import pytest
 
-from sluiceway.commands.arguments import Arguments
-from sluiceway.commands.output import Output
+from sluiceway.commands.github_run import Attempt, WorkflowRun
 from sluiceway.dashboard import entry
-from sluiceway.dashboard.entry import Asked
-from sluiceway.dashboard.github import Deployment, GitHub, Problem
-from sluiceway.dashboard.result import Result
-from sluiceway.dashboard.step import Place, open_desk
-from sluiceway.dashboard.writing import comment
-from tests.dashboard.direct import Died, Fates, direct
-from tests.dashboard.github.standin import Fault, GitHubServer, Person
+from sluiceway.dashboard.github import GitHub
+from sluiceway.dashboard.writing import comment_on_stacks
+from tests.dashboard.github.standin import Died, Fault, GitHubServer, Person
 from tests.dashboard.github.standin.state import START, Comment
 from tests.dashboard.test_settle import die
-from tests.dashboard.test_story import applied
 from tests.dashboard.world import World
 
 
@@ -103,12 +97,10 @@ def test_a_comment_of_a_run_lists_all(world: World, server: GitHubServer) -> Non
 
 def test_two_runs_that_resolve_one_tick_open_one_record(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
-    fates = Fates()
-    world.github = direct(world.server, fates)
     # Right before the first run opens its record, another one resolves the same tick.
     world.server.faults.before("repos/create-deployment", lambda: resolved_by_another(world))
     with world.workflow("issues"):
-        world.command(entry.run_resolve)
+        world.command("resolve")
     states = sorted(world.records("web"))
     assert states == ["error", "queued"]
 
@@ -116,7 +108,7 @@ def test_two_runs_that_resolve_one_tick_open_one_record(world: World, ada: Perso
 def resolved_by_another(world: World) -> None:
     outer = world.run
     world.run = world.server.state.start_run("issues")
-    world.command(entry.run_resolve)
+    world.command("resolve")
     world.run = outer
 
 
@@ -127,8 +119,8 @@ def test_a_record_that_was_made_twice_is_deployed_once(
     ada.tick(1, "**`web`**")
     looked, hidden = GitHub.deployments, [True]
 
-    def late(self: GitHub, **wanted: Any) -> tuple[Deployment, ...] | Problem:
-        return () if hidden and hidden.pop() else looked(self, **wanted)
+    def late(self, most, **wanted):
+        return () if hidden and hidden.pop() else looked(self, most, **wanted)
 
     monkeypatch.setattr(GitHub, "deployments", late)
     world.server.faults.plan(Fault.LOST, "repos/create-deployment")
@@ -145,14 +137,9 @@ def test_who_was_refused_is_told_though_the_body_can_not_be_written(world: World
 
 
 def test_a_comment_about_very_many_ticks_fits(world: World) -> None:
-    names = {f"{number:03}" + "x" * 200: "No." * 50 for number in range(300)}
-
-    def told(settings: Arguments, output: Output, _given: Asked, place: Place) -> int:
-        with open_desk(settings, output, "resolve", place, Result()) as desk:
-            comment(desk, 1, "Not deployed", names)
-        return 0
-
-    assert world.command(told).code == 0
+    notes = {f"{number:03}" + "x" * 200: "No." * 50 for number in range(300)}
+    step = SimpleNamespace(github=world.github, run=WorkflowRun("octo/shop", attempt=Attempt(1, 1)))
+    comment_on_stacks(step, 1, "Not deployed", notes)
     (found,) = world.issue().comments
     assert len(found.body) < 65_536
     assert f"\n- and {300 - found.body.count('xxx`')} more" in found.body
@@ -198,11 +185,11 @@ def test_a_run_opens_no_more_records_than_github_takes_jobs(
     ada.tick(1, "**`web`**")
     ada.tick(1, "**`db`**")
     with world.workflow("issues"):
-        first = world.command(entry.run_resolve)
+        first = world.command("resolve")
     assert [go["stack"] for go in first.result["matrix"]] == ["db"]
     assert (world.row("web").ticked, "1 tick more: a matrix has room for 1." in first.log) == (True, True)
     with world.workflow("issues"):
-        second = world.command(entry.run_resolve)
+        second = world.command("resolve")
     assert [go["stack"] for go in second.result["matrix"]] == ["web"]
 
 
@@ -211,10 +198,10 @@ def test_who_lost_the_right_before_the_turn_came_deploys_nothing(world: World, a
     ada.tick(1, "**`web`**")
     ada.tick(1, "**`db`**")
     with world.workflow("issues"):
-        came = world.command(entry.run_resolve)
-        assert world.command(applied(came.result["matrix"][0]["deployment"])).code == 0
+        came = world.command("resolve")
+        assert world.apply(came.result["matrix"][0]["deployment"]).code == 0
         world.server.person("ada", "read")
-        came = world.command(entry.run_settle)
+        came = world.command("settle")
     assert (came.result["matrix"], world.records("web"), len(world.cluster.puts)) == ([], ["error"], 1)
     assert "ada has no write access to this repository. Nothing was deployed." in came.log
 
@@ -222,28 +209,26 @@ def test_who_lost_the_right_before_the_turn_came_deploys_nothing(world: World, a
 def test_of_two_jobs_of_one_attempt_one_deploys_and_its_result_stays(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     with world.workflow("issues"):
-        (go,) = world.command(entry.run_resolve).result["matrix"]
-        world.github = world.straight()
-        world.server.faults.before("repos/create-deployment-status", lambda: world.command(applied(go["deployment"])))
-        came = world.command(applied(go["deployment"]))
+        (go,) = world.command("resolve").result["matrix"]
+        world.server.faults.before("repos/create-deployment-status", lambda: world.apply(go["deployment"]))
+        came = world.apply(go["deployment"])
     assert (came.code, len(world.cluster.puts), world.records("web")) == (1, 1, ["success"])
 
 
 def test_a_claim_that_got_no_answer_is_not_taken_for_that_of_another_job(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     with world.workflow("issues"):
-        (go,) = world.command(entry.run_resolve).result["matrix"]
-        world.github = world.straight()
+        (go,) = world.command("resolve").result["matrix"]
 
         def other() -> None:
             world.cluster.before_deploy = die
             with pytest.raises(Died):  # after it has claimed the record
-                world.command(applied(go["deployment"]))
+                world.apply(go["deployment"])
             world.cluster.before_deploy = lambda _stack: None
             world.server.faults.plan(Fault.DROPPED, "repos/create-deployment-status")
 
         world.server.faults.before("repos/create-deployment-status", other)
-        came = world.command(applied(go["deployment"]))
+        came = world.apply(go["deployment"])
     assert (came.code, world.cluster.puts, "Another job deploys record" in came.log) == (1, [], True)
 
 
@@ -266,12 +251,10 @@ def test_a_rescan_is_asked_for_by_its_box(world: World, ada: Person) -> None:
 def test_a_record_that_somebody_else_made_is_not_deployed(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     with world.workflow("issues"):
-        world.command(entry.run_resolve)
+        world.command("resolve")
         record = world.server.state.deployments[-1]
         record.creator = ada.account
-        came = world.command(
-            lambda settings, output, given, place: entry.run_apply(settings, output, record.id, given, place)
-        )
+        came = world.apply(record.id)
     assert (came.code, world.cluster.puts) == (1, [])
     assert "no deployment record" in came.log
 

@@ -3,9 +3,7 @@ from pathlib import Path
 
 from jsonschema import Draft202012Validator
 
-from sluiceway.dashboard import entry
-from sluiceway.dashboard.entry import Asked
-from sluiceway.dashboard.result import result_schema
+from sluiceway.reports.result_file import result_schema
 from tests.dashboard.github.standin import GitHubServer, Person
 from tests.dashboard.world import World
 
@@ -27,18 +25,16 @@ def test_every_command_keeps_to_it(world: World, server: GitHubServer, ada: Pers
     ada.tick(1, "**`net`**")
     ada.tick(1, "**`db`**")
     with world.workflow("issues"):
-        came = world.command(entry.run_resolve)
+        came = world.command("resolve")
         VALIDATOR.validate(came.result)
         assert [one["outcome"] for one in came.result["deployments"]] == ["queued", "waiting"]
         assert [one["ticker"] for one in came.result["refused"]] == ["tom"]
         assert json.loads(came.outputs["matrix"]) == {"include": came.result["matrix"]}
         (go,) = came.result["matrix"]
-        came = world.command(
-            lambda settings, output, given, place: entry.run_apply(settings, output, go["deployment"], given, place)
-        )
+        came = world.apply(go["deployment"])
         VALIDATOR.validate(came.result)
         assert [one["outcome"] for one in came.result["deployments"]] == ["deployed"]
-        came = world.command(entry.run_settle)
+        came = world.command("settle")
         VALIDATOR.validate(came.result)
         assert [one["stack"] for one in came.result["matrix"]] == ["db"]
 
@@ -46,7 +42,7 @@ def test_every_command_keeps_to_it(world: World, server: GitHubServer, ada: Pers
 def test_nothing_to_deploy_gives_an_empty_matrix(world: World) -> None:
     world.job("schedule")
     with world.workflow("issues"):
-        assert world.command(entry.run_resolve).outputs["matrix"] == ""
+        assert world.command("resolve").outputs["matrix"] == ""
 
 
 def test_whatever_ends_a_command_is_in_its_result(world: World, tmp_path: Path) -> None:
@@ -57,8 +53,8 @@ def test_whatever_ends_a_command_is_in_its_result(world: World, tmp_path: Path) 
         (world.job("pull_request_target"), "Sluiceway doesn't run on it"),
         (world.job("schedule", GITHUB_RUN_ID=""), "GITHUB_RUN_ID is not set"),
         (world.job("schedule", GITHUB_EVENT_PATH="/nowhere.json"), "can't be read"),
-        (world.command(entry.run_scan, given=Asked(merge=["/nowhere.json"])), "can't be read"),
-        (world.command(entry.run_scan, given=Asked(shard="7", rows=tmp_path / "rows.json")), "it takes I/N"),
+        (world.command("scan", merge=["/nowhere.json"]), "can't be read"),
+        (world.command("scan", shard="7", rows=tmp_path / "rows.json"), "it takes I/N"),
     ]:
         VALIDATOR.validate(came.result)
         assert came.code != 0
@@ -70,7 +66,7 @@ def test_whatever_ends_a_command_is_in_its_result(world: World, tmp_path: Path) 
 
 
 def test_a_shard_has_a_result(world: World, tmp_path: Path) -> None:
-    came = world.command(entry.run_scan, given=Asked(shard="1/1", rows=tmp_path / "rows.json"))
+    came = world.command("scan", shard="1/1", rows=tmp_path / "rows.json")
     VALIDATOR.validate(came.result)
     assert (came.result["command"], came.result["outcome"]) == ("scan", "ok")
 
@@ -84,8 +80,8 @@ def test_a_deploy_that_moved_and_a_shard_that_lacks_are_said(world: World, ada: 
     assert (moved.code, [one[:11] for one in moved.result["problems"]]) == (1, ["web: Moved:"])
     assert "::error::web: Moved:" in moved.log
     with world.workflow("schedule"):
-        world.command(entry.run_scan, given=Asked(shard="1/2", rows=tmp_path / "rows.json"))
-        came = world.command(entry.run_scan, given=Asked(merge=[str(tmp_path / "rows.json")]))
+        world.command("scan", shard="1/2", rows=tmp_path / "rows.json")
+        came = world.command("scan", merge=[str(tmp_path / "rows.json")])
     assert (came.code, "No shard of the scan gave a row for this stack" in came.log) == (1, True)
 
 

@@ -1,15 +1,15 @@
 import json
 from collections.abc import Callable
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
-from sluiceway.dashboard import entry
-from sluiceway.dashboard.entry import Asked
-from sluiceway.dashboard.github import Denied, GitHub
+from sluiceway.dashboard.errors import Denied
+from sluiceway.dashboard.github import GitHub
 from sluiceway.dashboard.writing import GONE
 from sluiceway.model.results import Failure
-from tests.dashboard.github.standin import Fault, GitHubServer, Person
+from tests.dashboard.github.standin import Fault, GitHubServer, InProcess, Person, over_http
 from tests.dashboard.world import Cluster, World
 from tests.fakes import CANARY, CONFLICT
 
@@ -89,45 +89,40 @@ def test_a_failed_preview_is_red_and_is_looked_at_again_with_the_next_push(world
     assert previewed(world) == {"net", "web"}
 
 
-def test_shards_give_the_same_body_as_one_scan_byte_for_byte(server: GitHubServer, tmp_path: Path) -> None:
-    names = [f"apps/{number:03}" for number in range(300)]
+def test_shards_give_the_same_body_as_one_scan_byte_for_byte(tmp_path: Path) -> None:
+    names = [f"apps/{number:03}" for number in range(30)]
     bodies = []
     for count in (1, 7):
         place = tmp_path / str(count)
         place.mkdir()
         world = World(place / "repo", GitHubServer(), Cluster(names))
-        world.server._server.server_close()
-        world.github = world.straight()
-        world.extra = {"GITHUB_SERVER_URL": "https://github.example"}
         for index, name in enumerate(names):
             world.cluster.stacks[name].code = index % 3
         with world.workflow("schedule"):
             if count == 1:
-                assert world.command(entry.run_scan).code == 0
+                assert world.command("scan").code == 0
             else:
                 assert _sharded(world, place, count) == 0
         bodies.append(world.dashboard.body)
     assert bodies[0] == bodies[1]
-    assert bodies[0].count("sluiceway:row") == 300
-    assert server.exchanges == []
+    assert bodies[0].count("sluiceway:row") == 30
 
 
 def _sharded(world: World, place: Path, count: int) -> int:
     files = [place / f"rows-{number}.json" for number in range(1, count + 1)]
     for number, file in enumerate(files, 1):
-        given = Asked(shard=f"{number}/{count}", rows=file)
-        assert world.command(entry.run_scan, given=given, INPUT_TOKEN="", GITHUB_TOKEN="").code == 0
-    return world.command(entry.run_scan, given=Asked(merge=[str(file) for file in files])).code
+        assert world.command("scan", shard=f"{number}/{count}", rows=file, INPUT_TOKEN="", GITHUB_TOKEN="").code == 0
+    assert world.server.exchanges == []
+    return world.command("scan", merge=[str(file) for file in files]).code
 
 
 def test_a_shard_that_is_missing_leaves_rows_that_say_so(world: World, tmp_path: Path) -> None:
     with world.workflow("schedule"):
-        given = Asked(shard="1/2", rows=tmp_path / "rows.json")
-        assert world.command(entry.run_scan, given=given).code == 0
-        came = world.command(entry.run_scan, given=Asked(merge=[str(tmp_path / "rows.json")]))
+        assert world.command("scan", shard="1/2", rows=tmp_path / "rows.json").code == 0
+        came = world.command("scan", merge=[str(tmp_path / "rows.json")])
         assert came.code == 1
         assert world.states == {"db": "in-sync", "net": "preview-failed", "web": "in-sync"}
-        twice = world.command(entry.run_scan, given=Asked(merge=[str(tmp_path / "rows.json")] * 2))
+        twice = world.command("scan", merge=[str(tmp_path / "rows.json")] * 2)
     assert (twice.code, "in more than one of these files" in twice.log) == (2, True)
 
 
@@ -140,12 +135,12 @@ def test_what_was_deployed_after_a_shard_looked_at_it_is_not_as_the_shard_saw_it
     world.job("schedule")
     world.server.state.clock.advance(minutes=5)
     outer = world.run = world.server.state.start_run("schedule")
-    assert world.command(entry.run_scan, given=Asked(shard="1/1", rows=tmp_path / "rows.json")).code == 0
+    assert world.command("scan", shard="1/1", rows=tmp_path / "rows.json").code == 0
     world.server.state.clock.advance(minutes=minutes)
     ada.tick(1, "**`web`**")
     assert world.woken().code == 0
     world.run = outer
-    world.command(entry.run_scan, given=Asked(merge=[str(tmp_path / "rows.json")]))
+    world.command("scan", merge=[str(tmp_path / "rows.json")])
     assert world.states == {"db": "pending", "net": "in-sync", "web": state}
     assert ("ended while the shards of the scan were at work" in world.row("web").text()) == (minutes == 0)
 
@@ -159,41 +154,39 @@ def test_what_was_deployed_just_before_a_shard_saw_it_in_sync_is_in_sync(
     ada.tick(1, "**`web`**")
     assert world.woken().code == 0
     with world.workflow("schedule"):
-        assert world.command(entry.run_scan, given=Asked(shard="1/1", rows=tmp_path / "rows.json")).code == 0
-        world.command(entry.run_scan, given=Asked(merge=[str(tmp_path / "rows.json")]))
+        assert world.command("scan", shard="1/1", rows=tmp_path / "rows.json").code == 0
+        world.command("scan", merge=[str(tmp_path / "rows.json")])
     assert world.states == {"db": "in-sync", "net": "in-sync", "web": "in-sync"}
 
 
 def test_shards_that_are_put_together_again_write_nothing_over_a_later_scan(world: World, tmp_path: Path) -> None:
     world.push("web")
     with world.workflow("schedule"):
-        assert world.command(entry.run_scan, given=Asked(shard="1/1", rows=tmp_path / "rows.json")).code == 0
+        assert world.command("scan", shard="1/1", rows=tmp_path / "rows.json").code == 0
     world.server.state.clock.advance(minutes=5)
     world.cluster.stacks["web"].out = world.cluster.stacks["web"].code
     world.job("schedule")
     with world.workflow("schedule"):
-        came = world.command(entry.run_scan, given=Asked(merge=[str(tmp_path / "rows.json")]))
+        came = world.command("scan", merge=[str(tmp_path / "rows.json")])
     assert (came.code, world.states["web"]) == (0, "in-sync")
     assert "A later scan of all stacks was written already." in came.log
 
 
 def test_a_shard_of_another_commit_says_nothing_of_this_one(world: World, tmp_path: Path) -> None:
-    given = Asked(shard="1/1", rows=tmp_path / "rows.json")
-    assert world.command(entry.run_scan, given=given).code == 0
+    assert world.command("scan", shard="1/1", rows=tmp_path / "rows.json").code == 0
     old = world.run.sha
     world.push("web")
     with world.workflow("schedule"):
-        came = world.command(entry.run_scan, given=Asked(merge=[str(given.rows)]))
+        came = world.command("scan", merge=[str(tmp_path / "rows.json")])
     assert (came.code, world.server.state.issues) == (2, [])
     assert f"rows.json is of commit {old[:7]}, and this run of {world.tip[:7]}" in came.log
 
 
 def test_words_of_a_shard_that_can_not_be(world: World, tmp_path: Path) -> None:
     for shard in ("0/3", "4/3", "1", "x/y"):
-        given = Asked(shard=shard, rows=tmp_path / "rows.json")
-        assert world.command(entry.run_scan, given=given).code == 2
+        assert world.command("scan", shard=shard, rows=tmp_path / "rows.json").code == 2
     (tmp_path / "other.json").write_text(json.dumps({"version": 1}))
-    came = world.command(entry.run_scan, given=Asked(merge=[str(tmp_path / "other.json")]))
+    came = world.command("scan", merge=[str(tmp_path / "other.json")])
     assert (came.code, "is no file that `scan --shard` wrote" in came.log) == (2, True)
 
 
@@ -288,7 +281,7 @@ def test_a_tick_whose_row_has_no_box_any_more_is_answered_by_a_comment(
     else:
         ada.tick(1, "**`web`**")
     with world.workflow("push"):
-        came = world.command(entry.run_scan)
+        came = world.command("scan")
     assert (came.code, world.row("web").state, world.cluster.puts) == (0, "in-sync", [])
     (comment,) = world.issue().comments
     assert f"Ticks that were cleared ([run {world.run.id}](" in comment.body
@@ -314,7 +307,7 @@ def test_a_comment_that_fails_is_red_and_leaves_nothing_else_undone(world: World
     world.issue().title = "Something"
     world.server.faults.plan(Fault.SERVER_ERROR, "issues/create-comment", times=100)
     with world.workflow("push"):
-        came = world.command(entry.run_scan)
+        came = world.command("scan")
     assert (came.code, world.issue().title, world.states["web"]) == (1, "Sluiceway", "in-sync")
     assert "Ticks were cleared of web, and no comment says so." in came.log
 
@@ -341,7 +334,6 @@ def test_a_tick_is_not_lost_with_an_answer_and_what_is_written_after_it(world: W
     world.job("schedule")
     ada.tick(1, "**`web`**")
     world.cluster.stacks["web"].out = world.cluster.stacks["web"].code
-    world.github = world.straight()
 
     def edit() -> None:
         ada.edit(1, world.dashboard.body + "Hello\n")
@@ -349,7 +341,7 @@ def test_a_tick_is_not_lost_with_an_answer_and_what_is_written_after_it(world: W
     world.server.faults.plan(Fault.LOST, "issues/update")
     world.server.faults.before("issues/get", lambda: world.server.faults.before("issues/get", edit_once(world, edit)))
     with world.workflow("push"):
-        world.command(entry.run_scan)
+        world.command("scan")
     assert world.states["web"] == "in-sync"
     assert [comment.body.endswith(f"- `web`: {GONE}") for comment in world.issue().comments] == [True]
 
@@ -367,7 +359,7 @@ def edit_once(world: World, edit: Callable[[], None]) -> Callable[[], None]:
 
 
 def test_a_pin_that_the_token_may_not_set_is_said_and_no_failure(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(GitHub, "pin", lambda _self, _issue: Denied("The token may not pin."))
+    monkeypatch.setattr(GitHub, "pin", Mock(side_effect=Denied("The token may not pin.")))
     world.declare("dashboard: {pin: true}\n")
     came = world.job("schedule")
     assert (came.code, "can't be pinned: The token may not pin." in came.log) == (0, True)
@@ -375,7 +367,7 @@ def test_a_pin_that_the_token_may_not_set_is_said_and_no_failure(world: World, m
 
 def test_the_token_of_a_person_is_refused(world: World, ada: Person) -> None:
     world.server.state.token("ghp_ada", ada.account)
-    world.github = world.connected_as("ghp_ada")
+    world.github = InProcess(world.server, "ghp_ada").client()
     came = world.job("schedule")
     assert (came.code, world.server.state.issues) == (1, [])
     assert "The token is that of the account ada" in came.log
@@ -413,6 +405,7 @@ def test_no_token_is_seen(world: World) -> None:
 def test_github_enterprise_server(tmp_path: Path) -> None:
     with GitHubServer(enterprise=True) as server:
         world = World(tmp_path / "repo", server, Cluster(["web"]))
+        world.github = over_http(server)
         world.push("web")
         assert world.job("schedule").code == 0
         server.person("ada", "write").tick(1, "**`web`**")

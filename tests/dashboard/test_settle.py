@@ -1,8 +1,6 @@
 import pytest
 
-from sluiceway.dashboard import entry
-from tests.dashboard.direct import Died, Fates, direct
-from tests.dashboard.github.standin import Fault, Person
+from tests.dashboard.github.standin import Died, Fault, Person
 from tests.dashboard.world import World
 
 
@@ -22,10 +20,10 @@ def test_a_job_that_died_in_the_middle_of_a_deploy_gets_its_result(world: World,
     world.declare(more)
     world.cluster.after_deploy = die
     with pytest.raises(Died), world.workflow("issues", "cancelled"):
-        world.command(entry.run_auto, "issues", world.edited())
+        world.command("auto", "issues", world.edited())
     assert (world.records("web"), world.states["web"]) == (["in_progress"], "deploying")
     with world.workflow("schedule"):
-        came = world.command(entry.run_settle)
+        came = world.command("settle")
     assert (came.code, world.records("web"), world.states["web"]) == (0, ["error"], "preview-failed")
     assert "how far the deploy came can't be told" in world.row("web").text()
     assert world.job("schedule").code == 0
@@ -34,17 +32,15 @@ def test_a_job_that_died_in_the_middle_of_a_deploy_gets_its_result(world: World,
 
 def test_a_run_that_is_still_going_keeps_its_record(world: World) -> None:
     with world.workflow("issues"):
-        world.command(entry.run_resolve)
+        world.command("resolve")
         other, going = world.server.state.start_run("schedule"), world.run
         world.run = other
-        world.command(entry.run_settle)
+        world.command("settle")
         world.run = going
         assert (world.records("web"), world.states["web"]) == (["queued"], "deploying")
 
 
 def test_a_deploy_whose_result_could_not_be_recorded_is_red_and_settled(world: World) -> None:
-    fates = Fates()
-    world.github = direct(world.server, fates)
     world.cluster.after_deploy = lambda _stack: world.server.faults.plan(
         Fault.SERVER_ERROR, "repos/create-deployment-status", times=20
     )
@@ -59,11 +55,11 @@ def test_a_deploy_whose_result_could_not_be_recorded_is_red_and_settled(world: W
 
 def test_a_row_whose_record_succeeded_is_drawn_from_it(world: World) -> None:
     with world.workflow("issues"):
-        world.command(entry.run_resolve)
+        world.command("resolve")
         before = world.dashboard.body
         record = world.server.state.deployments[-1]
-        world.command(lambda settings, output, given, place: entry.run_apply(settings, output, record.id, given, place))
+        world.apply(record.id)
         world.issue().write(world.server.state.bot, before, world.server.state.clock.advance(seconds=1))
         assert world.states["web"] == "deploying"
-        world.command(entry.run_settle)
+        world.command("settle")
     assert (world.states["web"], [one.by for one in world.board.recent]) == ("in-sync", ["ada"])

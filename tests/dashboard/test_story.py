@@ -2,9 +2,8 @@
 
 import json
 
-from sluiceway.dashboard import entry
 from tests.dashboard.github.standin import Person
-from tests.dashboard.world import Command, Live, World
+from tests.dashboard.world import Live, World
 
 
 def test_from_the_first_scan_to_the_last_deploy(world: World, ada: Person) -> None:
@@ -105,24 +104,20 @@ def test_a_run_that_died_is_settled_and_running_a_job_again_deploys_nothing(worl
     ada.tick(1, "**`db`**")
     ada.tick(1, "**`web`**")
     with world.workflow("issues", "cancelled"):
-        came = world.command(entry.run_resolve)
+        came = world.command("resolve")
         assert [one["stack"] for one in json.loads(came.outputs["matrix"])["include"]] == ["db", "web"]
         (db, web) = (one["deployment"] for one in came.result["matrix"])
         assert world.states == {"db": "deploying", "net": "in-sync", "web": "deploying"}
-        assert world.command(applied(db)).code == 0
-        again = world.command(applied(db))
+        assert world.apply(db).code == 0
+        again = world.apply(db)
         assert (again.code, len(world.cluster.puts)) == (0, 1)
         assert "is not deployed again: it was deployed." in again.log
     # The run ended before web's turn: a job of it that is run again deploys nothing.
     world.run.attempt = 2
-    came = world.command(applied(web))
+    came = world.apply(web)
     assert (came.code, len(world.cluster.puts)) == (1, 1)
     assert "it belongs to attempt 1 of this run" in came.log
     assert "Its deploy follows" not in came.log
     assert world.job("schedule").code == 0
     assert (world.records("db"), world.records("web")) == (["success"], ["error"])
     assert world.states == {"db": "in-sync", "net": "in-sync", "web": "pending"}
-
-
-def applied(number: int) -> Command:
-    return lambda settings, output, given, place: entry.run_apply(settings, output, number, given, place)

@@ -8,8 +8,6 @@ import pytest
 
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.kubernetes.digests import Stated, seal
-from sluiceway.dashboard import entry
-from sluiceway.dashboard.entry import Asked
 from sluiceway.model.changes import Diff
 from tests.dashboard.github.standin import Person
 from tests.dashboard.world import World
@@ -96,7 +94,7 @@ def test_of_the_values_nothing_is_left_anywhere_but_a_hash_that_takes_the_key(
     other, key = world.row("web").hash, "0f" * 16
     world.extra = {"SLUICEWAY_SEAL_KEY": key, "GITHUB_STEP_SUMMARY": str(tmp_path / "summary")}
     seals = seal(key, [Stated(UPDATE.address, web.value)])
-    shard = world.command(entry.run_scan, given=Asked(shard="1/1", rows=tmp_path / "rows"))
+    shard = world.command("scan", shard="1/1", rows=tmp_path / "rows")
     ticked(world, ada)
     body = world.dashboard.body
     assert world.row("web").hash != other
@@ -146,9 +144,9 @@ def test_nobody_waits_for_what_is_only_to_be_put_in_order(world: World, ada: Per
 
 def test_shards_pass_the_box_on_and_earlier_ones_are_read(world: World, web: Web, tmp_path: Path) -> None:
     web.value, web.upkeep, file = None, True, tmp_path / "rows"
-    world.command(entry.run_scan, given=Asked(shard="1/1", rows=file))
+    world.command("scan", shard="1/1", rows=file)
     part = json.loads(file.read_text())
     del part["rows"][0]["upkeep"]
     file.write_text(json.dumps(part))
-    assert world.command(entry.run_scan, given=Asked(merge=(str(file),))).code == 0
+    assert world.command("scan", merge=(str(file),)).code == 0
     assert [stack for stack, row in world.board.rows.items() if row.deployable] == ["web"]

@@ -15,10 +15,8 @@ import typer
 
 from sluiceway.cli import app
 from sluiceway.commands.init.command import ACTION
-from sluiceway.dashboard import entry
-from sluiceway.dashboard.entry import Asked
-from tests.dashboard.github.standin import TOKEN, GitHubServer, Person, conforming
-from tests.dashboard.world import Cluster, Command, World
+from tests.dashboard.github.standin import TOKEN, GitHubServer, Person
+from tests.dashboard.world import Cluster, World
 from tests.workflow import Done, Ran, Started, WorkflowRun, read_workflow
 
 ROOT = Path(__file__).parents[2]
@@ -87,7 +85,7 @@ class Repository:
         state.token(TOKEN, state.bot, {} if inputs.get("token") == "" else dict(rights))
         command, given = typed(inputs.get("command", "auto"))
         try:
-            came = self.world.command(command, github["event_name"], dict(github["event"]), given)
+            came = self.world.command(command, github["event_name"], dict(github["event"]), **given)
         finally:
             state.token(TOKEN, state.bot)
         self.log.append(f"--- {job.name} {came.code} {came.log}")
@@ -103,17 +101,14 @@ def _program() -> Any:
     return typer.main.get_command(app)
 
 
-def typed(text: str) -> tuple[Command, Asked]:
-    """Return what the words of the input ``command`` ask for, as the command line reads them."""
+@cache
+def typed(text: str) -> tuple[str, dict[str, Any]]:
+    """Return the command and the options that the input ``command`` asks for, as the command line reads them."""
     name, *words = text.split()
     given = _program().commands[name].make_context(name, words).params
-    rows = Path(given["rows"]) if given.get("rows") else None
-    asked = Asked(None, given.get("drift"), given.get("shard"), rows, given.get("merge") or ())
-    if name == "apply":
-        return lambda settings, output, one, place: entry.run_apply(
-            settings, output, given["deployment_id"], one, place
-        ), asked
-    return getattr(entry, f"run_{name}"), asked
+    options = {"deployment": given.get("deployment_id"), "rows": given.get("rows") and Path(given["rows"])}
+    options |= {option: given.get(option) for option in ("drift", "shard", "merge")}
+    return name, {option: value for option, value in options.items() if value is not None}
 
 
 @pytest.fixture(params=FLOWS)
@@ -122,7 +117,6 @@ def repository(
 ) -> Iterator[Repository]:
     """A repo of four stacks, one behind another, with each of the workflows in turn."""
     world = World(tmp_path / "repo", server, Cluster(["db", "net", "web", "zoo"]))
-    world.github = world.straight()
     world.declare(web="dependsOn: [db]")
     yield Repository(world, FLOWS[request.param], tmp_path / "artifacts", monkeypatch)
     assert server.violations == []
@@ -211,11 +205,11 @@ def dead_record(repository: Repository, ada: Person, stack: str) -> Callable[[],
     world = repository.world
     world.push(stack)
     with world.workflow("schedule"):
-        world.command(entry.run_scan)
+        world.command("scan")
     ada.tick(1, f"**`{stack}`**")
     own = world.server.state.start_run("issues")
     before, world.run = world.run, own
-    world.command(entry.run_resolve)
+    world.command("resolve")
     world.run = before
     assert world.states[stack] == "deploying"
     return lambda: world.server.state.end_run(own, "cancelled")
@@ -290,10 +284,8 @@ TAKEN = [(flow, job, one) for flow, job in JOBS for one in less(FLOWS[flow]["job
     ("repository", "job", "rights"), TAKEN, indirect=["repository"], ids=lambda value: json.dumps(value).strip('"')
 )
 def test_each_right_of_each_job_is_needed(
-    repository: Repository, ada: Person, job: str, rights: dict[str, str], monkeypatch: pytest.MonkeyPatch
+    repository: Repository, ada: Person, job: str, rights: dict[str, str]
 ) -> None:
-    for judge in ("request_problems", "answer_problems", "graphql_problems"):  # the test above has them judged
-        monkeypatch.setattr(conforming, judge, lambda *_given, **_options: [])
     repository.taken = {job: rights}
 
     assert next((found for done in story(repository, ada) if (found := red(done))), []) == [job]

@@ -5,6 +5,7 @@ import json
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, redirect_stderr, redirect_stdout
 from dataclasses import dataclass, field
+from datetime import datetime
 from pathlib import Path
 from typing import Any
 
@@ -12,22 +13,16 @@ from sluiceway.adapters import registry
 from sluiceway.adapters.base import Workplace
 from sluiceway.commands.arguments import Arguments
 from sluiceway.commands.errors import exit_code_of
-from sluiceway.commands.output import Output
-from sluiceway.dashboard import entry
 from sluiceway.dashboard.body import Board, DashboardRow, parse
-from sluiceway.dashboard.entry import Asked
-from sluiceway.dashboard.github import GitHub, Missing, connect
-from sluiceway.dashboard.step import Place
+from sluiceway.dashboard.entry import Invocation
+from sluiceway.dashboard.github import GitHub
 from sluiceway.model.changes import Change, Diff, Holder
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.results import Deployed, DriftFound, Failure
 from tests import fakes
-from tests.dashboard.direct import Fates, direct
-from tests.dashboard.github.standin import TOKEN, GitHubServer, StandInTime
+from tests.dashboard.github.standin import GitHubServer, InProcess
 from tests.dashboard.github.standin.state import Issue, Run
 from tests.fakes import CONFLICT, FakeAdapter
-
-Command = Callable[[Arguments, Output, Asked, Place], int]
 
 
 @dataclass
@@ -110,7 +105,7 @@ class Cluster:
 
 
 @dataclass
-class Came:
+class Outcome:
     """What one run of a command came to."""
 
     code: int
@@ -130,28 +125,14 @@ class World:
     extra: dict[str, str] = field(default_factory=dict)
     codes: dict[str, dict[str, int]] = field(default_factory=dict)
     """What the code of each stack says in each commit."""
-    github: GitHub = field(init=False)
+    github: GitHub | None = field(init=False)
     run: Run = field(init=False)
 
     def __post_init__(self) -> None:
-        self.github = self.connected()
+        self.github = InProcess(self.server).client()
         self.run = self.server.state.start_run()
         self.root.mkdir(exist_ok=True)
         self.declare()
-
-    def connected(self) -> GitHub:
-        return self.connected_as(TOKEN)
-
-    def connected_as(self, token: str) -> GitHub:
-        """A port with another token."""
-        environment = self.server.environment(token=token)
-        found = connect(environment, pacing=0, time=StandInTime(self.server.state.clock))
-        assert not isinstance(found, Missing)
-        return found
-
-    def straight(self) -> GitHub:
-        """A port that needs no socket."""
-        return direct(self.server, Fates())
 
     def declare(self, more: str = "", **entries: str) -> None:
         """Write sluiceway.yaml; ``entries`` has more keys of single stacks."""
@@ -182,10 +163,10 @@ class World:
 
     # What GitHub's runner does.
 
-    def job(self, event: str, payload: dict[str, Any] | None = None, **more: str) -> Came:
+    def job(self, event: str, payload: dict[str, Any] | None = None, **more: str) -> Outcome:
         """Run ``auto`` for an event, in a run of its own."""
         with self.workflow(event):
-            return self.command(entry.run_auto, event, payload, **more)
+            return self.command("auto", event, payload, **more)
 
     @contextmanager
     def workflow(self, event: str, conclusion: str = "success") -> Iterator[Run]:
@@ -196,15 +177,14 @@ class World:
         finally:
             self.server.state.end_run(self.run, conclusion)
 
+    def apply(self, deployment: int) -> Outcome:
+        """Run ``apply`` in the workflow run that is under way."""
+        return self.command("apply", deployment=deployment)
+
     def command(
-        self,
-        command: Command,
-        event: str = "workflow_dispatch",
-        payload: dict[str, Any] | None = None,
-        given: Asked | None = None,
-        **more: str,
-    ) -> Came:
-        """Run one command in the workflow run that is under way."""
+        self, command: str, event: str = "workflow_dispatch", payload: dict[str, Any] | None = None, **more: Any
+    ) -> Outcome:
+        """Run one command in the workflow run that is under way. ``more`` are its options, and VARIABLES."""
         here = self.root.parent
         (here / "event.json").write_text(json.dumps({**self._repository(), **(payload or {})}))
         for name in ("output", "result.json"):
@@ -219,17 +199,21 @@ class World:
             "GITHUB_EVENT_PATH": str(here / "event.json"),
             "GITHUB_OUTPUT": str(here / "output"),
             **self.extra,
-            **more,
+            **{name: value for name, value in more.items() if name.isupper()},
         }
-        given = given or Asked()
-        asked = Asked(here / "result.json", given.drift, given.shard, given.rows, given.merge)
+        options = {name: value for name, value in more.items() if name.islower()}
+        invocation = Invocation(command, here / "result.json", github=self.github, now=self.now, **options)
         settings = Arguments(root=self.root, environ=environ, concurrency=1)
         out, log = io.StringIO(), io.StringIO()
-        place = Place(self.github, lambda: self.server.state.clock.at)
         checkout, adapter = self._at(environ["GITHUB_SHA"]), installed(self.cluster.adapter)
         with redirect_stdout(out), redirect_stderr(log), adapter, checkout:
-            code = exit_code_of(settings, lambda output: command(settings, output, asked, place))
-        return Came(code, out.getvalue(), log.getvalue(), self._outputs(here / "output"), _read(here / "result.json"))
+            code = exit_code_of(settings, lambda output: invocation.run(settings, output))
+        return Outcome(
+            code, out.getvalue(), log.getvalue(), self._outputs(here / "output"), _read(here / "result.json")
+        )
+
+    def now(self) -> datetime:
+        return self.server.state.clock.at
 
     @contextmanager
     def _at(self, sha: str) -> Iterator[None]:
@@ -262,7 +246,7 @@ class World:
             "sender": {"login": login, "type": kind},
         }
 
-    def woken(self) -> Came:
+    def woken(self) -> Outcome:
         """Run ``auto`` as an edit of the issue does."""
         return self.job("issues", self.edited(self.dashboard.number))
 

@@ -7,7 +7,7 @@ from types import SimpleNamespace
 
 from sluiceway.cli import run
 from sluiceway.dashboard.body import Settings, build, parse
-from sluiceway.dashboard.records import ticket_of
+from sluiceway.dashboard.records import Approval
 
 HERE = Path(__file__).parent
 
@@ -52,7 +52,7 @@ def test_a_dashboard_keeps_its_rows_its_tick_and_its_history():
 def test_a_deployment_payload_is_read_and_written_as_it_was():
     payload = json.loads((HERE / "payload.json").read_text())
 
-    read = ticket_of(SimpleNamespace(task="sluiceway:ingress", payload=payload))
+    read = Approval.of(SimpleNamespace(task="sluiceway:ingress", payload=payload))
 
     assert (read.stack, read.hash, read.drift, read.behind) == ("ingress", "0123456789abcdef", True, {"network": 311})
     assert read.payload == payload

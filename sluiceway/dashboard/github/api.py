@@ -1,109 +1,217 @@
-"""A request with its tries: what is sent again, when, and what a refusal means (decision 0105).
+"""Calls to GitHub's API, with retries, rate limits and pagination (decision 0105).
 
-A read is sent again whenever an answer may still come. A write is sent again by itself only where it surely was not
-made: it never arrived, or a rate limit turned it away. Where its answer was lost, its ``made`` looks first.
+A read is retried whenever an answer may still come. A write is retried blindly only where it surely was not made: it
+never arrived, or a rate limit turned it away. Where its answer was lost, its result is looked for first.
 """
 
+import random
+import re
+import time
 from collections.abc import Callable, Mapping
-from typing import Any
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from email.utils import parsedate_to_datetime
+from http import HTTPStatus
+from typing import Any, TypeVar
 from urllib.parse import parse_qsl, urlsplit
 
-from sluiceway.dashboard.github.http import Answer, Request, Transport
-from sluiceway.dashboard.github.judging import Again, Judge
-from sluiceway.dashboard.github.problems import Problem, Unreachable
-from sluiceway.dashboard.github.reading import read
-from sluiceway.dashboard.github.remembering import Remembering
-from sluiceway.dashboard.github.waiting import Time
+from sluiceway.dashboard.errors import Denied, GitHubError, Invalid, NotFound, Unreachable
+from sluiceway.dashboard.github.http import EtagCache, NoResponse, Request, Response, Transport
+from sluiceway.dashboard.github.models import listed
+
+T = TypeVar("T")
 
 TRIES = 5
 PATIENCE = 900.0
-"""Seconds that one operation may wait in all; a rate limit that lasts longer ends it."""
+"""Seconds that one call may wait in all; a rate limit that lasts longer ends it."""
+SECONDARY = 60.0
+"""Seconds to wait after a secondary rate limit that doesn't say how long (GitHub's own advice), doubled each time."""
+PAGE = 100
+"""The most items that GitHub puts on a page."""
+LONGEST_MESSAGE = 200
 
-Made = Callable[[], "Answer | Problem | None"]
-"""Looks whether a write was made all the same: the answer, a problem, or None where it was not."""
+_A_YEAR = 3.2e7
+_LIMIT_TYPES = {"RATE_LIMIT", "RATE_LIMITED"}
+_LIMIT_WORDS = re.compile("rate limit|submitted too quickly|request again later|before you try again", re.IGNORECASE)
+_LACKS_PERMISSION = "Resource not accessible by integration"
+_GRAPHQL_ERRORS = {"NOT_FOUND": NotFound, "FORBIDDEN": Denied, "INSUFFICIENT_SCOPES": Denied}
 
 
-class Caller:
-    """Sends requests until there is an answer, a refusal, or no more patience."""
+class Clock:
+    """The machine's clock. Tests hand in one that doesn't wait."""
 
-    def __init__(self, transport: Transport, time: Time, conceal: Callable[[str], str]) -> None:
-        self._transport = Remembering(transport)
-        self._time = time
-        self._judge = Judge(time, transport.speaks_of_limit, conceal)
+    def now(self) -> float:
+        """Return the seconds since 1970."""
+        return time.time()
 
-    def call(self, request: Request, made: Made | None = None, *, always: bool = False) -> Answer | Problem:
-        """Send a request; return an answer below 400, or why there is none.
+    def sleep(self, seconds: float) -> None:
+        """Wait."""
+        time.sleep(seconds)
 
-        ``made`` belongs to a write that must not be made twice. It is asked before another try whenever the one
-        before may have been made, and with ``always`` before every other try.
+    def jitter(self, seconds: float) -> float:
+        """Return a wait of up to half as long again, so that jobs that were stopped together don't return together."""
+        return seconds * random.uniform(1, 1.5)  # noqa: S311  # no secret: it only spreads requests
+
+
+@dataclass(frozen=True, slots=True)
+class _Retry:
+    """Why a request is to be sent again, and after how long; ``unsure`` where a write may have been made."""
+
+    why: str
+    wait: float
+    unsure: bool
+
+
+class Api:
+    """Sends a request until there is an answer. Raises :class:`GitHubError` for a refusal, or after the last try."""
+
+    def __init__(self, transport: Transport, clock: Clock, conceal: Callable[[str], str]) -> None:
+        self._send = EtagCache(transport)
+        self._clock = clock
+        self._conceal = conceal
+
+    def call(
+        self,
+        request: Request,
+        read: Callable[[Response], T],
+        find: Callable[[], T | None] | None = None,
+        *,
+        always_find: bool = False,
+    ) -> T:
+        """Return what ``read`` makes of the response. One that it can't read is as good as none.
+
+        ``find`` looks for the result of a write that must not be made twice. It is called after each failed try once
+        one of them may have been made, and with ``always_find`` after every failed try.
         """
-        waited, unsure = 0.0, always
+        waited, unsure = 0.0, always_find
         for number in range(TRIES):
-            outcome = self._judge.judge(request, self._transport.send(request), number)
-            if not isinstance(outcome, Again):
-                return outcome
-            waited += outcome.wait
-            unsure |= outcome.unsure
-            look = made if unsure else None
-            if number == TRIES - 1 or waited > PATIENCE:
-                return _given_up(request, outcome, look)
-            self._time.sleep(outcome.wait)
-            if look is not None and (found := look()) is not None:
-                return _unknown(found.note) if isinstance(found, Unreachable) else found
-        raise AssertionError("the last try returns")
+            outcome = self._judge(request, self._send(request), number)
+            if isinstance(outcome, Response):
+                return _parsed(request, outcome, read)
+            waited, unsure = waited + outcome.wait, unsure or outcome.unsure
+            failure = f"GitHub can't be reached: {outcome.why} ({request.name})."
+            is_last = number == TRIES - 1 or waited > PATIENCE
+            if not is_last:
+                self._clock.sleep(outcome.wait)
+            try:
+                if find and unsure and (found := find()) is not None:
+                    return found
+            except Unreachable:
+                raise Unreachable(f"{failure} Whether it was done all the same is not known.") from None
+            if is_last:
+                break
+        raise Unreachable(failure)
+
+    def graphql(self, query: str, variables: Mapping[str, Any], parse: Callable[[Any], T]) -> T:
+        """Return what ``parse`` makes of a query's ``data``. Every query and mutation of ours may be sent twice."""
+        request = Request("POST", None, body={"query": query, "variables": dict(variables)})
+        return self.call(request, lambda response: parse(response.data["data"]))
+
+    def pages(self, request: Request, parse: Callable[[Any], T], most: int | None = None) -> list[T]:
+        """Return the items of all pages, or the first ``most``. One that moves between pages is given once."""
+
+        def read(response: Response) -> tuple[dict[int, T], dict[str, str] | None]:
+            items = {int(item["id"]): parse(item) for item in listed(response.data)}
+            return items, _next_page(response.headers.get("link", ""))
+
+        found: dict[int, T] = {}
+        parameters: Mapping[str, str | int] | None = {**request.parameters, "per_page": min(most or PAGE, PAGE)}
+        while parameters is not None and (most is None or len(found) < most):
+            page, parameters = self.call(Request(request.verb, request.path, parameters), read)
+            if page.keys() <= found.keys():  # else pages that lead in a circle would never end
+                break
+            found |= page
+        return list(found.values())[:most]
 
     def pause(self, number: int) -> None:
         """Wait before asking again for what GitHub doesn't show yet; ``number`` counts from 0."""
-        self._time.sleep(self._time.spread(2.0**number))
+        self._clock.sleep(self._clock.jitter(2.0**number))
 
-    def graphql(self, query: str, variables: Mapping[str, Any]) -> Mapping[str, Any] | Problem:
-        """Ask GraphQL; return ``data``, or why there is none. Every query and mutation of ours may be sent again."""
-        answer = self.call(Request("POST", None, body={"query": query, "variables": dict(variables)}))
-        return answer if isinstance(answer, Problem) else answer.data["data"]
+    def _judge(self, request: Request, response: Response | NoResponse, number: int) -> Response | _Retry:
+        """Return a good response, or when to try again. Raises where GitHub refuses for good."""
+        pause = self._clock.jitter(2.0**number)
+        if isinstance(response, NoResponse):
+            return _Retry(response.why, pause, unsure=response.sent)
+        if _is_rate_limit(response):
+            wait = self._rate_limit_wait(response.headers, number)
+            until = datetime.fromtimestamp(self._clock.now() + min(wait, _A_YEAR), UTC)
+            return _Retry(f"its rate limit lasts until {until:%H:%M} UTC", wait, unsure=False)
+        if response.status >= HTTPStatus.INTERNAL_SERVER_ERROR:
+            return _Retry(f"it answers {response.status}", pause, unsure=True)
+        if response.status >= HTTPStatus.MULTIPLE_CHOICES:
+            raise self._refusal(request, response)
+        if request.path is not None:
+            return response
+        # GraphQL answers 200 with errors. One without a type is GitHub's own trouble, and passes.
+        errors = _errors(response)
+        if not errors and isinstance(response.data, dict) and isinstance(response.data.get("data"), dict):
+            return response
+        if errors and (errors[0].get("type") or any("extensions" in error for error in errors)):
+            kind = _GRAPHQL_ERRORS.get(str(errors[0].get("type")), Invalid)
+            raise kind(f"GitHub refuses: {self._quoted(request, errors[0])}")
+        return _Retry("GraphQL answers with an error of its own", pause, unsure=True)
 
-    def pages(self, request: Request, *, key: str | None = None, most: int | None = None) -> list[Any] | Problem:
-        """Return the items of all pages, or the first ``most``; ``key`` names them where a page is an object.
+    def _rate_limit_wait(self, headers: Mapping[str, str], number: int) -> float:
+        asked, reset = _number(headers.get("retry-after")), _number(headers.get("x-ratelimit-reset"))
+        if asked is not None:
+            return self._clock.jitter(asked)
+        if headers.get("x-ratelimit-remaining") != "0" or reset is None:
+            return self._clock.jitter(SECONDARY * 2**number)
+        try:  # a reset is given by GitHub's clock, and ours may be wrong
+            now = parsedate_to_datetime(headers["date"]).timestamp()
+        except (KeyError, ValueError):
+            now = self._clock.now()
+        return max(0.0, reset - now) + self._clock.jitter(1)
 
-        While pages are read, an item may move from one to the next: each is given once, by its ``id``.
-        """
-        found: dict[int, Any] = {}
-        parameters: Mapping[str, str | int] = {**request.parameters, "per_page": min(most or 100, 100)}
-        while True:
-            answer = self.call(Request(request.verb, request.path, parameters))
-            if isinstance(answer, Problem):
-                return answer
-            page = read(lambda data: _by_id(data, key), answer.data)
-            if isinstance(page, Problem):
-                return page
-            new = page.keys() - found.keys()
-            found = found | {one: page[one] for one in page if one in new}
-            following = _next(answer.headers.get("link", ""))
-            if following is None or not new or (most is not None and len(found) >= most):
-                return list(found.values())[:most]
-            parameters = following
+    def _refusal(self, request: Request, response: Response) -> GitHubError:
+        quoted = self._quoted(request, response.data)
+        if response.status in {404, 410}:
+            return NotFound(f"GitHub has no such thing, or the token may not see it: {quoted}")
+        if response.status in {401, 403}:
+            return Denied(f"GitHub doesn't let this token do it: {quoted}")
+        if response.status < HTTPStatus.BAD_REQUEST:
+            return Invalid(f"GitHub redirects, so the repository was renamed or moved ({request.name}).")
+        return Invalid(f"GitHub refuses with {response.status}: {quoted}")
 
-
-def _given_up(request: Request, outcome: Again, look: Made | None) -> Answer | Problem:
-    """Say why there is no answer; where a write may have been made, look one last time."""
-    note = f"GitHub can't be reached: {outcome.why} ({request.name})."
-    found = None if look is None else look()
-    if found is None:
-        return Unreachable(note)
-    return _unknown(note) if isinstance(found, Unreachable) else found
+    def _quoted(self, request: Request, data: Any) -> str:
+        """Return GitHub's message on one line, cut and without the token, and what to do about a missing permission."""
+        words = self._conceal(" ".join(_message(data).split()))[:LONGEST_MESSAGE].rstrip(".") or "without a word"
+        advice = " `sluiceway check` says what the job's `permissions` lack." if words == _LACKS_PERMISSION else ""
+        return f"{words} ({request.name}).{advice}"
 
 
-def _unknown(note: str) -> Unreachable:
-    return Unreachable(f"{note} Whether it was done all the same is not known.")
+def _parsed(request: Request, response: Response, read: Callable[[Response], T]) -> T:
+    try:
+        return read(response)
+    except (AttributeError, KeyError, TypeError, ValueError) as error:
+        why = f"{type(error).__name__} in {request.name}"
+    raise Unreachable(f"GitHub answers something that can't be read ({why}).")
 
 
-def _by_id(data: Any, key: str | None) -> dict[int, Any]:
-    items = data if key is None else data[key]
-    if not isinstance(items, list):
-        raise TypeError
-    return {int(item["id"]): item for item in items}
+def _is_rate_limit(response: Response) -> bool:
+    if response.status == HTTPStatus.TOO_MANY_REQUESTS:
+        return True
+    if response.status == HTTPStatus.FORBIDDEN:
+        headers = response.headers
+        by_headers = headers.get("x-ratelimit-remaining") == "0" or _number(headers.get("retry-after")) is not None
+        return by_headers or bool(_LIMIT_WORDS.search(_message(response.data)))
+    return any(error.get("type") in _LIMIT_TYPES or _LIMIT_WORDS.search(_message(error)) for error in _errors(response))
 
 
-def _next(link: str) -> Mapping[str, str | int] | None:
+def _message(data: Any) -> str:
+    return str(data.get("message") or "") if isinstance(data, dict) else ""
+
+
+def _errors(response: Response) -> list[dict[str, Any]]:
+    errors = response.data.get("errors") if isinstance(response.data, dict) else None
+    return [error for error in errors if isinstance(error, dict)] if isinstance(errors, list) else []
+
+
+def _number(text: str | None) -> float | None:
+    return float(text[:12]) if text is not None and text.isdecimal() else None
+
+
+def _next_page(link: str) -> dict[str, str] | None:
     """Return the parameters of the next page from a ``Link`` header."""
     for part in link.split(","):
         address, _, relation = part.partition(";")

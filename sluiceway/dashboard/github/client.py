@@ -1,47 +1,317 @@
-"""The port: all that Sluiceway asks of GitHub and does there."""
+"""The operations on one repository: issues, deployments, commits, permissions and workflow runs."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any, TypeVar
+from urllib.parse import quote
 
 import sluiceway
-from sluiceway.dashboard.github.api import Caller
-from sluiceway.dashboard.github.deployments import DeploymentsPort
-from sluiceway.dashboard.github.endpoint import PACING, Settings, read_settings
-from sluiceway.dashboard.github.issues import IssuesPort
-from sluiceway.dashboard.github.problems import Missing
-from sluiceway.dashboard.github.repository import RepositoryPort
-from sluiceway.dashboard.github.waiting import SystemTime, Time
+from sluiceway.dashboard.errors import DashboardError, Invalid, NotFound, Outdated
+from sluiceway.dashboard.github import queries
+from sluiceway.dashboard.github.api import PAGE, Api, Clock
+from sluiceway.dashboard.github.endpoint import Endpoint
+from sluiceway.dashboard.github.http import Request
+from sluiceway.dashboard.github.models import (
+    Actor,
+    Comparison,
+    Deployment,
+    History,
+    Issue,
+    Json,
+    Kind,
+    Permission,
+    Repository,
+    Revision,
+    Run,
+    State,
+    Status,
+    listed,
+    text,
+)
 
-INSTALL = "What talks to GitHub needs more than was installed: pip install 'sluiceway[github]'."
+T = TypeVar("T")
+
+PACING = 0.25
+"""Seconds between two requests; four times as many between two writes (GitHub asks for one)."""
+LOOKED_THROUGH = 20
+"""How many of the newest issues, or of an issue's comments, are searched for one whose answer was lost."""
+REVISIONS_KEPT = 100
+"""How many revisions of a body GitHub keeps. It doesn't say which are gone; the first one may not be."""
+REVISIONS_A_PAGE = 20
+"""How many revisions, of up to 65,536 characters each, are asked for at once."""
+LONGEST_DESCRIPTION = 140
+"""GitHub refuses a longer description of a status."""
 
 
-class GitHub(IssuesPort, DeploymentsPort, RepositoryPort):
-    """One repository on GitHub, as one token may see it.
+class GitHub:
+    """One repository, as one token sees it. Each method raises :class:`GitHubError` where its request fails."""
 
-    Every operation returns a value or a ``Problem``, and none raises for what GitHub
-    answers. Each request has a time limit; which are sent again says decision 0105.
+    def __init__(self, api: Api, repository: str) -> None:
+        self._api = api
+        self._name = repository
+
+    # The repository, its people, commits and runs.
+
+    def repository(self) -> Repository:
+        """Return the repository."""
+        return self._get("", Repository.parse)
+
+    def viewer(self) -> Actor:
+        """Return who the token is: ``github-actions[bot]`` for a job's own, ``<slug>[bot]`` for an app's."""
+        login = self._api.graphql(queries.VIEWER, {}, lambda data: text(data["viewer"]["login"]))
+        return Actor(login, Kind.BOT if login.endswith("[bot]") else Kind.PERSON)  # GraphQL calls each viewer a user
+
+    def permission(self, login: str) -> Permission | None:
+        """Return what an account may do here now; None where there is no such account."""
+        return self._get_or_none(f"/collaborators/{_part(login)}/permission", Permission.parse)
+
+    def compare(self, base: str, head: str) -> Comparison | None:
+        """Return what changed between two commits; None where one is gone, as after a force push."""
+        return self._get_or_none(f"/compare/{_part(base)}...{_part(head)}", Comparison.parse)
+
+    def commit(self, ref: str) -> str | None:
+        """Return the sha that a branch, a tag or a sha stands for now; None where there is none."""
+        try:
+            return self._get(f"/commits/{_part(ref)}", lambda data: text(data["sha"]), per_page=1)
+        except (NotFound, Invalid):
+            return None
+
+    def run(self, number: int, attempt: int) -> Run | None:
+        """Return an attempt of a workflow run; None where GitHub no longer has it."""
+        return self._get_or_none(f"/actions/runs/{number}/attempts/{attempt}", Run.parse)
+
+    # Issues.
+
+    def issue(self, number: int) -> Issue:
+        """Return an issue."""
+        return self._get(f"/issues/{number}", Issue.parse)
+
+    def open_issues(self, creator: str, label: str | None = None) -> list[Issue]:
+        """Return the open issues of an author, by number."""
+        labels = {} if label is None else {"labels": label}
+        found = self._issues(None, creator=creator, state="open", sort="created", direction="asc", **labels)
+        return sorted(found, key=lambda issue: issue.number)
+
+    def closed_issues(self, creator: str, label: str) -> list[Issue]:
+        """Return the closed issues of an author, the last closed first."""
+        found = self._issues(None, creator=creator, state="closed", sort="updated", direction="desc", labels=label)
+        return sorted(found, key=lambda issue: (issue.closed_at or issue.updated_at, issue.number), reverse=True)
+
+    def create_issue(self, *, title: str, body: str, labels: Sequence[str]) -> Issue:
+        """Create an issue. Where the answer is lost, a new one with this title and body is looked for first."""
+
+        def equals() -> dict[int, Issue]:
+            newest = self._issues(LOOKED_THROUGH, state="all", sort="created", direction="desc")
+            return {issue.number: issue for issue in newest if issue.title == title and _alike(issue.body, body)}
+
+        def find() -> Issue | None:
+            return next((issue for number, issue in sorted(equals().items()) if number not in known), None)
+
+        known = equals()
+        return self._write("POST /issues", {"title": title, "body": body, "labels": list(labels)}, Issue.parse, find)
+
+    def write_body(self, number: int, body: str, *, was: str) -> Issue:
+        """Write a body that was built from ``was``. It is only sent again while the issue still holds ``was``.
+
+        Raises :class:`Outdated` where it holds neither: ours was not written, or somebody has written since.
+        """
+
+        def find() -> Issue | None:
+            now = self.issue(number)
+            if _alike(now.body, body):
+                return now
+            if _alike(now.body, was):
+                return None
+            raise Outdated("The issue was edited while it was written; nothing was overwritten.")
+
+        request = Request("PATCH", self._path(f"/issues/{number}"), body={"body": body})
+        return self._api.call(request, lambda response: Issue.parse(response.data), find, always_find=True)
+
+    def update_issue(self, number: int, **fields: str) -> Issue:
+        """Set an issue's ``title``, ``state`` or ``state_reason``."""
+        return self._write(f"PATCH /issues/{number}", fields, Issue.parse)
+
+    def add_label(self, number: int, name: str) -> None:
+        """Give an issue one more label."""
+        self._write(f"POST /issues/{number}/labels", {"labels": [name]}, listed)
+
+    def ensure_label(self, name: str, *, color: str, description: str) -> None:
+        """Make a label unless there is one of this name. ``color`` is six hexadecimal digits."""
+        if self._get_or_none(f"/labels/{_part(name)}", dict) is None:
+            try:
+                self._write("POST /labels", {"name": name, "color": color, "description": description}, dict)
+            except Invalid:  # somebody else was quicker, or an answer was lost
+                self._get(f"/labels/{_part(name)}", dict)
+
+    def pin(self, issue: Issue) -> None:
+        """Pin an issue unless it is pinned. Raises :class:`Invalid` where as many are pinned as GitHub takes."""
+        if not self._query(queries.PINNED, lambda data: data["issue"]["isPinned"] is True, number=issue.number):
+            self._api.graphql(queries.PIN, {"issue": issue.node_id}, dict)
+
+    def comment(self, number: int, body: str) -> None:
+        """Comment on an issue. Where the answer is lost, a new and equal comment of ours is looked for first."""
+
+        def parse(data: Json) -> set[int]:
+            ours = (one for one in data["issue"]["comments"]["nodes"] if one["viewerDidAuthor"])
+            return {int(one["fullDatabaseId"]) for one in ours if _alike(one["body"], body)}
+
+        def equals() -> set[int]:
+            return self._query(queries.LAST_COMMENTS, parse, number=number, last=LOOKED_THROUGH)
+
+        known, route = equals(), f"POST /issues/{number}/comments"
+        self._write(route, {"body": body}, lambda data: int(data["id"]), lambda: max(equals() - known, default=None))
+
+    def history(self, number: int, *, most: int = 50, again: int = 0) -> History:
+        """Return an issue's body and up to ``most`` revisions; the body and the first 20 are read at one moment.
+
+        ``again`` is how often it was asked for before and lacked the newest revision: it waits so much longer first.
+        """
+
+        def parse(data: Json) -> tuple[str, list[Revision], str | None]:
+            return text(data["issue"]["body"]), *_connection(data["issue"]["userContentEdits"], Revision.parse)
+
+        def page(wanted: int, after: str | None) -> tuple[str, list[Revision], str | None]:
+            return self._query(queries.HISTORY, parse, number=number, first=min(wanted, REVISIONS_A_PAGE), after=after)
+
+        if again:
+            self._api.pause(again - 1)
+        body, edits, after = page(most, None)
+        while after is not None and len(edits) < most:
+            _, older, after = page(most - len(edits), after)
+            edits += older
+        # Of a history as long as GitHub keeps, any number of revisions may be gone before the first one. It may be
+        # shorter, since each edit takes one away while the pages are read. A longer one shows that none are gone.
+        if after is None and REVISIONS_KEPT - REVISIONS_A_PAGE <= len(edits) <= REVISIONS_KEPT:
+            return History(body, tuple(edits[:-1]), whole=False)
+        return History(body, tuple(edits), whole=after is None)
+
+    # Deployments.
+
+    def deployment(self, number: int) -> Deployment | None:
+        """Return a deployment; None where there is none."""
+        return self._get_or_none(f"/deployments/{number}", Deployment.parse)
+
+    def deployments(self, most: int, **filters: str) -> list[Deployment]:
+        """Return the newest deployments of a ``task``, ``environment`` or ``sha``, newest first."""
+        found = self._api.pages(Request("GET", self._path("/deployments"), filters), Deployment.parse, most)
+        return sorted(found, key=lambda deployment: deployment.id, reverse=True)
+
+    def latest_statuses(self, environment: str, most: int) -> list[tuple[Deployment, Status | None]]:
+        """Return an environment's newest deployments, each with its newest status: a hundred in one request."""
+
+        def pair(data: Json) -> tuple[Deployment, Status | None]:
+            return Deployment.parse(data), None if data["latestStatus"] is None else Status.parse(data["latestStatus"])
+
+        found: list[tuple[Deployment, Status | None]] = []
+        after = None
+        while True:
+            wanted = {"environments": [environment], "first": min(most - len(found), PAGE), "after": after}
+            page, after = self._query(queries.RECORDS, lambda data: _connection(data["deployments"], pair), **wanted)
+            found += page
+            if after is None or len(found) >= most:
+                return found
+
+    def create_deployment(
+        self, *, sha: str, task: str, environment: str, payload: Json, description: str
+    ) -> Deployment:
+        """Create a deployment: nothing is merged into it, and no check has to pass first.
+
+        Where the answer is lost, an equal one is looked for first: the payload must name the run, to be the only one.
+        """
+        body = {
+            "ref": sha,
+            "task": task,
+            "environment": environment,
+            "payload": dict(payload),
+            "description": description[:LONGEST_DESCRIPTION],
+            "auto_merge": False,
+            "required_contexts": [],
+            "transient_environment": False,
+            "production_environment": False,
+        }
+
+        def find() -> Deployment | None:
+            similar = self.deployments(PAGE, task=task, environment=environment, sha=sha)
+            return next((deployment for deployment in similar if deployment.payload == payload), None)
+
+        return self._write("POST /deployments", body, Deployment.parse, find)
+
+    def statuses(self, deployment: int) -> list[Status]:
+        """Return the statuses of a deployment, newest first."""
+        return self._api.pages(Request("GET", self._path(f"/deployments/{deployment}/statuses")), Status.parse)
+
+    def create_status(self, deployment: int, state: State, description: str, log_url: str = "") -> Status:
+        """Add a status to a deployment; the others of its environment keep theirs.
+
+        Where the answer is lost, an equal one is looked for first: this one must not come again after a newer one.
+        """
+        if len(description) > LONGEST_DESCRIPTION:
+            description = f"{description[: LONGEST_DESCRIPTION - 1]}…"
+        link = {"log_url": log_url} if log_url else {}
+        body = {"state": state.value, "description": description, "auto_inactive": False, **link}
+
+        def find() -> Status | None:
+            wanted, found = (state, description, log_url), self.statuses(deployment)
+            return next((one for one in found if (one.state, one.description, one.log_url) == wanted), None)
+
+        return self._write(f"POST /deployments/{deployment}/statuses", body, Status.parse, find)
+
+    def _path(self, path: str) -> str:
+        return f"/repos/{self._name}{path}"
+
+    def _get(self, path: str, parse: Callable[[Any], T], **parameters: str | int) -> T:
+        return self._api.call(Request("GET", self._path(path), parameters), lambda response: parse(response.data))
+
+    def _get_or_none(self, path: str, parse: Callable[[Any], T]) -> T | None:
+        try:
+            return self._get(path, parse)
+        except NotFound:
+            return None
+
+    def _write(
+        self, route: str, body: Json, parse: Callable[[Any], T], find: Callable[[], T | None] | None = None
+    ) -> T:
+        verb, path = route.split()
+        return self._api.call(Request(verb, self._path(path), body=body), lambda response: parse(response.data), find)
+
+    def _query(self, query: str, parse: Callable[[Json], T], **variables: Any) -> T:
+        owner, _, name = self._name.partition("/")
+        return self._api.graphql(query, {"owner": owner, "name": name, **variables}, lambda d: parse(d["repository"]))
+
+    def _issues(self, most: int | None, **parameters: str) -> list[Issue]:
+        """Return issues without the pull requests, which GitHub lists among them."""
+        request = Request("GET", self._path("/issues"), parameters)
+        found = self._api.pages(request, lambda data: None if "pull_request" in data else Issue.parse(data), most)
+        return [issue for issue in found if issue is not None]
+
+
+def connect(environment: Mapping[str, str], *, pacing: float = PACING, clock: Clock | None = None) -> GitHub:
+    """Return the client for a job's environment; nothing is sent yet.
+
+    Raises :class:`DashboardError` where the token, the repository's name or the extra ``github`` is missing.
     """
-
-    def __init__(self, caller: Caller, settings: Settings) -> None:
-        super().__init__(caller, settings.repository)
-        self._url = settings.api_url
-
-    def __repr__(self) -> str:
-        return f"GitHub({self.repository_name!r}, {self._url!r})"
-
-
-def connect(environment: Mapping[str, str], *, pacing: float = PACING, time: Time | None = None) -> GitHub | Missing:
-    """Return the port for a job's environment; nothing is asked yet.
-
-    ``pacing`` is how many seconds lie between two requests (four times as many between two writes).
-    """
-    settings = read_settings(environment, pacing)
-    if isinstance(settings, Missing):
-        return settings
+    endpoint = Endpoint.of(environment)
     try:
         from sluiceway.dashboard.github.transport import PyGithubTransport  # noqa: PLC0415  # heavy, and an extra
     except ModuleNotFoundError as error:
         if error.name is None or error.name.partition(".")[0] not in {"github", "requests", "urllib3"}:
             raise
-        return Missing(INSTALL)
-    transport = PyGithubTransport(settings, f"sluiceway/{sluiceway.__version__}")
-    return GitHub(Caller(transport, time or SystemTime(), settings.token.conceal), settings)
+        advice = "What talks to GitHub needs more than was installed: pip install 'sluiceway[github]'."
+        raise DashboardError(advice) from None
+    transport = PyGithubTransport(endpoint, f"sluiceway/{sluiceway.__version__}", pacing)
+    return GitHub(Api(transport, clock or Clock(), endpoint.token.conceal), endpoint.repository)
+
+
+def _connection(data: Json, parse: Callable[[Json], T]) -> tuple[list[T], str | None]:
+    """Parse one page of a GraphQL connection: its items, and the cursor of the next page."""
+    info = data["pageInfo"]
+    return [parse(node) for node in listed(data["nodes"])], info["endCursor"] if info["hasNextPage"] else None
+
+
+def _part(name: str) -> str:
+    """Return a name as one part of a path."""
+    return quote(name, safe="")
+
+
+def _alike(one: str, other: str) -> bool:
+    """Tell whether two bodies are the same but for their line ends, which GitHub's pages change."""
+    return one.replace("\r\n", "\n").rstrip() == other.replace("\r\n", "\n").rstrip()

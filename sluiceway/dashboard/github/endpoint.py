@@ -1,22 +1,20 @@
-"""Where GitHub is and who asks, from a job's environment."""
+"""GitHub's addresses, the repository and the token, read from a job's environment."""
 
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass
+from typing import Self
 from urllib.parse import urlsplit
 
-from sluiceway.dashboard.github.problems import Missing
+from sluiceway.dashboard.errors import DashboardError
 
 API_URL = "https://api.github.com"
-PACING = 0.25
-"""Seconds between two requests; four times as many between two writes (GitHub asks for one)."""
-
 _REPOSITORY = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]*/[A-Za-z0-9_.-]+")
 _PRINTABLE = re.compile(r"[!-~]+")
 
 
 class Token:
-    """A token. No text of it holds the value."""
+    """A token whose value shows in no repr, log or traceback."""
 
     __slots__ = ("_value",)
 
@@ -39,37 +37,32 @@ class Token:
 
 
 @dataclass(frozen=True, slots=True)
-class Settings:
-    """What it takes to talk to GitHub."""
+class Endpoint:
+    """A token, a repository (``owner/name``), and the addresses of REST and GraphQL."""
 
     token: Token
     repository: str
-    api_url: str = API_URL
-    graphql_url: str = f"{API_URL}/graphql"
-    pacing: float = PACING
+    api_url: str
+    graphql_url: str
 
-
-def read_settings(environment: Mapping[str, str], pacing: float = PACING) -> Settings | Missing:
-    """Read ``INPUT_TOKEN`` (else ``GITHUB_TOKEN``), ``GITHUB_REPOSITORY`` and GitHub's two addresses."""
-    token = (environment.get("INPUT_TOKEN") or environment.get("GITHUB_TOKEN") or "").strip()
-    repository = environment.get("GITHUB_REPOSITORY", "")
-    api_url = (environment.get("GITHUB_API_URL") or API_URL).rstrip("/")
-    graphql_url = (environment.get("GITHUB_GRAPHQL_URL") or _graphql_of(api_url)).rstrip("/")
-    if not token:
-        return Missing("There is no token: the action hands it over as INPUT_TOKEN.")
-    if not _PRINTABLE.fullmatch(token):
-        return Missing("The token holds characters that no token has: was more than the token pasted?")
-    if not _REPOSITORY.fullmatch(repository):
-        return Missing("GITHUB_REPOSITORY must be owner/name.")
-    for name, url in (("GITHUB_API_URL", api_url), ("GITHUB_GRAPHQL_URL", graphql_url)):
-        if not _is_address(url):
-            return Missing(f"{name} must be an http or https address without user, query or fragment.")
-    return Settings(Token(token), repository, api_url, graphql_url, pacing)
-
-
-def _graphql_of(api_url: str) -> str:
-    """Return where GraphQL is: beside REST's ``/api/v3`` on GitHub Enterprise Server, else below its address."""
-    return f"{api_url.removesuffix('/v3')}/graphql"
+    @classmethod
+    def of(cls, environment: Mapping[str, str]) -> Self:
+        """Read it from a job's environment. Raises :class:`DashboardError` for what is missing or malformed."""
+        token = Token((environment.get("INPUT_TOKEN") or environment.get("GITHUB_TOKEN") or "").strip())
+        repository = environment.get("GITHUB_REPOSITORY", "")
+        api_url = (environment.get("GITHUB_API_URL") or API_URL).rstrip("/")
+        # On GitHub Enterprise Server GraphQL is beside REST's /api/v3, elsewhere below REST's address.
+        graphql_url = (environment.get("GITHUB_GRAPHQL_URL") or f"{api_url.removesuffix('/v3')}/graphql").rstrip("/")
+        if not token.reveal():
+            raise DashboardError("There is no token: the action hands it over as INPUT_TOKEN.")
+        if not _PRINTABLE.fullmatch(token.reveal()):
+            raise DashboardError("The token holds characters that no token has: was more than the token pasted?")
+        if not _REPOSITORY.fullmatch(repository):
+            raise DashboardError("GITHUB_REPOSITORY must be owner/name.")
+        for name, url in (("GITHUB_API_URL", api_url), ("GITHUB_GRAPHQL_URL", graphql_url)):
+            if not _is_address(url):
+                raise DashboardError(f"{name} must be an http or https address without user, query or fragment.")
+        return cls(token, repository, api_url, graphql_url)
 
 
 def _is_address(url: str) -> bool:

@@ -1,4 +1,4 @@
-"""The GraphQL operations: what REST doesn't tell, or not in one answer."""
+"""The GraphQL queries, for what REST doesn't offer, or not in one request."""
 
 from typing import Final
 
@@ -11,7 +11,6 @@ query History($owner: String!, $name: String!, $number: Int!, $first: Int!, $aft
   repository(owner: $owner, name: $name) {
     issue(number: $number) {
       body
-      author { __typename login }
       userContentEdits(first: $first, after: $after) {
         nodes { editedAt diff editor { __typename login } }
         pageInfo { hasNextPage endCursor }
@@ -50,15 +49,15 @@ query Records($owner: String!, $name: String!, $environments: [String!], $first:
       environments: $environments, first: $first, after: $after, orderBy: {field: CREATED_AT, direction: DESC}
     ) {
       nodes {
-        databaseId id task environment commitOid payload description createdAt
-        ref { name }
+        id: databaseId task sha: commitOid payload created_at: createdAt
         creator { __typename login }
-        latestStatus { id state description logUrl createdAt creator { __typename login } }
+        latestStatus {
+          node_id: id state description log_url: logUrl created_at: createdAt
+          creator { __typename login }
+        }
       }
       pageInfo { hasNextPage endCursor }
     }
   }
 }
 """
-
-ALL: Final = (VIEWER, HISTORY, LAST_COMMENTS, PINNED, PIN, RECORDS)

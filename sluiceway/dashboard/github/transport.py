@@ -1,4 +1,4 @@
-"""One request and what came of it, over PyGithub (decision 0104). The only module that knows the library.
+"""Sends one HTTP request through PyGithub (decision 0104). The only module that imports the library.
 
 PyGithub keeps the connection, the headers, the pace and the addresses of GitHub Enterprise Server. Its retries are off:
 it would send a write again whose answer was lost.
@@ -12,65 +12,60 @@ import github
 import requests
 from urllib3.exceptions import ConnectTimeoutError, MaxRetryError, NewConnectionError
 
-from sluiceway.dashboard.github.endpoint import Settings
-from sluiceway.dashboard.github.http import Answer, NoAnswer, Request
+from sluiceway.dashboard.github.endpoint import Endpoint
+from sluiceway.dashboard.github.http import NoResponse, Request, Response
 
 SECONDS = 30
 """How long to wait for a connection, and then for each part of an answer."""
 
 API_VERSION = "2022-11-28"
 
-_TOO_QUICKLY = "submitted too quickly"
-"""What GitHub says of too many new issues and comments, also with status 422; the library doesn't know it."""
-
 # The library may log what it sends; nothing of it belongs in a job's log.
 logging.getLogger("github").setLevel(logging.CRITICAL)
 
 
 class PyGithubTransport:
-    """Sends requests through PyGithub."""
+    """A transport that leaves ``pacing`` seconds between two requests."""
 
-    def __init__(self, settings: Settings, user_agent: str) -> None:
-        self._graphql_url = settings.graphql_url
-        self._rest = _client(settings, settings.api_url, user_agent)
-        same = _origin(settings.api_url) == _origin(settings.graphql_url)
-        self._graphql = self._rest if same else _client(settings, _origin(settings.graphql_url), user_agent)
+    def __init__(self, endpoint: Endpoint, user_agent: str, pacing: float) -> None:
+        self._graphql_url = endpoint.graphql_url
+        self._rest = _client(endpoint, endpoint.api_url, user_agent, pacing)
+        same = _origin(endpoint.api_url) == _origin(endpoint.graphql_url)
+        self._graphql = self._rest if same else _client(endpoint, _origin(endpoint.graphql_url), user_agent, pacing)
 
-    def send(self, request: Request) -> Answer | NoAnswer:
+    def __call__(self, request: Request) -> Response | NoResponse:
         """Send a request once, whatever comes of it."""
         client, url = (self._rest, request.path) if request.path else (self._graphql, self._graphql_url)
         body = None if request.body is None else dict(request.body)
         headers = {"X-GitHub-Api-Version": API_VERSION, **({"If-None-Match": request.etag} if request.etag else {})}
         try:
-            status, told, text = client.requester.requestJson(
+            status, answered, text = client.requester.requestJson(
                 request.verb, url, dict(request.parameters), headers, body
             )
-            return Answer(status, told, json.loads(text) if text else None)
+            return Response(status, answered, json.loads(text) if text else None)
         except requests.exceptions.Timeout as error:
-            return NoAnswer(f"no answer in {SECONDS} seconds", sent=_was_sent(error))
+            return NoResponse(f"no answer in {SECONDS} seconds", sent=_was_sent(error))
         except requests.exceptions.RequestException as error:
-            return NoAnswer(_why(error), sent=_was_sent(error))
+            return NoResponse(_why(error), sent=_was_sent(error))
         except OSError:  # what requests raises, beside its own errors, where there is no such file
-            return NoAnswer("the certificates that REQUESTS_CA_BUNDLE or CURL_CA_BUNDLE names aren't there", sent=False)
+            return NoResponse(
+                "the certificates that REQUESTS_CA_BUNDLE or CURL_CA_BUNDLE names aren't there", sent=False
+            )
         except RuntimeError:
-            return NoAnswer("it redirects to another address", sent=False)
+            return NoResponse("it redirects to another address", sent=False)
         except ValueError:
-            return NoAnswer("the answer is no JSON", sent=True)
-
-    def speaks_of_limit(self, message: str) -> bool:
-        """Tell whether a message of GitHub's speaks of a rate limit, primary or secondary."""
-        return github.Requester.Requester.isRateLimitError(message) or _TOO_QUICKLY in message
+            return NoResponse("the answer is no JSON", sent=True)
 
 
-def _client(settings: Settings, url: str, user_agent: str) -> github.Github:
+def _client(endpoint: Endpoint, url: str, user_agent: str, pacing: float) -> github.Github:
     return github.Github(
-        auth=github.Auth.Token(settings.token.reveal()),
+        auth=github.Auth.Token(endpoint.token.reveal()),
         base_url=url,
         timeout=SECONDS,
         user_agent=user_agent,
         retry=0,
-        seconds_between_requests=settings.pacing,
-        seconds_between_writes=settings.pacing * 4,
+        seconds_between_requests=pacing,
+        seconds_between_writes=pacing * 4,
         lazy=True,
     )
 

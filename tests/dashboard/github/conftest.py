@@ -1,39 +1,28 @@
-"""Fixtures: the stand-in, and the port on it."""
-
-from collections.abc import Iterator
+"""Fixtures: the client on the stand-in."""
 
 import pytest
 
-from sluiceway.dashboard.github import GitHub, Missing, connect
-from tests.dashboard.github.standin import GitHubServer, StandInTime
+from tests.dashboard.github.standin import InProcess, StandInClock
 
 
 @pytest.fixture(autouse=True)
-def _no_proxy(monkeypatch: pytest.MonkeyPatch) -> None:
+def _no_proxy(monkeypatch):
     """What is on loopback is asked directly."""
     monkeypatch.setenv("NO_PROXY", "127.0.0.1")
 
 
 @pytest.fixture
-def server() -> Iterator[GitHubServer]:
-    """A stand-in that has to have been asked, and to have answered, as GitHub's descriptions say."""
-    with GitHubServer() as server:
+def clock(server):
+    return StandInClock(server.state.clock)
+
+
+@pytest.fixture
+def github(server, clock):
+    """The client without sockets; ``test_transport.py`` has it over HTTP."""
+    return InProcess(server).client(clock)
+
+
+@pytest.fixture
+def listening(server):
+    with server:
         yield server
-    assert server.violations == []
-
-
-@pytest.fixture
-def waiting(server: GitHubServer) -> StandInTime:
-    return StandInTime(server.state.clock)
-
-
-@pytest.fixture
-def github(server: GitHubServer, waiting: StandInTime) -> GitHub:
-    return connected(server, waiting)
-
-
-def connected(server: GitHubServer, waiting: StandInTime, **environment: str) -> GitHub:
-    """Return the port on a stand-in, with an environment that may differ."""
-    found = connect({**server.environment(), **environment}, pacing=0, time=waiting)
-    assert not isinstance(found, Missing), found
-    return found

@@ -1,44 +1,38 @@
-"""All that the port can do, done once: what tests of the whole port share."""
+"""Every operation of the client, called once."""
 
-from sluiceway.dashboard.github import Deployment, GitHub, Issue, State, Status
+from sluiceway.dashboard.github import GitHub, State
 
 
 def use_everything(github: GitHub, sha: str, run: int) -> dict[str, object]:
-    """Call every operation of the port; return what each gave."""
-    issue = github.create_issue(title="Deploys", body="old", labels=["sluiceway"])
-    assert isinstance(issue, Issue), issue
-    record = github.create_deployment(sha=sha, task="sluiceway:web", environment="e", payload={"run": "1/1"})
-    assert isinstance(record, Deployment), record
-    status = github.create_status(
-        record.id, State.SUCCESS, log_url="https://a.invalid", environment_url="https://b.invalid"
-    )
-    assert isinstance(status, Status), status
-    return {
+    """Return what each operation gave. None gives None for something that it didn't find."""
+    issue, bot = github.create_issue(title="Deploys", body="old", labels=["sluiceway"]), github.viewer()
+    record = github.create_deployment(sha=sha, task="web", environment="e", payload={"run": "1/1"}, description="")
+    found = {
         "create_issue": issue,
+        "viewer": bot,
         "create_deployment": record,
-        "create_status": status,
+        "create_status": github.create_status(record.id, State.SUCCESS, "", "https://a.invalid"),
         "repository": github.repository(),
-        "viewer": github.viewer(),
-        "user": github.user("ada"),
         "permission": github.permission("ada"),
         "issue": github.issue(issue.number),
-        "issues": github.issues(creator=issue.author.login, label="sluiceway", open=True),
+        "open_issues": github.open_issues(bot.login, "sluiceway"),
         "write_body": github.write_body(issue.number, "new", was="old"),
         "history": github.history(issue.number),
-        "pin": github.pin(issue),
-        "retitle": github.retitle(issue.number, "Other"),
-        "add_labels": github.add_labels(issue.number, ["other"]),
-        "ensure_label": github.ensure_label("third", color="0e8a16", description=""),
-        "comment": github.comment(issue.number, "words"),
-        "comments": github.comments(issue.number),
-        "close": github.close(issue.number),
-        "reopen": github.reopen(issue.number),
+        "update_issue": github.update_issue(issue.number, title="Other", state="closed", state_reason="not_planned"),
+        "closed_issues": github.closed_issues(bot.login, "sluiceway"),
         "deployment": github.deployment(record.id),
-        "deployments": github.deployments(task="sluiceway:web", environment="e", sha=sha),
+        "deployments": github.deployments(10, task="web", environment="e", sha=sha),
         "statuses": github.statuses(record.id),
-        "records": github.records(),
+        "latest_statuses": github.latest_statuses("e", 10),
         "compare": github.compare(sha, "main"),
         "commit": github.commit("main"),
-        "run": github.run(run, attempt=1),
-        "jobs": github.jobs(run, attempt=1),
+        "run": github.run(run, 1),
+    }
+    assert all(found.values()), found
+    return {
+        **found,
+        "pin": github.pin(issue),
+        "add_label": github.add_label(issue.number, "other"),
+        "ensure_label": github.ensure_label("third", color="0e8a16", description=""),
+        "comment": github.comment(issue.number, "words"),
     }

@@ -16,8 +16,7 @@ from urllib.parse import urlsplit
 import yaml
 from vcr.request import Request
 
-from sluiceway.dashboard.github import Missing
-from sluiceway.dashboard.github.endpoint import read_settings
+from sluiceway.dashboard.github.endpoint import Endpoint
 from tests.dashboard.github.descriptions.extract import PACKAGES
 from tests.dashboard.github.standin import GitHubServer
 
@@ -47,8 +46,7 @@ class Target:
     @property
     def addresses(self) -> dict[str, str]:
         """Where GraphQL, REST and the pages are there, and where they are in a cassette."""
-        found = read_settings(self.environment)
-        assert not isinstance(found, Missing), found
+        found = Endpoint.of(self.environment)
         pages = urlsplit(found.api_url).netloc.removeprefix("api.")
         return {found.graphql_url: f"{ADDRESS}/graphql", found.api_url: ADDRESS, f"//{pages}": "//github.com"}
 

@@ -1,81 +1,77 @@
 """The tries of one request, outcome by outcome."""
 
-from collections.abc import Iterable
+from contextlib import nullcontext
 
 import pytest
 
-from sluiceway.dashboard.github.api import Caller
-from sluiceway.dashboard.github.http import Answer, NoAnswer, Request
-from sluiceway.dashboard.github.problems import Denied, NotFound, Problem, Unreachable
-from tests.dashboard.github.standin import StandInTime
-from tests.dashboard.github.standin.state import Clock
+from sluiceway.dashboard.errors import Denied, GitHubError, NotFound, Unreachable
+from sluiceway.dashboard.github.api import Api
+from sluiceway.dashboard.github.http import NoResponse, Request, Response
+from tests.dashboard.github.standin import StandInClock
 
 WRITE = Request("POST", "/repos/octo/shop/deployments", body={"ref": "main"})
-DONE = Answer(201, {}, {"id": 1})
-FOUND = Answer(200, {}, {"id": 1})
-LOST = NoAnswer("the connection failed", sent=True)
-NEVER_SENT = NoAnswer("the connection failed", sent=False)
-LIMITED = Answer(403, {"retry-after": "7"}, {"message": "You have exceeded a secondary rate limit."})
-BROKEN = Answer(502, {}, {"message": "Server Error"})
+DONE = Response(201, {}, {"id": 1})
+FOUND = Response(200, {}, {"id": 1})
+LOST = NoResponse("the connection failed", sent=True)
+NEVER_SENT = NoResponse("the connection failed", sent=False)
+LIMITED = Response(403, {"retry-after": "7"}, {"message": "You have exceeded a secondary rate limit."})
+BROKEN = Response(502, {}, {"message": "Server Error"})
 
 
-class Scripted:
-    """A transport that answers as it was told, one by one."""
-
-    def __init__(self, outcomes: Iterable[Answer | NoAnswer]) -> None:
-        self.outcomes = list(outcomes)
-
-    def send(self, _: Request) -> Answer | NoAnswer:
-        return self.outcomes.pop(0)
-
-    def speaks_of_limit(self, message: str) -> bool:
-        return "rate limit" in message
+def api(outcomes: list, clock: StandInClock | None = None) -> Api:
+    """Return an API whose transport answers as it is told, one by one."""
+    return Api(lambda _request: outcomes.pop(0), clock or StandInClock(), str)
 
 
-def called(
-    outcomes: list[Answer | NoAnswer], looks: list[Answer | Problem | None], *, always: bool = False
-) -> tuple[Answer | Problem, int, int]:
-    """Return what came of a write, and how many outcomes and looks were left over."""
-    transport = Scripted(outcomes)
-    caller = Caller(transport, StandInTime(Clock()), str)
-    result = caller.call(WRITE, lambda: looks.pop(0), always=always)
-    return result, len(transport.outcomes), len(looks)
+def called(outcomes: list, looks: list, *, always: bool = False) -> tuple[object, int, int]:
+    """Return what came of a write, or its error, and how many outcomes and looks were left over."""
+
+    def find() -> object:
+        if isinstance(found := looks.pop(0), Exception):
+            raise found
+        return found
+
+    try:
+        result = api(outcomes).call(WRITE, lambda response: response, find, always_find=always)
+    except GitHubError as error:
+        result = error
+    return result, len(outcomes), len(looks)
 
 
 @pytest.mark.parametrize("unsure", [LOST, BROKEN])
 def test_a_write_that_shows_late_is_found_although_the_try_between_was_turned_away(
-    unsure: Answer | NoAnswer,
+    unsure: Response | NoResponse,
 ) -> None:
     assert called([unsure, LIMITED], [None, FOUND]) == (FOUND, 0, 0)
     assert called([unsure, NEVER_SENT, DONE], [None, None]) == (DONE, 0, 0)
 
 
 @pytest.mark.parametrize("sure", [NEVER_SENT, LIMITED])
-def test_a_write_that_was_surely_not_made_is_not_looked_for(sure: Answer | NoAnswer) -> None:
+def test_a_write_that_was_surely_not_made_is_not_looked_for(sure: Response | NoResponse) -> None:
     assert called([sure, DONE], []) == (DONE, 0, 0)
     assert called([sure, DONE], [None], always=True) == (DONE, 0, 0)
 
 
 def test_a_refusal_of_a_later_try_stands() -> None:
-    denied, *left = called([LOST, Answer(403, {}, {"message": "no"})], [None])
+    denied, *left = called([LOST, Response(403, {}, {"message": "no"})], [None])
 
     assert isinstance(denied, Denied)
     assert left == [0, 0]
 
 
 @pytest.mark.parametrize("found", [FOUND, NotFound("It is gone.")])
-def test_after_the_last_try_it_is_looked_for_once_more(found: Answer | Problem) -> None:
+def test_after_the_last_try_it_is_looked_for_once_more(found: object) -> None:
     assert called([LOST] * 5, [None] * 4 + [found]) == (found, 0, 0)
 
 
 @pytest.mark.parametrize(
     ("looks", "known"), [([Unreachable("x")], False), ([None] * 4 + [Unreachable("x")], False), ([None] * 5, True)]
 )
-def test_where_nothing_can_be_looked_at_nothing_is_known(looks: list[Answer | Problem | None], known: bool) -> None:
+def test_where_nothing_can_be_looked_at_nothing_is_known(looks: list[object], known: bool) -> None:
     result, _, left = called([LOST] * 5, looks)
 
     assert isinstance(result, Unreachable)
-    assert result.note.endswith("Whether it was done all the same is not known.") == (not known)
+    assert str(result).endswith("Whether it was done all the same is not known.") == (not known)
     assert left == 0
 
 
@@ -94,10 +90,10 @@ def test_where_nothing_can_be_looked_at_nothing_is_known(looks: list[Answer | Pr
 def test_a_limit_is_told_by_its_headers_whatever_the_words(
     status: int, headers: dict[str, str], waits: list[float]
 ) -> None:
-    waiting = StandInTime(Clock())
-    limited = Answer(status, headers, {"message": "Slow down"})
+    clock = StandInClock()
+    limited = Response(status, headers, {"message": "Slow down"})
 
-    result = Caller(Scripted([limited, DONE]), waiting, str).call(WRITE)
+    with nullcontext() if waits else pytest.raises(GitHubError):
+        assert api([limited, DONE], clock).call(WRITE, lambda response: response) == DONE
 
-    assert waiting.waits == waits
-    assert (result == DONE) == bool(waits)
+    assert clock.waits == waits

@@ -10,11 +10,11 @@ import pytest
 import vcr
 import yaml
 
-from sluiceway.dashboard.github import Deployment, GitHub, History, Issue, Missing, connect
+from sluiceway.dashboard.github import Deployment, GitHub, History, Issue, connect
 from tests.dashboard.github import recording
 from tests.dashboard.github.descriptions.extract import PACKAGES
 from tests.dashboard.github.recording import AGAINST, ENTERPRISE, GITHUB, REPOSITORY, STANDIN, Target
-from tests.dashboard.github.standin import GitHubServer, StandInTime
+from tests.dashboard.github.standin import GitHubServer, StandInClock
 from tests.dashboard.github.standin.conforming import (
     Sent,
     answer_problems,
@@ -22,7 +22,7 @@ from tests.dashboard.github.standin.conforming import (
     graphql_problems,
     request_problems,
 )
-from tests.dashboard.github.standin.state import Clock, State
+from tests.dashboard.github.standin.state import State
 
 FOLDER = Path(__file__).parent / "cassettes"
 CASSETTES = sorted(path for path in FOLDER.glob("*/*.yaml") if path.name != AGAINST)
@@ -32,7 +32,7 @@ SECRETS = re.compile(
 
 
 def interactions(path: Path) -> list[tuple[dict[str, Any], dict[str, Any]]]:
-    recorded = yaml.safe_load(path.read_text(encoding="utf-8"))
+    recorded = yaml.load(path.read_text(encoding="utf-8"), yaml.CSafeLoader)
     return [(one["request"], one["response"]) for one in recorded["interactions"]]
 
 
@@ -82,10 +82,9 @@ def test_no_cassette_holds_a_token_or_a_place(path: Path) -> None:
 TOKEN = "github_pat_11ABCDEFG0123456789"  # noqa: S105  # it opens nothing
 
 
-def use(github: Any) -> tuple[object, ...]:
-    assert isinstance(github, GitHub), github
-    issue = github.create_issue(title="Deploys", body=f"see {github.repository_name}", labels=[])
-    record = github.create_deployment(sha="main", task="t", environment="e", payload={"run": "1/1"})
+def use(github: GitHub, repository: str) -> tuple[object, ...]:
+    issue = github.create_issue(title="Deploys", body=f"see {repository}", labels=[])
+    record = github.create_deployment(sha="main", task="t", environment="e", payload={"run": "1/1"}, description="")
     return issue, record, github.history(1), github.repository()
 
 
@@ -101,14 +100,14 @@ def test_what_is_recorded_elsewhere_names_neither_token_nor_repository_and_is_re
         with recording.target("rewrite", elsewhere) as target:
             assert (target.what, target.repository) == (ENTERPRISE, "acme/hush-hush")
             with vcr.use_cassette(str(cassette), **recording.vcr_settings(target)):
-                recorded = use(connect(target.environment, pacing=0))
+                recorded = use(connect(target.environment, pacing=0), target.repository)
     asked = len(server.exchanges)
 
     with (
         recording.target("none", elsewhere) as target,
         vcr.use_cassette(str(cassette), record_mode="none", **recording.vcr_settings(target)) as tape,
     ):
-        replayed = use(connect(target.environment, pacing=0, time=StandInTime(Clock())))
+        replayed = use(connect(target.environment, pacing=0, clock=StandInClock()), REPOSITORY)
 
     text = repr(interactions(cassette))
     assert [word for word in (TOKEN, "hush", "acme", "127.0.0.1", "uthorization", "/api/") if word in text] == []
@@ -125,7 +124,7 @@ def test_with_a_token_recording_is_against_github() -> None:
 def test_without_a_token_recording_is_against_the_stand_in() -> None:
     with recording.target("all", {}) as target:
         assert (target.what, target.repository) == (STANDIN, REPOSITORY)
-        assert not isinstance(connect(target.environment), Missing)
+        assert connect(target.environment, pacing=0).repository().default_branch == "main"
 
 
 def test_a_recorded_token_is_scrubbed_wherever_it_stands() -> None:

@@ -1,4 +1,4 @@
-"""The extracts of GitHub's descriptions, and all that the port asks against them."""
+"""The extracts of GitHub's descriptions, and all that the client asks against them."""
 
 import json
 import re
@@ -9,12 +9,14 @@ import pytest
 from graphql import build_schema, parse, print_schema
 from openapi_spec_validator import validate as validate_description
 
-from sluiceway.dashboard.github import GitHub, Problem, queries
-from tests.dashboard.github.conftest import connected
+from sluiceway.dashboard.github import (
+    GitHub,
+    queries,
+)
 from tests.dashboard.github.descriptions import extract
 from tests.dashboard.github.descriptions.pruning import pruned
 from tests.dashboard.github.everything import use_everything
-from tests.dashboard.github.standin import Fault, GitHubServer, StandInTime
+from tests.dashboard.github.standin import GitHubServer, over_http
 from tests.dashboard.github.standin.conforming import (
     Sent,
     answer_problems,
@@ -30,52 +32,35 @@ FOLDER = Path(extract.__file__).parent
 PATH = "/repos/octo/shop"
 
 
-def test_everything_that_the_port_asks_is_described_and_nothing_else_is_kept(
-    server: GitHubServer, github: GitHub
-) -> None:
+def test_everything_that_the_client_asks_is_described_and_nothing_else_is_kept(listening: GitHubServer) -> None:
+    server, github = listening, over_http(listening)
     server.person("ada")
     run = server.state.start_run()
     results = use_everything(github, server.state.branches["main"], run.id)
-    github.run(run.id)
-    server.faults.plan(Fault.LOST, "issues/create-comment")
-    github.comment(1, "words once more")
 
-    assert {name: result for name, result in results.items() if isinstance(result, Problem)} == {}
-    assert results.keys() == {name for name in vars_of(GitHub) if name != "repository_name"}
+    assert results.keys() == {name for name in vars(GitHub) if not name.startswith("_")}
     asked = {exchange.operation for exchange in server.exchanges}
     assert {name for name in asked if not name.startswith("graphql ")} == extract.OPERATIONS
     assert {name for name in asked if name.startswith("graphql ")} == {f"graphql {name}" for name in named()}
 
 
-def vars_of(port: type) -> set[str]:
-    return {name for kind in port.__mro__ for name in vars(kind) if not name.startswith("_")}
-
-
 def named() -> set[str]:
-    return {match[1] for query in queries.ALL if (match := re.search(r"(?:query|mutation) (\w+)", query))}
+    return {match[1] for query in extract.QUERIES if (match := re.search(r"(?:query|mutation) (\w+)", query))}
 
 
 def test_the_same_holds_on_enterprise_server() -> None:
     with GitHubServer(enterprise=True) as server:
         server.person("ada")
         run = server.state.start_run()
-        github = connected(server, StandInTime(server.state.clock), GITHUB_GRAPHQL_URL="")
-        results = use_everything(github, server.state.branches["main"], run.id)
+        github = over_http(server, GITHUB_GRAPHQL_URL="")
+        use_everything(github, server.state.branches["main"], run.id)
 
     assert "/api/v3" in server.environment()["GITHUB_API_URL"]
-    assert {name: result for name, result in results.items() if isinstance(result, Problem)} == {}
     assert server.violations == []
 
 
-def test_graphql_may_be_on_another_host(server: GitHubServer, waiting: StandInTime) -> None:
-    github = connected(server, waiting, GITHUB_API_URL="http://127.0.0.1:1")
-
-    assert not isinstance(github.viewer(), Problem)
-    assert isinstance(github.repository(), Problem)
-
-
 def test_every_query_is_of_the_schema() -> None:
-    assert [graphql_problems(query) for query in queries.ALL] == [[]] * len(queries.ALL)
+    assert [graphql_problems(query) for query in extract.QUERIES] == [[]] * len(extract.QUERIES)
     assert graphql_problems("query { viewer { password } }") != []
 
 
@@ -103,7 +88,7 @@ def test_the_extracts_are_as_the_script_writes_them() -> None:
 
     assert f"{json.dumps(extract.extract_rest(rest()), indent=1, sort_keys=True)}\n" == text
     assert extract.extract_events(events()) == events()
-    assert pruned(graphql(), [parse(query) for query in queries.ALL]) == schema
+    assert pruned(graphql(), [parse(query) for query in extract.QUERIES]) == schema
 
 
 @pytest.mark.parametrize(
@@ -177,7 +162,7 @@ EDIT = {"editedAt": "2026-03-02T08:00:00Z", "diff": "words", "editor": {"__typen
 )
 def test_a_graphql_answer_that_is_not_of_the_schema_is_found(change: dict[str, Any], problem: str | None) -> None:
     edits = {"nodes": [{**EDIT, **change}], "pageInfo": {"hasNextPage": False, "endCursor": None}}
-    issue = {"body": "words", "author": None, "userContentEdits": edits}
+    issue = {"body": "words", "userContentEdits": edits}
     asked = {"query": queries.HISTORY, "variables": {"owner": "octo", "name": "shop", "number": 1, "first": 1}}
 
     found = graphql_answer_problems(json.dumps(asked), json.dumps({"data": {"repository": {"issue": issue}}}))

@@ -1,4 +1,4 @@
-"""What the port takes from a job's environment."""
+"""What the client takes from a job's environment."""
 
 import pickle
 import subprocess
@@ -6,22 +6,21 @@ import sys
 
 import pytest
 
-from sluiceway.dashboard.github import GitHub, Missing, connect
-from sluiceway.dashboard.github.endpoint import Settings, Token, read_settings
+from sluiceway.dashboard.errors import DashboardError
+from sluiceway.dashboard.github import connect
+from sluiceway.dashboard.github.endpoint import Endpoint, Token
 
 JOB = {"INPUT_TOKEN": "ghs_input", "GITHUB_TOKEN": "ghs_job", "GITHUB_REPOSITORY": "octo/shop"}
 
 
-def settings(**environment: str) -> Settings:
-    found = read_settings({**JOB, **environment})
-    assert isinstance(found, Settings), found
-    return found
+def endpoint(**environment: str) -> Endpoint:
+    return Endpoint.of({**JOB, **environment})
 
 
 def test_the_input_comes_before_the_jobs_token() -> None:
-    assert settings().token.reveal() == "ghs_input"
-    assert settings(INPUT_TOKEN="").token.reveal() == "ghs_job"
-    assert settings(INPUT_TOKEN=" ghs_x\n").token.reveal() == "ghs_x"  # noqa: S106  # it opens nothing
+    assert endpoint().token.reveal() == "ghs_input"
+    assert endpoint(INPUT_TOKEN="").token.reveal() == "ghs_job"
+    assert endpoint(INPUT_TOKEN=" ghs_x\n").token.reveal() == "ghs_x"  # noqa: S106  # it opens nothing
 
 
 @pytest.mark.parametrize(
@@ -34,7 +33,7 @@ def test_the_input_comes_before_the_jobs_token() -> None:
     ],
 )
 def test_graphql_is_beside_rest(given: dict[str, str], graphql: str) -> None:
-    found = settings(**given)
+    found = endpoint(**given)
 
     assert found.graphql_url == graphql
     assert found.api_url == given.get("GITHUB_API_URL", "https://api.github.com").rstrip("/")
@@ -57,43 +56,27 @@ def test_graphql_is_beside_rest(given: dict[str, str], graphql: str) -> None:
     ],
 )
 def test_what_can_not_be_is_said_without_a_value(given: dict[str, str], note: str) -> None:
-    found = connect({**JOB, **given})
-
-    assert isinstance(found, Missing)
-    assert note in found.note
-    assert "ghs_" not in found.note
-    assert "secret" not in found.note
+    with pytest.raises(DashboardError, match=note) as found:
+        connect({**JOB, **given})
+    assert "ghs_" not in str(found.value)
+    assert "secret" not in str(found.value)
 
 
 def test_a_token_is_in_no_text() -> None:
     port = connect(JOB)
 
-    assert isinstance(port, GitHub)
-    assert "ghs_input" not in f"{port!r} {port} {settings()!r} {settings().token} {vars(port)}"
-    assert repr(port) == "GitHub('octo/shop', 'https://api.github.com')"
+    assert "ghs_input" not in f"{port!r} {port} {endpoint()!r} {endpoint().token} {vars(port)}"
     with pytest.raises(TypeError):
-        pickle.dumps(settings().token)
+        pickle.dumps(endpoint().token)
     assert Token("ghs_x").conceal("a ghs_x b") == "a *** b"
 
 
-WITHOUT = """
-import importlib.abc, sys
-class Nothing(importlib.abc.MetaPathFinder):
-    def find_spec(self, name, path=None, target=None):
-        if name.partition(".")[0] in {"github", "requests"}:
-            raise ModuleNotFoundError(f"No module named {name!r}", name=name)
-sys.meta_path.insert(0, Nothing())
-from sluiceway.dashboard.github import connect
-print(connect({"GITHUB_TOKEN": "ghs_x", "GITHUB_REPOSITORY": "octo/shop"}).note)
-"""
+def test_a_missing_library_is_said_and_how_to_install_it(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.delitem(sys.modules, "sluiceway.dashboard.github.transport", raising=False)
+    monkeypatch.setitem(sys.modules, "github", None)
 
-
-def test_a_missing_library_is_said_and_how_to_install_it() -> None:
-    result = subprocess.run(  # this Python
-        [sys.executable, "-c", WITHOUT], capture_output=True, text=True, timeout=60, check=True
-    )
-
-    assert "pip install 'sluiceway[github]'" in result.stdout
+    with pytest.raises(DashboardError, match=r"pip install 'sluiceway\[github\]'"):
+        connect(JOB)
 
 
 def test_the_library_is_loaded_by_connect_alone() -> None:

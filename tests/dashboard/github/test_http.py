@@ -6,41 +6,41 @@ from typing import Any
 
 import pytest
 
-from sluiceway.dashboard.github import Comment, GitHub, Issue, remembering
-from sluiceway.dashboard.github.http import Answer, NoAnswer, Request
-from sluiceway.dashboard.github.remembering import Remembering
-from tests.dashboard.github.conftest import connected
-from tests.dashboard.github.standin import Fault, GitHubServer, StandInTime
+from sluiceway.dashboard.github import (
+    GitHub,
+    http,
+)
+from sluiceway.dashboard.github.http import EtagCache, NoResponse, Request, Response
+from tests.dashboard.github.standin import Fault, GitHubServer, InProcess, StandInClock
 
 ONE, OTHER = Request("GET", "/repos/octo/shop/issues/1"), Request("GET", "/repos/octo/shop/issues/2")
 LINK = '<https://api.github.com/repositories/1/issues?page=2>; rel="next"'
-SAME = Answer(304, {"x-ratelimit-remaining": "17"}, None)
+SAME = Response(304, {"x-ratelimit-remaining": "17"}, None)
 
 
-def whole(data: Any, etag: str = 'W/"a"', **headers: str) -> Answer:
-    return Answer(200, {"etag": etag, **headers}, data)
+def whole(data: Any, etag: str = 'W/"a"', **headers: str) -> Response:
+    return Response(200, {"etag": etag, **headers}, data)
 
 
 class Scripted:
     """A transport that answers as it was told, one by one, and notes with which ETag it was asked."""
 
-    def __init__(self, *outcomes: Answer | NoAnswer) -> None:
+    def __init__(self, *outcomes: Response | NoResponse) -> None:
         self.outcomes = list(outcomes)
         self.conditions: list[str | None] = []
 
-    def send(self, request: Request) -> Answer | NoAnswer:
+    def __call__(self, request: Request) -> Response | NoResponse:
         self.conditions.append(request.etag)
         return self.outcomes.pop(0)
 
-    def speaks_of_limit(self, message: str) -> bool:
-        return "rate limit" in message
 
-
-def asked(*outcomes: Answer | NoAnswer, requests: list[Request]) -> tuple[list[Answer | NoAnswer], list[str | None]]:
+def asked(
+    *outcomes: Response | NoResponse, requests: list[Request]
+) -> tuple[list[Response | NoResponse], list[str | None]]:
     """Return what came of the requests, and with which ETags they were sent."""
     transport = Scripted(*outcomes)
-    memory = Remembering(transport)
-    return [memory.send(request) for request in requests], transport.conditions
+    memory = EtagCache(transport)
+    return [memory(request) for request in requests], transport.conditions
 
 
 def test_a_304_gives_the_answer_before_with_its_link_and_the_headers_of_now() -> None:
@@ -48,48 +48,48 @@ def test_a_304_gives_the_answer_before_with_its_link_and_the_headers_of_now() ->
 
     (_, again), conditions = asked(first, SAME, requests=[ONE, ONE])
 
-    assert again == Answer(200, {"link": LINK, "x-ratelimit-remaining": "17"}, [{"id": 1}])
+    assert again == Response(200, {"link": LINK, "x-ratelimit-remaining": "17"}, [{"id": 1}])
     assert conditions == [None, 'W/"a"']
 
 
 def test_a_link_of_a_304_is_the_newer_one() -> None:
-    newer = Answer(304, {"link": LINK.replace("2", "3")}, None)
+    newer = Response(304, {"link": LINK.replace("2", "3")}, None)
 
     (_, again), _ = asked(whole([{"id": 1}], link=LINK), newer, requests=[ONE, ONE])
 
-    assert isinstance(again, Answer)
+    assert isinstance(again, Response)
     assert again.headers["link"] == newer.headers["link"]
 
 
 def test_what_has_changed_takes_the_place_of_what_was_kept() -> None:
     found, conditions = asked(
-        whole({"n": 1}), whole({"n": 2}, 'W/"b"'), SAME, Answer(200, {}, {"n": 3}), whole({}), requests=[ONE] * 5
+        whole({"n": 1}), whole({"n": 2}, 'W/"b"'), SAME, Response(200, {}, {"n": 3}), whole({}), requests=[ONE] * 5
     )
 
-    assert [one.data for one in found if isinstance(one, Answer)] == [{"n": 1}, {"n": 2}, {"n": 2}, {"n": 3}, {}]
+    assert [one.data for one in found if isinstance(one, Response)] == [{"n": 1}, {"n": 2}, {"n": 2}, {"n": 3}, {}]
     assert conditions == [None, 'W/"a"', 'W/"b"', 'W/"b"', None]
 
 
 @pytest.mark.parametrize(
     "between",
     [
-        NoAnswer("the connection failed", sent=True),
-        Answer(502, {"etag": 'W/"b"'}, {"message": "Server Error"}),
-        Answer(403, {"etag": 'W/"b"', "retry-after": "7"}, {"message": "You have exceeded a secondary rate limit."}),
-        Answer(404, {"etag": 'W/"b"'}, {"message": "Not Found"}),
+        NoResponse("the connection failed", sent=True),
+        Response(502, {"etag": 'W/"b"'}, {"message": "Server Error"}),
+        Response(403, {"etag": 'W/"b"', "retry-after": "7"}, {"message": "You have exceeded a secondary rate limit."}),
+        Response(404, {"etag": 'W/"b"'}, {"message": "Not Found"}),
     ],
 )
-def test_what_is_no_answer_is_passed_on_and_not_kept(between: Answer | NoAnswer) -> None:
+def test_what_is_no_answer_is_passed_on_and_not_kept(between: Response | NoResponse) -> None:
     found, conditions = asked(whole({"n": 1}), between, SAME, requests=[ONE] * 3)
 
     assert found[1] == between
-    assert isinstance(found[2], Answer)
+    assert isinstance(found[2], Response)
     assert found[2].data == {"n": 1}
     assert conditions == [None, 'W/"a"', 'W/"a"']
 
 
-@pytest.mark.parametrize("answer", [whole(None), Answer(200, {}, {}), Answer(201, {"etag": 'W/"a"'}, {})])
-def test_only_a_whole_answer_with_an_etag_is_kept(answer: Answer) -> None:
+@pytest.mark.parametrize("answer", [whole(None), Response(200, {}, {}), Response(201, {"etag": 'W/"a"'}, {})])
+def test_only_a_whole_answer_with_an_etag_is_kept(answer: Response) -> None:
     _, conditions = asked(answer, whole({}), requests=[ONE, ONE])
 
     assert conditions == [None, None]
@@ -114,7 +114,7 @@ def test_only_the_very_same_read_is_asked_with_its_etag(other: Request) -> None:
 def test_a_304_that_nobody_asked_for_is_no_answer(request_: Request) -> None:
     (found,), _ = asked(SAME, requests=[request_])
 
-    assert found == NoAnswer("it answers 304 to what was asked without a condition", sent=True)
+    assert found == NoResponse("it answers 304 to what was asked without a condition", sent=True)
 
 
 @pytest.mark.parametrize(
@@ -142,27 +142,16 @@ def test_a_full_last_page_is_not_kept_since_one_may_follow_it_unseen(
 
 def test_what_a_caller_does_to_an_answer_stays_with_it() -> None:
     transport = Scripted(whole({"n": [1]}), SAME, SAME)
-    memory = Remembering(transport)
+    memory = EtagCache(transport)
     for _ in range(3):
-        found = memory.send(ONE)
-        assert isinstance(found, Answer)
+        found = memory(ONE)
+        assert isinstance(found, Response)
         assert found.data == {"n": [1]}
         found.data["n"].append(2)
 
 
-def test_memory_is_bounded_by_number_and_what_was_used_last_stays(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(remembering, "MOST", 2)
-    third = Request("GET", "/repos/octo/shop/issues/3")
-
-    _, conditions = asked(
-        whole({}), whole({}), SAME, whole({}), SAME, whole({}), requests=[ONE, OTHER, ONE, third, ONE, OTHER]
-    )
-
-    assert conditions == [None, None, 'W/"a"', None, 'W/"a"', None]
-
-
 def test_memory_is_bounded_by_size_and_gets_its_room_back(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(remembering, "MOST_CHARACTERS", 100)
+    monkeypatch.setattr(http, "CACHE_CHARACTERS", 100)
     large, small = whole({"body": "x" * 60}), whole({"body": "x"})
 
     _, conditions = asked(large, large, small, SAME, small, requests=[ONE, OTHER, OTHER, OTHER, ONE])
@@ -181,29 +170,28 @@ def test_an_edit_of_anyone_is_seen_at_once(server: GitHubServer, github: GitHub)
     server.state.open_issue(server.state.bot, "Deploys", "- [ ] one\n")
     ada = server.person("ada")
     bodies = []
-    for change in (lambda: None, lambda: None, lambda: ada.tick(1, "one"), lambda: github.retitle(1, "Other")):
+    for change in (
+        lambda: None,
+        lambda: None,
+        lambda: ada.tick(1, "one"),
+        lambda: github.update_issue(1, title="Other"),
+    ):
         change()
         found = github.issue(1)
-        assert isinstance(found, Issue)
         bodies.append((found.title, found.body))
 
     assert bodies == [("Deploys", "- [ ] one\n")] * 2 + [("Deploys", "- [x] one\n"), ("Other", "- [x] one\n")]
     assert statuses(server, "issues/get") == [200, 304, 200, 200]
 
 
-@pytest.mark.parametrize("known", [99, 100, 101])
-def test_no_comment_is_missed_whatever_page_was_full(server: GitHubServer, github: GitHub, known: int) -> None:
-    server.state.open_issue(server.state.bot, "Deploys", "old")
-    for number in range(known):
-        github.comment(1, f"comment {number}")
-    counts = []
-    for _ in range(2):
-        found = github.comments(1)
-        assert isinstance(found, tuple)
-        counts.append(len(found))
-        assert isinstance(github.comment(1, "one more"), Comment)
-
-    assert counts == [known, known + 1]
+@pytest.mark.parametrize("known", [2, 3, 4])
+def test_no_item_is_missed_whatever_page_was_full(server, github, monkeypatch, known):
+    monkeypatch.setattr("sluiceway.dashboard.github.api.PAGE", 3)
+    for _ in range(known):
+        server.state.open_issue(server.state.bot, "Deploys", "old")
+    assert len(github.open_issues("github-actions[bot]")) == known
+    server.state.open_issue(server.state.bot, "Deploys", "new")
+    assert len(github.open_issues("github-actions[bot]")) == known + 1
 
 
 @pytest.mark.parametrize("fault", Fault, ids=lambda fault: fault.name)
@@ -217,50 +205,48 @@ def test_a_condition_is_asked_again_whatever_goes_wrong(server: GitHubServer, gi
     assert statuses(server, "issues/get")[-1] == 304
 
 
-def test_a_304_that_was_not_asked_for_is_asked_again(
-    server: GitHubServer, github: GitHub, waiting: StandInTime
-) -> None:
+def test_a_304_that_was_not_asked_for_is_asked_again(server: GitHubServer, github: GitHub, clock: StandInClock) -> None:
     server.state.open_issue(server.state.bot, "Deploys", "old")
     server.faults.plan(Fault.UNASKED, "issues/get")
 
-    assert isinstance(github.issue(1), Issue)
+    github.issue(1)
     assert statuses(server, "issues/get") == [304, 200]
-    assert waiting.waits == [1]
+    assert clock.waits == [1]
 
 
 SECRET = "ghs_SeCrEt0123456789"  # noqa: S105  # it opens nothing
 
 
-def test_memory_holds_no_token_and_shows_nothing(server: GitHubServer, waiting: StandInTime) -> None:
+def test_memory_holds_no_token_and_shows_nothing(server: GitHubServer, clock: StandInClock) -> None:
     server.state.token(SECRET, server.state.bot)
     server.state.open_issue(server.state.bot, "Deploys", "hush")
-    github = connected(server, waiting, INPUT_TOKEN=SECRET)
+    github = InProcess(server, SECRET).client(clock)
     github.issue(1)
-    memory = github._caller._transport
+    memory = github._api._send
 
-    assert isinstance(memory, Remembering)
-    assert len(memory._kept) == 1
-    kept = [(address, one.etag, one.link, one.text) for address, one in memory._kept.items()]
+    assert isinstance(memory, EtagCache)
+    assert len(memory._entries) == 1
+    kept = [(address, one.etag, one.link, one.text) for address, one in memory._entries.items()]
     assert "hush" in str(kept)
     assert SECRET not in str(kept)
-    shown = repr(memory) + repr(memory._kept) + repr(github._caller) + repr(vars(memory))
+    shown = repr(memory) + repr(memory._entries) + repr(github._api) + repr(vars(memory))
     assert [word for word in ("hush", "Deploys", 'W/"', SECRET) if word in shown] == []
 
 
 def test_no_traceback_shows_what_is_kept(
-    server: GitHubServer, waiting: StandInTime, monkeypatch: pytest.MonkeyPatch
+    server: GitHubServer, clock: StandInClock, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     server.state.open_issue(server.state.bot, "Deploys", "hush")
-    github = connected(server, waiting)
+    github = InProcess(server).client(clock)
     github.issue(1)
 
     def broken(*_: object) -> None:
         raise ZeroDivisionError
 
-    monkeypatch.setattr("sluiceway.dashboard.github.transport.PyGithubTransport.send", broken)
+    monkeypatch.setattr(InProcess, "_send", broken)
     with pytest.raises(ZeroDivisionError) as raised:
         github.issue(1)
 
     shown = "".join(traceback.TracebackException.from_exception(raised.value, capture_locals=True).format())
-    assert "remembering.py" in shown
+    assert "http.py" in shown
     assert [word for word in ("hush", 'W/"') if word in shown] == []

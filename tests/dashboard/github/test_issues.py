@@ -1,42 +1,28 @@
-"""Issues through the port, on the stand-in."""
+"""Issues through the client, on the stand-in."""
 
 from datetime import timedelta
 
 import pytest
 
-from sluiceway.dashboard.github import (
-    GHOST,
-    Actor,
-    Denied,
-    GitHub,
-    Invalid,
-    Kind,
-    NotFound,
-    Outdated,
-    Problem,
-    Unreachable,
-)
-from tests.dashboard.github.conftest import connected
-from tests.dashboard.github.standin import Fault, GitHubServer, StandInTime
+from sluiceway.dashboard.errors import Denied, Invalid, NotFound, Outdated, Unreachable
+from sluiceway.dashboard.github import Actor, GitHub, Kind
+from tests.dashboard.github.standin import Fault, GitHubServer, InProcess, StandInClock
 
 BOT = Actor("github-actions[bot]", Kind.BOT)
-ADA = Actor("ada", Kind.PERSON)
 BODY = "<!-- root -->\n- [ ] one <!-- row -->\n- [ ] two <!-- row -->\n"
 
 
 @pytest.fixture
 def dashboard(github: GitHub) -> int:
     issue = github.create_issue(title="Deploys", body=BODY, labels=["sluiceway"])
-    assert not isinstance(issue, Problem), issue
     return issue.number
 
 
 def test_an_issue_is_created_as_it_is_given(github: GitHub, dashboard: int) -> None:
     issue = github.issue(dashboard)
 
-    assert not isinstance(issue, Problem)
-    assert (issue.number, issue.title, issue.body, issue.author) == (1, "Deploys", BODY, BOT)
-    assert (issue.open, issue.locked, issue.labels, issue.closed_at) == (True, False, ("sluiceway",), None)
+    assert (issue.number, issue.title, issue.body) == (1, "Deploys", BODY)
+    assert (issue.locked, issue.labels, issue.closed_at) == (False, ("sluiceway",), None)
 
 
 def test_dashboards_are_found_by_author_and_label(server: GitHubServer, github: GitHub, dashboard: int) -> None:
@@ -45,16 +31,11 @@ def test_dashboards_are_found_by_author_and_label(server: GitHubServer, github: 
     server.state.open_issue(server.state.bot, "No label", BODY)
     server.state.open_issue(server.state.bot, "A change", BODY, ["sluiceway"], is_pull_request=True)
 
-    found = github.issues(creator=BOT.login, label="sluiceway", open=True)
-    everything = github.issues(creator=BOT.login, label=None, open=True)
+    found = github.open_issues(BOT.login, "sluiceway")
+    everything = github.open_issues(BOT.login)
 
-    assert [issue.number for issue in listed(found)] == [dashboard]
-    assert [issue.number for issue in listed(everything)] == [1, 3]
-
-
-def listed(found: object) -> tuple[object, ...]:
-    assert isinstance(found, tuple), found
-    return found
+    assert [issue.number for issue in found] == [dashboard]
+    assert [issue.number for issue in everything] == [1, 3]
 
 
 def test_the_open_ones_come_by_number_and_the_closed_ones_last_closed_first(
@@ -62,32 +43,31 @@ def test_the_open_ones_come_by_number_and_the_closed_ones_last_closed_first(
 ) -> None:
     ada = server.person("ada")
     for number in (1, 2, 3, 4, 5):
-        server.state.open_issue(server.state.bot, f"Issue {number}", "")
+        server.state.open_issue(server.state.bot, f"Issue {number}", "", ["sluiceway"])
     for number in (2, 4, 1):
         ada.close(number)
     ada.edit(2, "touched last, closed first")
 
-    opened = github.issues(creator=BOT.login, label=None, open=True)
-    closed = github.issues(creator=BOT.login, label=None, open=False)
+    opened = github.open_issues(BOT.login)
+    closed = github.closed_issues(BOT.login, "sluiceway")
 
-    assert [issue.number for issue in listed(opened)] == [3, 5]
-    assert [issue.number for issue in listed(closed)] == [1, 4, 2]
-    assert [issue.number for issue in listed(github.issues(creator=BOT.login, label=None, open=False, most=1))] == [1]
+    assert [issue.number for issue in opened] == [3, 5]
+    assert [issue.number for issue in closed] == [1, 4, 2]
 
 
 def test_more_than_a_page_is_read_whole(server: GitHubServer, github: GitHub) -> None:
     for number in range(1, 251):
-        server.state.open_issue(server.state.bot, f"Issue {number}", "")
+        server.state.open_issue(server.state.bot, f"Issue {number}", "", ["sluiceway"])
 
-    found = github.issues(creator=BOT.login, label=None, open=True)
+    found = github.open_issues(BOT.login)
 
-    assert [issue.number for issue in listed(found)] == list(range(1, 251))
+    assert [issue.number for issue in found] == list(range(1, 251))
     assert [exchange.operation for exchange in server.exchanges] == ["issues/list-for-repo"] * 3
 
 
 def test_an_issue_that_moves_between_pages_is_given_once(server: GitHubServer, github: GitHub) -> None:
     for number in range(1, 151):
-        server.state.open_issue(server.state.bot, f"Issue {number}", "")
+        server.state.open_issue(server.state.bot, f"Issue {number}", "", ["sluiceway"])
         server.person("ada").close(number)
 
     def on_the_second_page() -> None:
@@ -98,9 +78,9 @@ def test_an_issue_that_moves_between_pages_is_given_once(server: GitHubServer, g
             server.state.issues[number - 1].updated = server.state.clock.advance(seconds=1)
 
     server.faults.before("issues/list-for-repo", on_the_second_page)
-    found = github.issues(creator=BOT.login, label=None, open=False)
+    found = github.closed_issues(BOT.login, "sluiceway")
 
-    numbers = [issue.number for issue in listed(found)]
+    numbers = [issue.number for issue in found]
     assert len(numbers) == len(set(numbers)) == 147
 
 
@@ -119,8 +99,6 @@ def test_a_history_names_who_wrote_each_version_newest_first(
 
 def edits_of(github: GitHub, number: int) -> list[object]:
     history = github.history(number)
-    assert not isinstance(history, Problem), history
-    assert history.author == BOT
     assert history.whole
     return list(history.edits)
 
@@ -138,7 +116,7 @@ def test_a_history_knows_deleted_accounts_bots_and_removed_versions(
     organization, bot, deleted, created = edits_of(github, dashboard)
 
     assert (organization.editor, bot.editor) == (Actor("octo", Kind.OTHER), Actor("other-app[bot]", Kind.BOT))
-    assert (deleted.editor, deleted.body) == (GHOST, None)
+    assert (deleted.editor, deleted.body) == (Actor("ghost", Kind.DELETED), None)
     assert created.body == BODY
 
 
@@ -148,8 +126,6 @@ def test_a_long_history_is_read_as_far_as_it_is_asked_for(server: GitHubServer, 
 
     some, whole = github.history(dashboard, most=45), github.history(dashboard, most=1000)
 
-    assert not isinstance(some, Problem)
-    assert not isinstance(whole, Problem)
     assert [edit.body for edit in some.edits] == [f"version {number}" for number in range(59, 14, -1)]
     assert (len(whole.edits), some.whole, whole.whole) == (61, False, True)
     assert some.body == "version 59"
@@ -165,7 +141,6 @@ def test_a_history_of_which_github_keeps_a_part_ends_before_the_gap(
 
     found = github.history(dashboard, most=1000)
 
-    assert not isinstance(found, Problem)
     assert (found.edits[-1].body == BODY, found.whole) == (whole, whole)
 
 
@@ -182,14 +157,12 @@ def test_a_gap_in_a_history_is_known_though_versions_went_while_it_was_read(
     server.faults.before("graphql History", lambda: server.faults.before("graphql History", edited_often))
     found = github.history(dashboard, most=1000)
 
-    assert not isinstance(found, Problem)
     assert (len(found.edits), found.edits[-1].body, found.whole) == (94, "version 36", False)
 
 
 def test_a_body_is_written(server: GitHubServer, github: GitHub, dashboard: int) -> None:
     issue = github.write_body(dashboard, "new", was=BODY)
 
-    assert not isinstance(issue, Problem)
     assert issue.body == server.state.issue(dashboard).body == "new"
 
 
@@ -200,10 +173,9 @@ def test_a_body_that_was_edited_since_is_not_written_at_a_later_try(
     server.faults.plan(fault, "issues/update")
     server.faults.before("issues/get", lambda: server.person("ada").tick(dashboard, "one"))
 
-    outdated = github.write_body(dashboard, "new", was=BODY)
-
-    assert isinstance(outdated, Outdated)
-    assert outdated.issue.body == server.state.issue(dashboard).body == BODY.replace("[ ] one", "[x] one")
+    with pytest.raises(Outdated):
+        github.write_body(dashboard, "new", was=BODY)
+    assert server.state.issue(dashboard).body == BODY.replace("[ ] one", "[x] one")
 
 
 @pytest.mark.parametrize("fault", [Fault.LOST, Fault.LATE_ERROR, Fault.NONSENSE])
@@ -213,9 +185,8 @@ def test_a_body_that_was_written_and_edited_since_is_not_written_again(
     server.faults.plan(fault, "issues/update")
     server.faults.before("issues/get", lambda: server.person("ada").edit(dashboard, "after ours"))
 
-    outdated = github.write_body(dashboard, "new", was=BODY)
-
-    assert isinstance(outdated, Outdated)
+    with pytest.raises(Outdated):
+        github.write_body(dashboard, "new", was=BODY)
     assert server.state.issue(dashboard).body == "after ours"
     assert [version.body for version in server.state.issue(dashboard).versions] == [BODY, "new", "after ours"]
 
@@ -228,38 +199,33 @@ def test_line_ends_that_the_form_changed_are_no_edit_for_a_later_try(
 
     issue = github.write_body(dashboard, "new", was=BODY)
 
-    assert not isinstance(issue, Problem)
     assert issue.body == "new"
 
 
 def test_a_body_that_is_too_long_is_refused_in_words(github: GitHub, dashboard: int) -> None:
-    refused = github.write_body(dashboard, "x" * 65537, was=BODY)
-
-    assert isinstance(refused, Invalid)
-    assert "body is too long (maximum is 65536 characters)" in refused.note
+    with pytest.raises(Invalid) as refused:
+        github.write_body(dashboard, "x" * 65537, was=BODY)
+    assert "body is too long (maximum is 65536 characters)" in str(refused.value)
 
 
 def test_an_issue_is_closed_opened_and_named_anew(server: GitHubServer, github: GitHub, dashboard: int) -> None:
-    closed = github.close(dashboard)
-    assert not isinstance(closed, Problem)
-    assert not closed.open
+    closed = github.update_issue(dashboard, state="closed")
     assert closed.closed_at is not None
     assert abs(closed.closed_at - server.state.clock.at) < timedelta(seconds=2)
-    opened = github.reopen(dashboard)
-    assert not isinstance(opened, Problem)
-    assert (opened.open, opened.closed_at) == (True, None)
-    renamed = github.retitle(dashboard, "Other")
-    assert not isinstance(renamed, Problem)
+    opened = github.update_issue(dashboard, state="open")
+    assert opened.closed_at is None
+    renamed = github.update_issue(dashboard, title="Other")
     assert renamed.title == "Other"
 
 
 def test_a_label_is_made_once_and_given(server: GitHubServer, github: GitHub, dashboard: int) -> None:
     for _ in range(2):
-        assert github.ensure_label("deploys now", color="0e8a16", description="x" * 200) is None
-    assert github.add_labels(dashboard, ["deploys now"]) == ("sluiceway", "deploys now")
+        assert github.ensure_label("deploys now", color="0e8a16", description="About") is None
+    github.add_label(dashboard, "deploys now")
+    assert github.issue(dashboard).labels == ("sluiceway", "deploys now")
 
     label = server.state.label("deploys now")
-    assert (label.color, label.description) == ("0e8a16", "x" * 100)
+    assert (label.color, label.description) == ("0e8a16", "About")
     assert len(server.state.labels) == 2
 
 
@@ -283,21 +249,8 @@ def test_a_fourth_pin_is_refused_in_words(server: GitHubServer, github: GitHub, 
     for number in range(3):
         server.state.open_issue(server.state.bot, f"Pinned {number}", "").pinned = True
 
-    refused = github.pin(github.issue(dashboard))
-
-    assert isinstance(refused, Invalid)
-    assert "Maximum 3 pinned issues" in refused.note
-
-
-def test_comments_come_oldest_first_and_all(server: GitHubServer, github: GitHub, dashboard: int) -> None:
-    for number in range(120):
-        server.person("ada").comment(dashboard, f"comment {number}")
-    made = github.comment(dashboard, "the last")
-
-    found = listed(github.comments(dashboard))
-
-    assert [one.body for one in found] == [*(f"comment {number}" for number in range(120)), "the last"]
-    assert (found[0].author, found[-1]) == (ADA, made)
+    with pytest.raises(Invalid, match="Maximum 3 pinned issues"):
+        github.pin(github.issue(dashboard))
 
 
 def test_the_same_comment_twice_is_two(server: GitHubServer, github: GitHub, dashboard: int) -> None:
@@ -314,11 +267,9 @@ def test_someone_elses_equal_comment_is_not_taken_for_ours(
     server.faults.plan(Fault.DROPPED, "issues/create-comment")
     server.faults.before("issues/create-comment", lambda: server.person("ada").comment(dashboard, "moved"))
 
-    made = github.comment(dashboard, "moved")
+    github.comment(dashboard, "moved")
 
-    assert not isinstance(made, Problem)
-    assert made.author == BOT
-    assert len(server.state.issue(dashboard).comments) == 2
+    assert [one.author.login for one in server.state.issue(dashboard).comments] == ["ada", "github-actions"]
 
 
 @pytest.mark.parametrize("fault", [Fault.DROPPED, Fault.LOST])
@@ -329,44 +280,45 @@ def test_an_older_issue_with_the_same_words_is_not_taken_for_the_new_one(
 
     issue = github.create_issue(title="Deploys", body=BODY, labels=["sluiceway"])
 
-    assert not isinstance(issue, Problem)
     assert (dashboard, issue.number, len(server.state.issues)) == (1, 2, 2)
 
 
 def test_what_is_not_there_is_not_found(server: GitHubServer, github: GitHub) -> None:
-    assert isinstance(github.issue(7), NotFound)
-    assert isinstance(github.history(7), NotFound)
-    assert isinstance(github.write_body(7, "new", was=""), NotFound)
+    with pytest.raises(NotFound):
+        github.issue(7)
+    with pytest.raises(NotFound):
+        github.history(7)
+    with pytest.raises(NotFound):
+        github.write_body(7, "new", was="")
     server.state.has_issues = False
-    disabled = github.issues(creator=BOT.login, label=None, open=True)
-    assert isinstance(disabled, NotFound)
-    assert "Issues has been disabled" in disabled.note
+    with pytest.raises(NotFound, match="Issues has been disabled"):
+        github.open_issues(BOT.login)
 
 
-def test_a_token_that_may_not_is_denied(server: GitHubServer, waiting: StandInTime, dashboard: int) -> None:
+def test_a_token_that_may_not_is_denied(server: GitHubServer, clock: StandInClock, dashboard: int) -> None:
     server.state.token("ghs_reader", server.state.bot, {"issues": "read"})
-    reader = connected(server, waiting, INPUT_TOKEN="ghs_reader")  # noqa: S106  # it opens nothing
+    reader = InProcess(server, "ghs_reader").client(clock)
 
-    assert not isinstance(reader.history(dashboard), Problem)
-    for denied in (
-        reader.write_body(dashboard, "new", was=BODY),
-        reader.comment(dashboard, "words"),
-        reader.pin(reader.issue(dashboard)),
-        reader.records(),
-        connected(server, waiting, INPUT_TOKEN="ghs_unknown").issue(dashboard),  # noqa: S106
+    assert reader.history(dashboard)
+    for call in (
+        lambda: reader.write_body(dashboard, "new", was=BODY),
+        lambda: reader.comment(dashboard, "words"),
+        lambda: reader.pin(reader.issue(dashboard)),
+        lambda: reader.latest_statuses("e", 1),
     ):
-        assert isinstance(denied, Denied), denied
-        assert ("`permissions` lack" in denied.note) is ("accessible by integration" in denied.note)
-    assert waiting.waits == []
+        with pytest.raises(Denied, match=r"accessible by integration .* `permissions` lack"):
+            call()
+    with pytest.raises(Denied, match=r"Bad credentials \([^)]*\).$"):
+        InProcess(server, "ghs_unknown").client(clock).issue(dashboard)
+    assert clock.waits == []
 
 
 def test_an_archived_repository_is_read_only(server: GitHubServer, github: GitHub, dashboard: int) -> None:
     server.state.archived = True
 
-    assert not isinstance(github.issue(dashboard), Problem)
-    denied = github.write_body(dashboard, "new", was=BODY)
-    assert isinstance(denied, Denied)
-    assert "archived" in denied.note
+    assert github.issue(dashboard)
+    with pytest.raises(Denied, match="archived"):
+        github.write_body(dashboard, "new", was=BODY)
 
 
 def test_a_lookup_that_fails_too_says_that_nothing_is_known(
@@ -375,7 +327,6 @@ def test_a_lookup_that_fails_too_says_that_nothing_is_known(
     server.faults.plan(Fault.LOST, "issues/update")
     server.faults.plan(Fault.SERVER_ERROR, "issues/get", times=5)
 
-    unknown = github.write_body(dashboard, "new", was=BODY)
-
-    assert isinstance(unknown, Unreachable)
-    assert unknown.note.endswith("Whether it was done all the same is not known.")
+    with pytest.raises(Unreachable) as unknown:
+        github.write_body(dashboard, "new", was=BODY)
+    assert str(unknown.value).endswith("Whether it was done all the same is not known.")

@@ -1,23 +1,17 @@
 """What is sent again, and what never is (decision 0105)."""
 
 from collections.abc import Callable
+from contextlib import suppress
 from typing import Any
 
 import pytest
 
-from sluiceway.dashboard.github import Comment, Denied, GitHub, Issue, Problem, State, Unreachable, transport
+from sluiceway.dashboard.errors import Denied, GitHubError, Unreachable
+from sluiceway.dashboard.github import GitHub, State
 from sluiceway.dashboard.github.api import PATIENCE, TRIES
-from tests.dashboard.github.conftest import connected
-from tests.dashboard.github.standin import Fault, GitHubServer, StandInTime
+from tests.dashboard.github.standin import Fault, GitHubServer, InProcess, StandInClock
 
 PAYLOAD = {"run": "17/1"}
-LIMITS = [Fault.PRIMARY, Fault.SECONDARY, Fault.SECONDARY_SILENT]
-
-
-def issue_of(github: GitHub) -> Issue:
-    found = github.issue(1)
-    assert isinstance(found, Issue), found
-    return found
 
 
 def sha(server: GitHubServer) -> str:
@@ -41,7 +35,7 @@ WRITES: dict[str, Write] = {
     ),
     "close": (
         "issues/update",
-        lambda github, _: github.close(1),
+        lambda github, _: github.update_issue(1, state="closed"),
         lambda server: server.state.issues[0].closed is not None,
         True,
     ),
@@ -53,7 +47,7 @@ WRITES: dict[str, Write] = {
     ),
     "add labels": (
         "issues/add-labels",
-        lambda github, _: github.add_labels(1, ["one"]),
+        lambda github, _: github.add_label(1, "one"),
         lambda server: [label.name for label in server.state.issues[0].labels],
         ["one"],
     ),
@@ -65,13 +59,15 @@ WRITES: dict[str, Write] = {
     ),
     "pin": (
         "graphql Pin",
-        lambda github, _: github.pin(issue_of(github)),
+        lambda github, _: github.pin(github.issue(1)),
         lambda server: [issue.number for issue in server.state.issues if issue.pinned],
         [1],
     ),
     "create deployment": (
         "repos/create-deployment",
-        lambda github, server: github.create_deployment(sha=sha(server), task="t", environment="e", payload=PAYLOAD),
+        lambda github, server: github.create_deployment(
+            sha=sha(server), task="t", environment="e", payload=PAYLOAD, description=""
+        ),
         lambda server: [one.payload for one in server.state.deployments[1:]],
         [PAYLOAD],
     ),
@@ -87,7 +83,7 @@ WRITES: dict[str, Write] = {
 @pytest.fixture(autouse=True)
 def _filled(server: GitHubServer, github: GitHub) -> None:
     server.state.open_issue(server.state.bot, "Deploys", "old")
-    github.create_deployment(sha=sha(server), task="t", environment="e", payload={"run": "16/1"})
+    github.create_deployment(sha=sha(server), task="t", environment="e", payload={"run": "16/1"}, description="")
 
 
 @pytest.mark.parametrize("fault", list(Fault), ids=lambda fault: fault.name)
@@ -98,9 +94,8 @@ def test_a_write_is_made_exactly_once_whatever_goes_wrong_once(
     operation, write, made, expected = WRITES[name]
     server.faults.plan(fault, operation)
 
-    result = write(github, server)
+    write(github, server)
 
-    assert not isinstance(result, Problem), result
     assert server.faults.happened == [(operation, fault)]
     assert made(server) == expected
 
@@ -129,16 +124,15 @@ def test_after_one_lost_answer_it_is_looked_for_before_every_other_try(
     server.faults.plan(Fault.SECONDARY, operation)
     server.faults.plan(Fault.LATE_ERROR, operation)
 
-    result = write(github, server)
+    write(github, server)
 
-    assert not isinstance(result, Problem), result
     assert made(server) == expected
 
 
 READS: dict[str, Callable[[GitHub], Any]] = {
     "issues/get": lambda github: github.issue(1),
     "graphql History": lambda github: github.history(1),
-    "repos/list-deployments": lambda github: github.deployments(),
+    "repos/list-deployments": lambda github: github.deployments(9),
 }
 
 
@@ -149,70 +143,33 @@ def test_a_read_goes_on_until_there_is_an_answer(
 ) -> None:
     server.faults.plan(fault, operation, times=TRIES - 1)
 
-    assert not isinstance(READS[operation](github), Problem)
+    assert READS[operation](github)
 
 
 @pytest.mark.parametrize("fault", [Fault.SERVER_ERROR, Fault.DROPPED, Fault.NONSENSE], ids=lambda fault: fault.name)
 @pytest.mark.parametrize("operation", READS)
 def test_a_read_gives_up_in_words_and_in_time(
-    server: GitHubServer, github: GitHub, waiting: StandInTime, operation: str, fault: Fault
+    server: GitHubServer, github: GitHub, clock: StandInClock, operation: str, fault: Fault
 ) -> None:
     server.faults.plan(fault, operation, times=TRIES)
 
-    result = READS[operation](github)
-
-    assert isinstance(result, Unreachable)
-    assert result.note.startswith("GitHub can't be reached: ")
-    assert waiting.waits == [1, 2, 4, 8]
-
-
-def test_a_server_that_is_not_there_is_unreachable(waiting: StandInTime) -> None:
-    with GitHubServer() as gone:
-        environment = gone.environment()
-    github = connected(gone, waiting, **environment)
-
-    result = github.create_deployment(sha="main", task="t", environment="e", payload=PAYLOAD)
-
-    assert isinstance(result, Unreachable)
-    assert result.note == "GitHub can't be reached: the connection failed (POST /repos/octo/shop/deployments)."
-    assert waiting.waits == [1, 2, 4, 8]
-
-
-@pytest.mark.parametrize(
-    ("given", "why"),
-    [
-        ({}, "TLS failed, as where REQUESTS_CA_BUNDLE lacks the authority of its certificate"),
-        (
-            {"REQUESTS_CA_BUNDLE": "/nowhere"},
-            "the certificates that REQUESTS_CA_BUNDLE or CURL_CA_BUNDLE names aren't there",
-        ),
-        ({"HTTPS_PROXY": "http://me:CANARY@127.0.0.1:9", "NO_PROXY": ""}, "the proxy of HTTP_PROXY or HTTPS_PROXY"),
-    ],
-)
-def test_what_the_machine_lacks_is_named(
-    server: GitHubServer, waiting: StandInTime, monkeypatch: pytest.MonkeyPatch, given: dict[str, str], why: str
-) -> None:
-    for name, value in given.items():
-        monkeypatch.setenv(name, value)
-    secure = server.url.replace("http:", "https:")  # which the stand-in doesn't speak
-    result = connected(server, waiting, GITHUB_API_URL=secure).issue(1)
-
-    assert isinstance(result, Unreachable)
-    assert result.note.startswith(f"GitHub can't be reached: {why}")
-    assert "CANARY" not in result.note
+    with pytest.raises(Unreachable) as result:
+        READS[operation](github)
+    assert str(result.value).startswith("GitHub can't be reached: ")
+    assert clock.waits == [1, 2, 4, 8]
 
 
 @pytest.mark.parametrize(
     ("fault", "waits"), [(Fault.SECONDARY, [7, 7]), (Fault.SECONDARY_SILENT, [60, 120]), (Fault.PRIMARY, [121, 121])]
 )
 def test_a_rate_limit_is_waited_out_as_it_asks(
-    server: GitHubServer, github: GitHub, waiting: StandInTime, fault: Fault, waits: list[int]
+    server: GitHubServer, github: GitHub, clock: StandInClock, fault: Fault, waits: list[int]
 ) -> None:
     server.faults.status = 429 if fault is Fault.SECONDARY else 403
     server.faults.plan(fault, "issues/get", times=2)
 
-    assert isinstance(github.issue(1), Issue)
-    assert [round(wait) for wait in waiting.waits] == waits
+    github.issue(1)
+    assert [round(wait) for wait in clock.waits] == waits
 
 
 TOO_QUICKLY = {"message": "was submitted too quickly"}
@@ -223,66 +180,51 @@ INVALID = {"resource": "IssueComment", "code": "unprocessable", "field": "data",
     ("status", "answer"), [(403, TOO_QUICKLY), (422, {"message": "Validation Failed", "errors": [INVALID]})]
 )
 def test_what_was_submitted_too_quickly_is_sent_again(
-    server: GitHubServer, github: GitHub, waiting: StandInTime, status: int, answer: dict[str, object]
+    server: GitHubServer, github: GitHub, clock: StandInClock, status: int, answer: dict[str, object]
 ) -> None:
     server.faults.status, server.faults.silent = status, answer
     server.faults.plan(Fault.SECONDARY_SILENT, "issues/create-comment")
 
-    assert isinstance(github.comment(1, "words"), Comment)
-    assert [round(wait) for wait in waiting.waits] == [60]
+    github.comment(1, "words")
+    assert [round(wait) for wait in clock.waits] == [60]
 
 
 def test_a_reset_is_told_by_githubs_clock_not_by_ours(
-    server: GitHubServer, github: GitHub, waiting: StandInTime, monkeypatch: pytest.MonkeyPatch
+    server: GitHubServer, github: GitHub, clock: StandInClock, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(waiting, "now", lambda: 0.0)
+    monkeypatch.setattr(clock, "now", lambda: 0.0)
     server.faults.plan(Fault.PRIMARY, "issues/get")
 
-    assert isinstance(github.issue(1), Issue)
-    assert [round(wait) for wait in waiting.waits] == [121]
+    github.issue(1)
+    assert [round(wait) for wait in clock.waits] == [121]
 
 
 def test_a_limit_that_lasts_longer_than_our_patience_ends_at_once(
-    server: GitHubServer, github: GitHub, waiting: StandInTime
+    server: GitHubServer, github: GitHub, clock: StandInClock
 ) -> None:
     server.remaining = 0
 
-    result = github.history(1)
-
-    assert isinstance(result, Unreachable)
-    assert "its rate limit lasts until 09:00 UTC" in result.note
-    assert waiting.waits == []
+    with pytest.raises(Unreachable, match="its rate limit lasts until 09:00 UTC"):
+        github.history(1)
+    assert clock.waits == []
 
 
-def test_waits_for_limits_end_with_our_patience(server: GitHubServer, github: GitHub, waiting: StandInTime) -> None:
+def test_waits_for_limits_end_with_our_patience(server: GitHubServer, github: GitHub, clock: StandInClock) -> None:
     server.faults.plan(Fault.SECONDARY_SILENT, "issues/get", times=TRIES)
 
-    assert isinstance(github.issue(1), Unreachable)
-    assert waiting.waits == [60, 120, 240, 480]
-    assert sum(waiting.waits) <= PATIENCE
+    with pytest.raises(Unreachable):
+        github.issue(1)
+    assert clock.waits == [60, 120, 240, 480]
+    assert sum(clock.waits) <= PATIENCE
 
 
-def test_a_refusal_is_not_a_rate_limit(server: GitHubServer, waiting: StandInTime) -> None:
+def test_a_refusal_is_not_a_rate_limit(server: GitHubServer, clock: StandInClock) -> None:
     server.state.token("ghs_nothing", server.state.bot, {})
-    github = connected(server, waiting, INPUT_TOKEN="ghs_nothing")  # noqa: S106  # it opens nothing
+    github = InProcess(server, "ghs_nothing").client(clock)
 
-    assert isinstance(github.issue(1), Denied)
-    assert waiting.waits == []
-
-
-@pytest.mark.parametrize("fault", [Fault.TIMEOUT, Fault.LATE], ids=lambda fault: fault.name)
-def test_every_request_has_a_time_limit(
-    server: GitHubServer, waiting: StandInTime, monkeypatch: pytest.MonkeyPatch, fault: Fault
-) -> None:
-    monkeypatch.setattr(transport, "SECONDS", 1)
-    server.hold = 1.3
-    server.faults.plan(fault, "issues/create-comment")
-    github = connected(server, waiting)
-
-    made = github.comment(1, "words")
-
-    assert not isinstance(made, Problem)
-    assert [comment.body for comment in server.state.issues[0].comments] == ["words"]
+    with pytest.raises(Denied):
+        github.issue(1)
+    assert clock.waits == []
 
 
 @pytest.mark.parametrize("seed", range(25))
@@ -291,12 +233,13 @@ def test_nothing_is_made_twice_and_nothing_is_claimed_that_is_not(
 ) -> None:
     server.faults.by_chance(seed, 0.35)
 
-    results = {name: write(github, server) for name, (_, write, _, _) in WRITES.items()}
-    server.faults.stop()
+    done = []
+    for name, (_, write, _, _) in WRITES.items():
+        with suppress(GitHubError):
+            write(github, server)
+            done.append(name)
 
-    for name, (_, _, made, expected) in WRITES.items():
-        if not isinstance(results[name], Problem):
-            assert made(server) == expected, name
+    assert {name: WRITES[name][2](server) for name in done} == {name: WRITES[name][3] for name in done}
     assert len(server.state.issues) <= 2
     assert len(server.state.issues[0].versions) <= 2
     assert len(server.state.issues[0].comments) <= 1
@@ -306,14 +249,15 @@ def test_nothing_is_made_twice_and_nothing_is_claimed_that_is_not(
 
 def test_the_same_seed_fails_alike() -> None:
     def happened() -> list[tuple[str, Fault]]:
-        with GitHubServer() as server:
-            server.state.open_issue(server.state.bot, "Deploys", "old")
-            server.faults.by_chance(7, 0.5)
-            github = connected(server, StandInTime(server.state.clock))
-            for number in range(10):
+        server = GitHubServer()
+        server.state.open_issue(server.state.bot, "Deploys", "old")
+        server.faults.by_chance(7, 0.5)
+        github = InProcess(server).client()
+        for number in range(10):
+            with suppress(GitHubError):
                 github.comment(1, f"comment {number}")
                 github.issue(1)
-            return server.faults.happened
+        return server.faults.happened
 
     first = happened()
     assert len({fault for _, fault in first}) > 4

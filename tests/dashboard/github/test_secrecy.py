@@ -5,18 +5,19 @@ import traceback
 
 import pytest
 
-from sluiceway.dashboard.github import GitHub, Problem
-from tests.dashboard.github.conftest import connected
-from tests.dashboard.github.standin import Fault, GitHubServer, StandInTime
+from sluiceway.dashboard.errors import GitHubError
+from sluiceway.dashboard.github import GitHub
+from tests.dashboard.github.standin import Fault, GitHubServer, StandInClock, over_http
 
 SECRET = "ghs_SeCrEt0123456789"  # noqa: S105  # it opens nothing
 
 
 @pytest.fixture
-def github(server: GitHubServer, waiting: StandInTime) -> GitHub:
+def github(listening: GitHubServer, clock: StandInClock) -> GitHub:
+    server = listening
     server.state.token(SECRET, server.state.bot, {"issues": "read", "deployments": "write"})
     server.state.open_issue(server.state.bot, "Deploys", "old")
-    return connected(server, waiting, INPUT_TOKEN=SECRET)
+    return over_http(server, clock, INPUT_TOKEN=SECRET)
 
 
 @pytest.mark.parametrize("fault", [None, *Fault], ids=str)
@@ -28,33 +29,37 @@ def test_no_token_is_logged_or_told(
     fault: Fault,
 ) -> None:
     caplog.set_level(logging.DEBUG)
-    caplog.set_level(logging.DEBUG, logger="github")  # which the port turns off
+    caplog.set_level(logging.DEBUG, logger="github")  # which the client turns off
     if fault is not None:
         server.faults.plan(fault, times=6)
 
-    results = [github.issue(1), github.history(1), github.comment(1, "words"), github.issue(9), github.records()]
+    results = []
+    for call in (lambda: github.history(1), lambda: github.comment(1, "words"), lambda: github.issue(9)):
+        try:
+            results.append(call())
+        except GitHubError as error:
+            results.append(error)
 
     captured = capfd.readouterr()
     told = " ".join(map(repr, results)) + caplog.text + captured.out + captured.err
-    assert any(isinstance(result, Problem) for result in results)
+    assert any(isinstance(result, GitHubError) for result in results)
     assert "github.Requester" in {record.name for record in caplog.records}
     assert SECRET not in told
 
 
 def test_a_token_that_github_repeats_is_not_told(server: GitHubServer, github: GitHub) -> None:
     server.person("ada")
-    denied = github.create_deployment(sha=SECRET, task="t", environment="e", payload={})
-
-    assert isinstance(denied, Problem)
-    assert "No ref found for: ***" in denied.note
-    assert SECRET not in denied.note
+    with pytest.raises(GitHubError) as denied:
+        github.create_deployment(sha=SECRET, task="t", environment="e", payload={}, description="")
+    assert "No ref found for: ***" in str(denied.value)
+    assert SECRET not in str(denied.value)
 
 
 def test_no_traceback_holds_the_token(github: GitHub, monkeypatch: pytest.MonkeyPatch) -> None:
     def broken(*_: object) -> None:
         raise ZeroDivisionError
 
-    monkeypatch.setattr("sluiceway.dashboard.github.judging.Judge.judge", broken)
+    monkeypatch.setattr("sluiceway.dashboard.github.api.Api._judge", broken)
     with pytest.raises(ZeroDivisionError) as raised:
         github.issue(1)
 

@@ -4,13 +4,14 @@ import json
 import urllib.error
 import urllib.request
 from collections.abc import Callable
+from contextlib import nullcontext
 
 import pytest
 
-from sluiceway.dashboard.github import Denied, GitHub, Issue, Problem, Repository, Unreachable, connect
-from tests.dashboard.github.conftest import connected
+from sluiceway.dashboard.errors import Denied, Unreachable
+from sluiceway.dashboard.github import GitHub
 from tests.dashboard.github.everything import use_everything
-from tests.dashboard.github.standin import TOKEN, Fault, GitHubServer, StandInTime
+from tests.dashboard.github.standin import TOKEN, Fault, GitHubServer, InProcess, StandInClock
 from tests.dashboard.github.standin.conforming import Sent, answer_problems
 from tests.dashboard.github.standin.state import State
 
@@ -73,30 +74,34 @@ def test_a_stand_in_that_breaks_is_a_violation(loose: GitHubServer, monkeypatch:
     assert "AttributeError" in " ".join(loose.violations)
 
 
-def test_the_permissions_of_a_workflow_are_enough_for_everything(server: GitHubServer, waiting: StandInTime) -> None:
+def test_the_permissions_of_a_workflow_are_enough_for_everything(server: GitHubServer, clock: StandInClock) -> None:
     server.person("ada")
     server.state.token("ghs_workflow", server.state.bot, WORKFLOW)
-    github = connected(server, waiting, INPUT_TOKEN="ghs_workflow")  # noqa: S106  # it opens nothing
+    github = InProcess(server, "ghs_workflow").client(clock)
 
-    results = use_everything(github, server.state.branches["main"], server.state.start_run().id)
+    use_everything(github, server.state.branches["main"], server.state.start_run().id)
 
-    assert {name: result for name, result in results.items() if isinstance(result, Problem)} == {}
+    assert {exchange.status for exchange in server.exchanges} == {200, 201, 404}
 
 
 NEEDS: dict[str, Callable[[GitHub], object]] = {
     "issues": lambda github: github.issue(1),
-    "deployments": lambda github: github.deployments(),
+    "deployments": lambda github: github.deployments(9),
     "contents": lambda github: github.compare("main", "main"),
-    "actions": lambda github: github.run(1),
+    "actions": lambda github: github.run(1, 1),
 }
 
 
 @pytest.mark.parametrize("scope", NEEDS)
-def test_each_permission_is_needed(server: GitHubServer, waiting: StandInTime, scope: str) -> None:
+def test_each_permission_is_needed(server: GitHubServer, clock: StandInClock, scope: str) -> None:
     server.state.token("ghs_less", server.state.bot, {name: level for name, level in WORKFLOW.items() if name != scope})
-    github = connected(server, waiting, INPUT_TOKEN="ghs_less")  # noqa: S106  # it opens nothing
+    github = InProcess(server, "ghs_less").client(clock)
 
-    assert [name for name, use in NEEDS.items() if isinstance(use(github), Denied)] == [scope]
+    server.state.open_issue(server.state.bot, "Deploys", BODY)
+
+    for name, use in NEEDS.items():
+        with pytest.raises(Denied) if name == scope else nullcontext():
+            use(github)
 
 
 def test_people_tick_one_box_and_leave_all_else(server: GitHubServer) -> None:
@@ -129,19 +134,19 @@ def test_a_renamed_label_stays_on_its_issues(server: GitHubServer, github: GitHu
     server.person("ada").rename_label("sluiceway", "deploys")
 
     issue = github.issue(1)
-    assert isinstance(issue, Issue)
     assert issue.labels == ("deploys",)
-    assert github.issues(creator="github-actions[bot]", label="sluiceway", open=True) == ()
+    assert github.open_issues("github-actions[bot]", "sluiceway") == []
 
 
 def test_an_hours_budget_is_spent_and_comes_back(server: GitHubServer, github: GitHub) -> None:
     server.state.open_issue(server.state.bot, "Deploys", BODY)
     server.remaining = 2
 
-    assert [isinstance(github.repository(), Repository), isinstance(github.issue(1), Issue)] == [True, True]
-    assert isinstance(github.issue(1), Unreachable)
+    assert (github.repository().fork, github.issue(1).number) == (False, 1)
+    with pytest.raises(Unreachable):
+        github.issue(1)
     server.state.clock.advance(hours=1)
-    assert isinstance(github.issue(1), Issue)
+    github.issue(1)
 
 
 def test_what_has_not_changed_costs_nothing_and_has_an_etag_of_its_token(server: GitHubServer) -> None:
@@ -188,16 +193,14 @@ def test_faults_wait_their_turn_and_stop(server: GitHubServer, github: GitHub) -
     assert [exchange.status for exchange in server.exchanges] == [200, 502, 502, 304, 304]
     server.faults.by_chance(1, 1.0)
     server.faults.stop()
-    assert isinstance(github.issue(1), Issue)
+    github.issue(1)
 
 
 def test_the_same_requests_get_the_same_answers() -> None:
     def answers() -> list[object]:
-        with GitHubServer(State("acme/web")) as server:
-            server.person("ada")
-            github = connect(server.environment(), pacing=0, time=StandInTime(server.state.clock))
-            assert isinstance(github, GitHub)
-            run = server.state.start_run()
-            return [use_everything(github, server.state.branches["main"], run.id), server.exchanges]
+        server = GitHubServer(State("acme/web"))
+        server.person("ada")
+        github, run = InProcess(server).client(), server.state.start_run()
+        return [use_everything(github, server.state.branches["main"], run.id), server.exchanges]
 
     assert answers() == answers()

@@ -15,7 +15,7 @@ from typing import Any
 from graphql import build_client_schema, parse
 from graphql.language import DocumentNode
 
-from sluiceway.dashboard.github.queries import ALL
+from sluiceway.dashboard.github import queries
 from tests.dashboard.github.descriptions.pruning import pruned
 
 HERE = Path(__file__).parent
@@ -24,20 +24,17 @@ PACKAGES = {
     "@octokit/graphql-schema": "15.26.1",
     "@octokit/openapi-webhooks": "12.1.0",
 }
+QUERIES = tuple(query for name, query in vars(queries).items() if name.isupper())
 EVENTS = frozenset({"issues-edited", "pull-request-opened", "push", "workflow-dispatch"})
 OPERATIONS = frozenset(
     {
-        "actions/get-workflow-run",
         "actions/get-workflow-run-attempt",
-        "actions/list-jobs-for-workflow-run-attempt",
         "issues/add-labels",
         "issues/create",
         "issues/create-comment",
         "issues/create-label",
         "issues/get",
-        "issues/get-comment",
         "issues/get-label",
-        "issues/list-comments",
         "issues/list-for-repo",
         "issues/update",
         "repos/compare-commits-with-basehead",
@@ -49,7 +46,6 @@ OPERATIONS = frozenset(
         "repos/get-deployment",
         "repos/list-deployment-statuses",
         "repos/list-deployments",
-        "users/get-by-username",
     }
 )
 _PROSE = frozenset(
@@ -134,7 +130,7 @@ def _references(tree: Any) -> Iterator[str]:
 
 def extract_graphql(whole: dict[str, Any]) -> str:
     """Return the types and fields that the queries of the port name, as a schema of their own."""
-    documents: list[DocumentNode] = [parse(query) for query in ALL]
+    documents: list[DocumentNode] = [parse(query) for query in QUERIES]
     return pruned(build_client_schema(whole), documents)
 
 

@@ -1,13 +1,13 @@
-"""A stateful stand-in of GitHub on loopback, held to GitHub's published descriptions.
+"""A stateful stand-in of GitHub, held to GitHub's published descriptions.
 
-``GitHubServer`` is the server, its ``state`` what it holds, its ``faults`` what goes wrong, a ``Person`` someone who
-edits on GitHub's pages; ``StandInTime`` lets a port wait by the stand-in's clock.
+``GitHubServer`` answers requests, and inside ``with`` also listens on loopback. Its ``state`` is what it holds, its
+``faults`` what goes wrong, a ``Person`` somebody who edits on GitHub's pages. ``InProcess`` and ``over_http`` give a
+client on it.
 """
 
-from tests.dashboard.github.standin.faults import Fault, Faults
+from tests.dashboard.github.standin.faults import Fault
 from tests.dashboard.github.standin.people import Person
 from tests.dashboard.github.standin.server import TOKEN, GitHubServer
-from tests.dashboard.github.standin.state import State
-from tests.dashboard.github.standin.time import StandInTime
+from tests.dashboard.github.standin.transport import Died, InProcess, StandInClock, over_http
 
-__all__ = ["TOKEN", "Fault", "Faults", "GitHubServer", "Person", "StandInTime", "State"]
+__all__ = ["TOKEN", "Died", "Fault", "GitHubServer", "InProcess", "Person", "StandInClock", "over_http"]

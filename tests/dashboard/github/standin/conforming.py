@@ -1,12 +1,13 @@
-"""GitHub's descriptions as judges: whether a request and an answer are as they say."""
+"""GitHub's descriptions as judges: whether a request and an answer are as they say.
 
-import hashlib
+Judging takes far longer than answering, so of documents that no description could tell apart only the first is judged.
+"""
+
 import json
 import re
-from collections.abc import Callable, Iterator, Mapping
-from copy import deepcopy
+from collections.abc import Callable, Hashable, Iterator, Mapping
 from dataclasses import dataclass
-from functools import cache
+from functools import cache, cached_property, partial
 from http import HTTPStatus
 from pathlib import Path
 from typing import Any
@@ -20,7 +21,7 @@ from graphql import (
     parse,
     validate,
 )
-from openapi_core import OpenAPI
+from openapi_core import Config, OpenAPI
 from openapi_core.exceptions import OpenAPIError
 from openapi_core.testing import MockRequest, MockResponse
 from openapi_core.validation.request import V30RequestBodyValidator, V30RequestParametersValidator
@@ -28,7 +29,8 @@ from openapi_core.validation.request import V30RequestBodyValidator, V30RequestP
 FOLDER = Path(__file__).parents[1] / "descriptions"
 HOST = "http://github.invalid"
 _BASIC_ERRORS = range(400, 600)
-_JUDGEMENTS: dict[bytes, list[str]] = {}
+_JUDGEMENTS: dict[Hashable, list[str]] = {}
+_NUMBERS = re.compile(r"[0-9a-f]{40}|[0-9]+")
 
 
 @dataclass(frozen=True)
@@ -52,7 +54,7 @@ class Sent:
     body: str | None
     condition: str | None = None
 
-    @property
+    @cached_property
     def operation(self) -> Operation | None:
         """The operation that it asks for; None where the extract has none."""
         return operation_of(self.method, self.path)
@@ -100,14 +102,15 @@ def _built(text: str) -> GraphQLSchema:
 @cache
 def _described(*, closed: bool) -> OpenAPI:
     """Return the judge: requests may hold nothing that isn't described, and answers neither where ``closed``."""
-    whole = {**deepcopy(rest()), "servers": [{"url": HOST}]}
+    whole = {**json.loads(json.dumps(rest())), "servers": [{"url": HOST}]}
+    config = Config(spec_validator_cls=None)  # test_descriptions.py validates the description itself
     if closed:
-        return OpenAPI.from_dict(_closed(whole))
+        return OpenAPI.from_dict(_closed(whole), config)
     for methods in whole["paths"].values():
         for operation in methods.values():
             if "requestBody" in operation:
                 operation["requestBody"] = _closed(operation["requestBody"])
-    return OpenAPI.from_dict(whole)
+    return OpenAPI.from_dict(whole, config)
 
 
 def _closed(tree: Any) -> Any:
@@ -149,6 +152,7 @@ def _query(operation: Mapping[str, Any]) -> Iterator[str]:
             yield parameter["name"]
 
 
+@cache
 def operation_of(method: str, path: str) -> Operation | None:
     """Return the operation of a request; None where the description extract has none."""
     for verb, pattern, route, name, query in _routes():
@@ -163,7 +167,10 @@ def request_problems(sent: Sent) -> list[str]:
     if operation is None:
         return [f"{sent.method} {sent.path} is not in the description"]
     problems = [f"{operation.id}: parameter {name}" for name in sent.query if name not in operation.query]
-    return problems + _judged(operation, sent, None, closed=True)
+    asked = ("parameters", operation.id, _NUMBERS.sub("0", sent.path), _shape(dict(sent.query)))
+    problems += _once(asked, lambda: _validated(V30RequestParametersValidator, sent))
+    body = ("body", operation.id, sent.body and _shape(json.loads(sent.body)))
+    return problems + _once(body, lambda: _validated(V30RequestBodyValidator, sent))
 
 
 def answer_problems(sent: Sent, status: int, answer: str, *, closed: bool) -> list[str]:
@@ -175,8 +182,16 @@ def answer_problems(sent: Sent, status: int, answer: str, *, closed: bool) -> li
         return _not_modified_problems(sent, operation, answer)
     if str(status) not in rest()["paths"][operation.path][operation.method]["responses"]:
         return [] if _is_basic_error(status, answer) else [f"{operation.id}: {status} is not described"]
-    response = MockResponse(answer.encode(), status_code=status, content_type="application/json")
-    return _judged(operation, sent, response, closed=closed)
+    data = json.loads(answer)
+    # The items of a list are judged one by one: most have been seen in another list.
+    parts = [[item] for item in data] if isinstance(data, list) and data else [data]
+
+    def judged(part: Any) -> list[str]:
+        response = MockResponse(json.dumps(part).encode(), status_code=status, content_type="application/json")
+        return _problems(operation, lambda: _described(closed=closed).validate_response(_mocked(sent), response))
+
+    keys = {(operation.id, status, closed, _shape(part)): part for part in parts}
+    return [problem for key, part in keys.items() for problem in _once(key, partial(judged, part))]
 
 
 def _not_modified_problems(sent: Sent, operation: Operation, answer: str) -> list[str]:
@@ -194,10 +209,20 @@ def graphql_problems(query: str) -> list[str]:
 def graphql_answer_problems(asked: str, answer: str) -> list[str]:
     """Return what of the answer to a GraphQL request is not of the schema: it must be what executing itself gives."""
     given, told = json.loads(asked), json.loads(answer)
+    return _once((given["query"], _shape(given.get("variables")), _shape(told)), lambda: _executed(given, told))
+
+
+def _executed(given: dict[str, Any], told: dict[str, Any]) -> list[str]:
     document, errors = read_query(given["query"])
     if errors or told.get("data") is None:
         return [] if told.get("errors") else ["an answer without data and errors"]
-    result = execute_sync(_answered(), document, root_value=told["data"], variable_values=given.get("variables"))
+    result = execute_sync(
+        _answered(),
+        document,
+        root_value=told["data"],
+        variable_values=given.get("variables"),
+        field_resolver=lambda source, info, **_: source.get(info.path.key),  # by its alias, where it has one
+    )
     problems = [f"{'/'.join(map(str, error.path or ()))}: {error.message}"[:300] for error in result.errors or ()]
     return problems or ([] if result.data == told["data"] else ["the answer holds more, or other types"])
 
@@ -209,26 +234,50 @@ def read_query(query: str) -> tuple[DocumentNode, tuple[GraphQLError, ...]]:
     return document, tuple(validate(graphql(), document))
 
 
-def _judged(operation: Operation, sent: Sent, response: MockResponse | None, *, closed: bool) -> list[str]:
-    judge = _described(closed=closed)
-    data, parameters = (sent.body or "").encode(), dict(operation.parameters)
-    request = MockRequest(HOST, operation.method, sent.path, args=dict(sent.query), view_args=parameters, data=data)
-    if response is not None:
-        told = (response.status_code, response.data, closed)
-        return _once(operation, told, lambda: judge.validate_response(request, response))
-    asked = (sent.path, sorted(sent.query.items()))
-    return [
-        *_once(operation, asked, lambda: V30RequestParametersValidator(judge.spec).validate(request)),
-        *_once(operation, (sent.body,), lambda: V30RequestBodyValidator(judge.spec).validate(request)),
-    ]
+def _mocked(sent: Sent) -> MockRequest:
+    parameters, data = dict(sent.operation.parameters), (sent.body or "").encode()
+    return MockRequest(HOST, sent.operation.method, sent.path, args=dict(sent.query), view_args=parameters, data=data)
 
 
-def _once(operation: Operation, judged: tuple[Any, ...], validate: Callable[[], None]) -> list[str]:
-    """Judge what was not judged before: it takes longer than answering, and most is asked and answered often."""
-    key = hashlib.sha256(repr((operation.id, judged)).encode()).digest()  # the texts themselves are long
+def _validated(validator: type, sent: Sent) -> list[str]:
+    return _problems(sent.operation, lambda: validator(_described(closed=True).spec).validate(_mocked(sent)))
+
+
+def _once(key: Hashable, judge: Callable[[], list[str]]) -> list[str]:
     if key not in _JUDGEMENTS:
-        _JUDGEMENTS[key] = _problems(operation, validate)
+        _JUDGEMENTS[key] = judge()
     return _JUDGEMENTS[key]
+
+
+def _shape(value: Any, name: str = "") -> Hashable:
+    """Return all of a document that a description can judge: its keys and types, and the texts that it restricts."""
+    if isinstance(value, dict):
+        return tuple([(key, _shape(item, key)) for key, item in value.items()])
+    if isinstance(value, list):
+        return frozenset([_shape(item, name) for item in value])
+    if isinstance(value, str) and (restricted := _restricted().get(name)):
+        return restricted(value)
+    return type(value)
+
+
+@cache
+def _restricted() -> dict[str, Callable[[str], Hashable]]:
+    """Return, for each property and parameter whose text a description restricts, what of the text matters."""
+    without_numbers = cache(partial(_NUMBERS.sub, "0"))
+    found: dict[str, Callable[[str], Hashable]] = {"__typename": str}
+    nodes = [("", rest())]
+    while nodes:
+        name, node = nodes.pop()
+        if isinstance(node, list):
+            nodes += [(name, item) for item in node]
+        elif isinstance(node, dict):
+            name = node["name"] if "in" in node else name
+            if node.keys() & {"enum", "format", "pattern"}:
+                found[name] = without_numbers
+            elif "maxLength" in node:
+                found.setdefault(name, lambda text, most=node["maxLength"]: len(text) > most)
+            nodes += [*node.get("properties", {}).items(), *((name, v) for k, v in node.items() if k != "properties")]
+    return found
 
 
 def _problems(operation: Operation, validate: Callable[[], None]) -> list[str]:

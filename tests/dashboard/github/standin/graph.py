@@ -97,7 +97,6 @@ class _Root:
             "number": issue.number,
             "body": issue.body,
             "isPinned": issue.pinned,
-            "author": _actor(issue.author),
             "userContentEdits": lambda _, first, after=None: _connection(
                 self._edits(issue), first, after, _edit, gone=max(0, len(issue.versions) - VERSIONS_KEPT)
             ),
@@ -119,7 +118,7 @@ class _Root:
         self._needs("deployments", "read")
         newest = reversed(self._state.deployments)
         found = [one for one in newest if environments is None or one.environment in environments]
-        return _connection(found, first, after, lambda one: _deployment(self._state, one))
+        return _connection(found, first, after, _deployment)
 
 
 def _connection(items: list[Any], first: int, after: str | None, show: Callable[[Any], Tree], *, gone: int = 0) -> Tree:
@@ -142,18 +141,13 @@ def _edit(version: Version) -> Tree:
     return {"editedAt": moment(version.at), "diff": version.body, "editor": _actor(version.editor)}
 
 
-def _deployment(state: State, one: Deployment) -> Tree:
-    ref = one.ref if one.ref in state.branches else None
+def _deployment(one: Deployment) -> Tree:
     return {
         "databaseId": one.id,
-        "id": f"DE_{one.id}",
         "task": one.task,
-        "environment": one.environment,
         "commitOid": one.sha,
         "payload": json.dumps(one.payload),
-        "description": one.description,
         "createdAt": moment(one.at),
-        "ref": None if ref is None else {"name": ref},
         "creator": _actor(one.creator) or {"__typename": "User", "login": "ghost"},
         "latestStatus": _status(one.statuses[-1]) if one.statuses else None,
     }

@@ -93,26 +93,16 @@ def _one(found: Any) -> Any:
     return one
 
 
-def _page(asked: Asked, items: list[Any], show: Callable[[Any], Tree], key: str | None = None) -> Answered:
+def _page(asked: Asked, items: list[Any], show: Callable[[Any], Tree]) -> Answered:
     """Return the page of a list that is asked for."""
     size, number = int(asked.query.get("per_page", 30)), int(asked.query.get("page", 1))
-    shown: Any = [show(item) for item in items[(number - 1) * size : number * size]]
-    if key is not None:
-        shown = {"total_count": len(items), key: shown}
+    shown = [show(item) for item in items[(number - 1) * size : number * size]]
     return Answered(200, shown, pages=-(-len(items) // size))
 
 
 @operation("repos/get", "metadata")
 def _repository(rest: Rest, _: Asked) -> Answered:
     return Answered(200, rest.shapes.repository())
-
-
-@operation("users/get-by-username", "metadata")
-def _user(rest: Rest, asked: Asked) -> Answered:
-    account = rest.state.found(asked.path["username"])
-    if account is None:
-        raise Refused(404, "Not Found")
-    return Answered(200, rest.shapes.account(account, "public-user"))
 
 
 @operation("repos/get-collaborator-permission-level", "metadata")
@@ -173,12 +163,6 @@ def _checked_body(body: str) -> str:
     return body
 
 
-@operation("issues/list-comments", "issues")
-def _comments(rest: Rest, asked: Asked) -> Answered:
-    issue = rest.issue(asked)
-    return _page(asked, issue.comments, lambda comment: rest.shapes.comment(comment, issue))
-
-
 @operation("issues/create-comment", "issues", "write")
 def _comment(rest: Rest, asked: Asked) -> Answered:
     issue, at = rest.issue(asked), rest.state.clock.advance(seconds=1)
@@ -190,14 +174,6 @@ def _comment(rest: Rest, asked: Asked) -> Answered:
     issue.comments.append(comment)
     issue.updated = at
     return Answered(201, rest.shapes.comment(comment, issue))
-
-
-@operation("issues/get-comment", "issues")
-def _get_comment(rest: Rest, asked: Asked) -> Answered:
-    number = int(asked.path["comment_id"])
-    held = ((one, issue) for issue in rest.state.issues for one in issue.comments if one.id == number)
-    comment, issue = _one(held)
-    return Answered(200, rest.shapes.comment(comment, issue))
 
 
 @operation("issues/add-labels", "issues", "write")
@@ -308,21 +284,9 @@ def _commit(rest: Rest, asked: Asked) -> Answered:
     return Answered(200, rest.shapes.commit(commit))
 
 
-@operation("actions/get-workflow-run", "actions")
-def _run(rest: Rest, asked: Asked) -> Answered:
-    run = _one(one for one in rest.state.runs.values() if one.id == int(asked.path["run_id"]))
-    return Answered(200, rest.shapes.run(run, run.attempt))
-
-
 @operation("actions/get-workflow-run-attempt", "actions")
 def _attempt(rest: Rest, asked: Asked) -> Answered:
     number = int(asked.path["attempt_number"])
     held = rest.state.runs.values()
     run = _one(one for one in held if one.id == int(asked.path["run_id"]) and 1 <= number <= one.attempt)
     return Answered(200, rest.shapes.run(run, number))
-
-
-@operation("actions/list-jobs-for-workflow-run-attempt", "actions")
-def _jobs(rest: Rest, asked: Asked) -> Answered:
-    run = _one(one for one in rest.state.runs.values() if one.id == int(asked.path["run_id"]))
-    return _page(asked, run.jobs, lambda job: rest.shapes.job(job, run), key="jobs")

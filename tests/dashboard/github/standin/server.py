@@ -5,8 +5,9 @@ import json
 import re
 import socket
 import threading
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from email.utils import format_datetime
+from functools import cached_property
 from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any, Self
@@ -16,6 +17,7 @@ from tests.dashboard.github.standin import conforming, graph
 from tests.dashboard.github.standin.conforming import Sent
 from tests.dashboard.github.standin.events import Events
 from tests.dashboard.github.standin.faults import SECONDARY, Fault, Faults
+from tests.dashboard.github.standin.filling import WEB
 from tests.dashboard.github.standin.people import Person
 from tests.dashboard.github.standin.rest import Answered, Asked, Refused, Rest
 from tests.dashboard.github.standin.state import State, Token
@@ -40,7 +42,7 @@ class _Reply:
     data: Any
     headers: dict[str, str]
 
-    @property
+    @cached_property
     def text(self) -> str:
         return "" if self.status == HTTPStatus.NOT_MODIFIED else json.dumps(self.data)
 
@@ -61,12 +63,15 @@ class GitHubServer:
         self._prefix, self._graphql = ("/api/v3", "/api/graphql") if enterprise else ("", "/graphql")
         self._rest = Rest(self.state)
         self._lock = threading.RLock()
-        self._server = _Server(("127.0.0.1", 0), _Handler)
-        self._server.standin = self
-        self._thread = threading.Thread(target=self._server.serve_forever, kwargs={"poll_interval": 0.02}, daemon=True)
+        self.url = WEB
+        """Where it is: nowhere, until it listens."""
         self.state.token(TOKEN, self.state.bot)
 
     def __enter__(self) -> Self:
+        self._server = _Server(("127.0.0.1", 0), _Handler)
+        self._server.standin = self
+        self.url = f"http://127.0.0.1:{self._server.server_address[1]}"
+        self._thread = threading.Thread(target=self._server.serve_forever, kwargs={"poll_interval": 0.02}, daemon=True)
         self._thread.start()
         return self
 
@@ -74,11 +79,6 @@ class GitHubServer:
         self._server.shutdown()
         self._server.server_close()
         self._thread.join(timeout=10)
-
-    @property
-    def url(self) -> str:
-        """Where it is."""
-        return f"http://127.0.0.1:{self._server.server_address[1]}"
 
     def environment(self, token: str = TOKEN) -> dict[str, str]:
         """Return what a job on it has in its environment."""
@@ -154,7 +154,8 @@ class GitHubServer:
             return whole
         etag = f'W/"{hashlib.sha256(f"{token} {whole.text}".encode()).hexdigest()}"'
         if sent.condition != etag:
-            return replace(whole, headers={**whole.headers, "etag": etag})
+            whole.headers["etag"] = etag
+            return whole
         self.remaining += 1
         reply = self._reply(304, None, {"etag": etag})
         self.violations += conforming.answer_problems(sent, reply.status, reply.text, closed=True)

@@ -11,7 +11,6 @@ from tests.dashboard.github.standin.state import (
     Commit,
     Deployment,
     Issue,
-    Job,
     Label,
     Run,
     State,
@@ -186,19 +185,6 @@ class Shapes:
             "updated_at": moment(run.ended or run.at),
         }
         return filled("workflow-run", known)
-
-    def job(self, job: Job, run: Run) -> Tree:
-        """Show a job."""
-        known = {
-            "id": job.id,
-            "run_id": run.id,
-            "head_sha": run.sha,
-            "name": job.name,
-            "status": job.status,
-            "conclusion": job.conclusion,
-            "html_url": f"{self._web}/actions/runs/{run.id}/job/{job.id}",
-        }
-        return filled("job", known)
 
 
 def _file(name: str, old: str | None) -> Tree:

@@ -172,16 +172,6 @@ class Commit:
 
 
 @dataclass(eq=False)
-class Job:
-    """A job of a run."""
-
-    id: int
-    name: str
-    status: str = "in_progress"
-    conclusion: str | None = None
-
-
-@dataclass(eq=False)
 class Run:
     """A workflow run, at its newest attempt."""
 
@@ -192,7 +182,6 @@ class Run:
     attempt: int = 1
     status: str = "in_progress"
     conclusion: str | None = None
-    jobs: list[Job] = field(default_factory=list)
     ended: datetime | None = None
 
 
@@ -295,15 +284,12 @@ class State:
         self.issues.append(issue)
         return issue
 
-    def start_run(self, event: str = "push", jobs: Iterable[str] = ("sluiceway",)) -> Run:
+    def start_run(self, event: str = "push") -> Run:
         """Start a workflow run."""
         run = Run(self.next_id(), event, self.branches["main"], self.clock.advance(seconds=1))
-        run.jobs = [Job(self.next_id(), name) for name in jobs]
         self.runs[run.id] = run
         return run
 
     def end_run(self, run: Run, conclusion: str = "success") -> None:
-        """End a run and its jobs."""
+        """End a run."""
         run.status, run.conclusion, run.ended = "completed", conclusion, self.clock.at
-        for job in run.jobs:
-            job.status, job.conclusion = "completed", conclusion

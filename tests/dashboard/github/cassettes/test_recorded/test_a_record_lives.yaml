@@ -22,12 +22,13 @@ interactions:
         "shop", "notifications_url": "", "owner": {"avatar_url": "https://api.github.invalid/",
         "events_url": "", "followers_url": "https://api.github.invalid/", "following_url":
         "", "gists_url": "", "gravatar_id": null, "html_url": "https://api.github.invalid/",
-        "id": 1001, "node_id": "U_1001", "login": "octo", "organizations_url": "https://api.github.invalid/",
-        "received_events_url": "https://api.github.invalid/", "repos_url": "https://api.github.invalid/",
-        "site_admin": false, "starred_url": "", "subscriptions_url": "https://api.github.invalid/",
-        "type": "Organization", "url": "https://api.github.invalid/"}, "private":
-        false, "pulls_url": "", "releases_url": "", "stargazers_url": "https://api.github.invalid/",
-        "statuses_url": "", "subscribers_url": "https://api.github.invalid/", "subscription_url":
+        "id": 5000001001, "node_id": "U_5000001001", "login": "octo", "organizations_url":
+        "https://api.github.invalid/", "received_events_url": "https://api.github.invalid/",
+        "repos_url": "https://api.github.invalid/", "site_admin": false, "starred_url":
+        "", "subscriptions_url": "https://api.github.invalid/", "type": "Organization",
+        "url": "https://api.github.invalid/"}, "private": false, "pulls_url": "",
+        "releases_url": "", "stargazers_url": "https://api.github.invalid/", "statuses_url":
+        "", "subscribers_url": "https://api.github.invalid/", "subscription_url":
         "https://api.github.invalid/", "tags_url": "https://api.github.invalid/",
         "teams_url": "https://api.github.invalid/", "trees_url": "", "url": "https://api.github.invalid/repos/octo/shop",
         "clone_url": "", "default_branch": "main", "forks": 0, "forks_count": 0, "git_url":
@@ -42,7 +43,7 @@ interactions:
       content-type:
       - application/json; charset=utf-8
       etag:
-      - W/"157e085b90a908c2a7454b98b99729ca2e5d67d985954d3bd9375de612499cf5"
+      - W/"a5e82676176887b85c300d0e3cb0093810350b6f677a60b235fbca70be9d97d4"
     status:
       code: 200
       message: OK
@@ -55,8 +56,8 @@ interactions:
     uri: https://api.github.com/repos/octo/shop/commits/main?per_page=1
   response:
     body:
-      string: '{"url": "https://api.github.invalid/", "sha": "5c556ebd25689deab67610e62567c1bbb0760bcd",
-        "node_id": "C_5c556ebd25689deab67610e62567c1bbb0760bcd", "html_url": "https://api.github.invalid/",
+      string: '{"url": "https://api.github.invalid/", "sha": "edf787f0038eb71ffcb53068a983942ec23d63d1",
+        "node_id": "C_edf787f0038eb71ffcb53068a983942ec23d63d1", "html_url": "https://api.github.invalid/",
         "comments_url": "https://api.github.invalid/", "commit": {"author": null,
         "committer": null, "comment_count": 0, "message": "", "tree": {"sha": "",
         "url": "https://api.github.invalid/"}, "url": "https://api.github.invalid/"},
@@ -65,15 +66,15 @@ interactions:
       content-type:
       - application/json; charset=utf-8
       etag:
-      - W/"1cef18cd9a29554f5358d24f64ff90a5779eb0e4463e6f7bd78eb2590e9fed50"
+      - W/"b3f1229b0551d42f9eafe4e3188437f96f1c2c480ae85b400c15e335e17d7d38"
     status:
       code: 200
       message: OK
 - request:
-    body: '{"ref": "5c556ebd25689deab67610e62567c1bbb0760bcd", "task": "sluiceway:test",
+    body: '{"ref": "edf787f0038eb71ffcb53068a983942ec23d63d1", "task": "sluiceway:test",
       "environment": "sluiceway-test", "payload": {"v": 1, "hash": "abc", "run": "1/1",
       "drift": false}, "description": "", "auto_merge": false, "required_contexts":
-      [], "transient_environment": true, "production_environment": false}'
+      [], "transient_environment": false, "production_environment": false}'
     headers:
       Content-Type:
       - application/json
@@ -83,21 +84,21 @@ interactions:
     uri: https://api.github.com/repos/octo/shop/deployments
   response:
     body:
-      string: '{"id": 1004, "node_id": "DE_1004", "sha": "5c556ebd25689deab67610e62567c1bbb0760bcd",
-        "ref": "5c556ebd25689deab67610e62567c1bbb0760bcd", "task": "sluiceway:test",
+      string: '{"id": 5000001004, "node_id": "DE_5000001004", "sha": "edf787f0038eb71ffcb53068a983942ec23d63d1",
+        "ref": "edf787f0038eb71ffcb53068a983942ec23d63d1", "task": "sluiceway:test",
         "environment": "sluiceway-test", "creator": {"avatar_url": "https://api.github.invalid/",
         "events_url": "", "followers_url": "https://api.github.invalid/", "following_url":
         "", "gists_url": "", "gravatar_id": null, "html_url": "https://api.github.invalid/",
-        "id": 1002, "node_id": "U_1002", "login": "github-actions[bot]", "organizations_url":
-        "https://api.github.invalid/", "received_events_url": "https://api.github.invalid/",
-        "repos_url": "https://api.github.invalid/", "site_admin": false, "starred_url":
-        "", "subscriptions_url": "https://api.github.invalid/", "type": "Bot", "url":
-        "https://api.github.invalid/"}, "payload": {"v": 1, "hash": "abc", "run":
-        "1/1", "drift": false}, "description": "", "statuses_url": "https://api.github.invalid/",
-        "repository_url": "https://api.github.invalid/", "url": "https://api.github.invalid/",
-        "created_at": "2026-03-02T08:00:02Z", "updated_at": "2026-03-02T08:00:02Z",
-        "original_environment": "sluiceway-test", "transient_environment": true, "production_environment":
-        false}'
+        "id": 5000001002, "node_id": "U_5000001002", "login": "github-actions[bot]",
+        "organizations_url": "https://api.github.invalid/", "received_events_url":
+        "https://api.github.invalid/", "repos_url": "https://api.github.invalid/",
+        "site_admin": false, "starred_url": "", "subscriptions_url": "https://api.github.invalid/",
+        "type": "Bot", "url": "https://api.github.invalid/"}, "payload": {"v": 1,
+        "hash": "abc", "run": "1/1", "drift": false}, "description": "", "statuses_url":
+        "https://api.github.invalid/", "repository_url": "https://api.github.invalid/",
+        "url": "https://api.github.invalid/", "created_at": "2026-03-02T08:00:02Z",
+        "updated_at": "2026-03-02T08:00:02Z", "original_environment": "sluiceway-test",
+        "transient_environment": false, "production_environment": false}'
     headers:
       content-type:
       - application/json; charset=utf-8
@@ -113,13 +114,14 @@ interactions:
       X-GitHub-Api-Version:
       - '2022-11-28'
     method: POST
-    uri: https://api.github.com/repos/octo/shop/deployments/1004/statuses
+    uri: https://api.github.com/repos/octo/shop/deployments/5000001004/statuses
   response:
     body:
-      string: '{"id": 1005, "node_id": "DES_1005", "state": "queued", "creator": {"avatar_url":
-        "https://api.github.invalid/", "events_url": "", "followers_url": "https://api.github.invalid/",
-        "following_url": "", "gists_url": "", "gravatar_id": null, "html_url": "https://api.github.invalid/",
-        "id": 1002, "node_id": "U_1002", "login": "github-actions[bot]", "organizations_url":
+      string: '{"id": 5000001005, "node_id": "DES_5000001005", "state": "queued",
+        "creator": {"avatar_url": "https://api.github.invalid/", "events_url": "",
+        "followers_url": "https://api.github.invalid/", "following_url": "", "gists_url":
+        "", "gravatar_id": null, "html_url": "https://api.github.invalid/", "id":
+        5000001002, "node_id": "U_5000001002", "login": "github-actions[bot]", "organizations_url":
         "https://api.github.invalid/", "received_events_url": "https://api.github.invalid/",
         "repos_url": "https://api.github.invalid/", "site_admin": false, "starred_url":
         "", "subscriptions_url": "https://api.github.invalid/", "type": "Bot", "url":
@@ -143,21 +145,21 @@ interactions:
       X-GitHub-Api-Version:
       - '2022-11-28'
     method: POST
-    uri: https://api.github.com/repos/octo/shop/deployments/1004/statuses
+    uri: https://api.github.com/repos/octo/shop/deployments/5000001004/statuses
   response:
     body:
-      string: '{"id": 1006, "node_id": "DES_1006", "state": "in_progress", "creator":
-        {"avatar_url": "https://api.github.invalid/", "events_url": "", "followers_url":
-        "https://api.github.invalid/", "following_url": "", "gists_url": "", "gravatar_id":
-        null, "html_url": "https://api.github.invalid/", "id": 1002, "node_id": "U_1002",
-        "login": "github-actions[bot]", "organizations_url": "https://api.github.invalid/",
-        "received_events_url": "https://api.github.invalid/", "repos_url": "https://api.github.invalid/",
-        "site_admin": false, "starred_url": "", "subscriptions_url": "https://api.github.invalid/",
-        "type": "Bot", "url": "https://api.github.invalid/"}, "description": "It is
-        in_progress", "deployment_url": "https://api.github.invalid/", "target_url":
-        "https://example.com/1", "repository_url": "https://api.github.invalid/",
-        "url": "https://api.github.invalid/", "created_at": "2026-03-02T08:00:04Z",
-        "updated_at": "2026-03-02T08:00:04Z", "log_url": "https://example.com/1",
+      string: '{"id": 5000001006, "node_id": "DES_5000001006", "state": "in_progress",
+        "creator": {"avatar_url": "https://api.github.invalid/", "events_url": "",
+        "followers_url": "https://api.github.invalid/", "following_url": "", "gists_url":
+        "", "gravatar_id": null, "html_url": "https://api.github.invalid/", "id":
+        5000001002, "node_id": "U_5000001002", "login": "github-actions[bot]", "organizations_url":
+        "https://api.github.invalid/", "received_events_url": "https://api.github.invalid/",
+        "repos_url": "https://api.github.invalid/", "site_admin": false, "starred_url":
+        "", "subscriptions_url": "https://api.github.invalid/", "type": "Bot", "url":
+        "https://api.github.invalid/"}, "description": "It is in_progress", "deployment_url":
+        "https://api.github.invalid/", "target_url": "https://example.com/1", "repository_url":
+        "https://api.github.invalid/", "url": "https://api.github.invalid/", "created_at":
+        "2026-03-02T08:00:04Z", "updated_at": "2026-03-02T08:00:04Z", "log_url": "https://example.com/1",
         "environment_url": ""}'
     headers:
       content-type:
@@ -174,21 +176,22 @@ interactions:
       X-GitHub-Api-Version:
       - '2022-11-28'
     method: POST
-    uri: https://api.github.com/repos/octo/shop/deployments/1004/statuses
+    uri: https://api.github.com/repos/octo/shop/deployments/5000001004/statuses
   response:
     body:
-      string: '{"id": 1007, "node_id": "DES_1007", "state": "failure", "creator":
-        {"avatar_url": "https://api.github.invalid/", "events_url": "", "followers_url":
-        "https://api.github.invalid/", "following_url": "", "gists_url": "", "gravatar_id":
-        null, "html_url": "https://api.github.invalid/", "id": 1002, "node_id": "U_1002",
-        "login": "github-actions[bot]", "organizations_url": "https://api.github.invalid/",
-        "received_events_url": "https://api.github.invalid/", "repos_url": "https://api.github.invalid/",
-        "site_admin": false, "starred_url": "", "subscriptions_url": "https://api.github.invalid/",
-        "type": "Bot", "url": "https://api.github.invalid/"}, "description": "It is
-        failure", "deployment_url": "https://api.github.invalid/", "target_url": "https://example.com/1",
-        "repository_url": "https://api.github.invalid/", "url": "https://api.github.invalid/",
-        "created_at": "2026-03-02T08:00:05Z", "updated_at": "2026-03-02T08:00:05Z",
-        "log_url": "https://example.com/1", "environment_url": ""}'
+      string: '{"id": 5000001007, "node_id": "DES_5000001007", "state": "failure",
+        "creator": {"avatar_url": "https://api.github.invalid/", "events_url": "",
+        "followers_url": "https://api.github.invalid/", "following_url": "", "gists_url":
+        "", "gravatar_id": null, "html_url": "https://api.github.invalid/", "id":
+        5000001002, "node_id": "U_5000001002", "login": "github-actions[bot]", "organizations_url":
+        "https://api.github.invalid/", "received_events_url": "https://api.github.invalid/",
+        "repos_url": "https://api.github.invalid/", "site_admin": false, "starred_url":
+        "", "subscriptions_url": "https://api.github.invalid/", "type": "Bot", "url":
+        "https://api.github.invalid/"}, "description": "It is failure", "deployment_url":
+        "https://api.github.invalid/", "target_url": "https://example.com/1", "repository_url":
+        "https://api.github.invalid/", "url": "https://api.github.invalid/", "created_at":
+        "2026-03-02T08:00:05Z", "updated_at": "2026-03-02T08:00:05Z", "log_url": "https://example.com/1",
+        "environment_url": ""}'
     headers:
       content-type:
       - application/json; charset=utf-8
@@ -201,25 +204,26 @@ interactions:
       X-GitHub-Api-Version:
       - '2022-11-28'
     method: GET
-    uri: https://api.github.com/repos/octo/shop/deployments/1004/statuses?per_page=100
+    uri: https://api.github.com/repos/octo/shop/deployments/5000001004/statuses?per_page=100
   response:
     body:
-      string: '[{"id": 1007, "node_id": "DES_1007", "state": "failure", "creator":
-        {"avatar_url": "https://api.github.invalid/", "events_url": "", "followers_url":
-        "https://api.github.invalid/", "following_url": "", "gists_url": "", "gravatar_id":
-        null, "html_url": "https://api.github.invalid/", "id": 1002, "node_id": "U_1002",
-        "login": "github-actions[bot]", "organizations_url": "https://api.github.invalid/",
-        "received_events_url": "https://api.github.invalid/", "repos_url": "https://api.github.invalid/",
-        "site_admin": false, "starred_url": "", "subscriptions_url": "https://api.github.invalid/",
-        "type": "Bot", "url": "https://api.github.invalid/"}, "description": "It is
-        failure", "deployment_url": "https://api.github.invalid/", "target_url": "https://example.com/1",
-        "repository_url": "https://api.github.invalid/", "url": "https://api.github.invalid/",
-        "created_at": "2026-03-02T08:00:05Z", "updated_at": "2026-03-02T08:00:05Z",
-        "log_url": "https://example.com/1", "environment_url": ""}, {"id": 1006, "node_id":
-        "DES_1006", "state": "in_progress", "creator": {"avatar_url": "https://api.github.invalid/",
-        "events_url": "", "followers_url": "https://api.github.invalid/", "following_url":
-        "", "gists_url": "", "gravatar_id": null, "html_url": "https://api.github.invalid/",
-        "id": 1002, "node_id": "U_1002", "login": "github-actions[bot]", "organizations_url":
+      string: '[{"id": 5000001007, "node_id": "DES_5000001007", "state": "failure",
+        "creator": {"avatar_url": "https://api.github.invalid/", "events_url": "",
+        "followers_url": "https://api.github.invalid/", "following_url": "", "gists_url":
+        "", "gravatar_id": null, "html_url": "https://api.github.invalid/", "id":
+        5000001002, "node_id": "U_5000001002", "login": "github-actions[bot]", "organizations_url":
+        "https://api.github.invalid/", "received_events_url": "https://api.github.invalid/",
+        "repos_url": "https://api.github.invalid/", "site_admin": false, "starred_url":
+        "", "subscriptions_url": "https://api.github.invalid/", "type": "Bot", "url":
+        "https://api.github.invalid/"}, "description": "It is failure", "deployment_url":
+        "https://api.github.invalid/", "target_url": "https://example.com/1", "repository_url":
+        "https://api.github.invalid/", "url": "https://api.github.invalid/", "created_at":
+        "2026-03-02T08:00:05Z", "updated_at": "2026-03-02T08:00:05Z", "log_url": "https://example.com/1",
+        "environment_url": ""}, {"id": 5000001006, "node_id": "DES_5000001006", "state":
+        "in_progress", "creator": {"avatar_url": "https://api.github.invalid/", "events_url":
+        "", "followers_url": "https://api.github.invalid/", "following_url": "", "gists_url":
+        "", "gravatar_id": null, "html_url": "https://api.github.invalid/", "id":
+        5000001002, "node_id": "U_5000001002", "login": "github-actions[bot]", "organizations_url":
         "https://api.github.invalid/", "received_events_url": "https://api.github.invalid/",
         "repos_url": "https://api.github.invalid/", "site_admin": false, "starred_url":
         "", "subscriptions_url": "https://api.github.invalid/", "type": "Bot", "url":
@@ -227,11 +231,11 @@ interactions:
         "https://api.github.invalid/", "target_url": "https://example.com/1", "repository_url":
         "https://api.github.invalid/", "url": "https://api.github.invalid/", "created_at":
         "2026-03-02T08:00:04Z", "updated_at": "2026-03-02T08:00:04Z", "log_url": "https://example.com/1",
-        "environment_url": ""}, {"id": 1005, "node_id": "DES_1005", "state": "queued",
-        "creator": {"avatar_url": "https://api.github.invalid/", "events_url": "",
-        "followers_url": "https://api.github.invalid/", "following_url": "", "gists_url":
+        "environment_url": ""}, {"id": 5000001005, "node_id": "DES_5000001005", "state":
+        "queued", "creator": {"avatar_url": "https://api.github.invalid/", "events_url":
+        "", "followers_url": "https://api.github.invalid/", "following_url": "", "gists_url":
         "", "gravatar_id": null, "html_url": "https://api.github.invalid/", "id":
-        1002, "node_id": "U_1002", "login": "github-actions[bot]", "organizations_url":
+        5000001002, "node_id": "U_5000001002", "login": "github-actions[bot]", "organizations_url":
         "https://api.github.invalid/", "received_events_url": "https://api.github.invalid/",
         "repos_url": "https://api.github.invalid/", "site_admin": false, "starred_url":
         "", "subscriptions_url": "https://api.github.invalid/", "type": "Bot", "url":
@@ -244,7 +248,7 @@ interactions:
       content-type:
       - application/json; charset=utf-8
       etag:
-      - W/"3872462ad2e133aad3c3b7bf4aa958c3e2e1c90655aa003f60198fedd1a7008d"
+      - W/"a89c50874f849c7d9c76f97a700c3b85ab3fe80287fd6bbe2b2c86a4a8420694"
     status:
       code: 200
       message: OK
@@ -253,11 +257,12 @@ interactions:
       [String!], $first: Int!, $after: String) {\n  repository(owner: $owner, name:
       $name) {\n    deployments(\n      environments: $environments, first: $first,
       after: $after, orderBy: {field: CREATED_AT, direction: DESC}\n    ) {\n      nodes
-      {\n        databaseId id task environment commitOid payload description createdAt\n        ref
-      { name }\n        creator { __typename login }\n        latestStatus { id state
-      description logUrl createdAt creator { __typename login } }\n      }\n      pageInfo
-      { hasNextPage endCursor }\n    }\n  }\n}\n", "variables": {"owner": "octo",
-      "name": "shop", "environments": ["sluiceway-test"], "first": 100, "after": null}}'
+      {\n        id: databaseId task sha: commitOid payload created_at: createdAt\n        creator
+      { __typename login }\n        latestStatus {\n          node_id: id state description
+      log_url: logUrl created_at: createdAt\n          creator { __typename login
+      }\n        }\n      }\n      pageInfo { hasNextPage endCursor }\n    }\n  }\n}\n",
+      "variables": {"owner": "octo", "name": "shop", "environments": ["sluiceway-test"],
+      "first": 1, "after": null}}'
     headers:
       Content-Type:
       - application/json
@@ -267,14 +272,13 @@ interactions:
     uri: https://api.github.com/graphql
   response:
     body:
-      string: '{"data": {"repository": {"deployments": {"nodes": [{"databaseId": 1004,
-        "id": "DE_1004", "task": "sluiceway:test", "environment": "sluiceway-test",
-        "commitOid": "5c556ebd25689deab67610e62567c1bbb0760bcd", "payload": "{\"v\":
-        1, \"hash\": \"abc\", \"run\": \"1/1\", \"drift\": false}", "description":
-        "", "createdAt": "2026-03-02T08:00:02Z", "ref": null, "creator": {"__typename":
-        "Bot", "login": "github-actions"}, "latestStatus": {"id": "DES_1007", "state":
-        "FAILURE", "description": "It is failure", "logUrl": "https://example.com/1",
-        "createdAt": "2026-03-02T08:00:05Z", "creator": {"__typename": "Bot", "login":
+      string: '{"data": {"repository": {"deployments": {"nodes": [{"id": 5000001004,
+        "task": "sluiceway:test", "sha": "edf787f0038eb71ffcb53068a983942ec23d63d1",
+        "payload": "{\"v\": 1, \"hash\": \"abc\", \"run\": \"1/1\", \"drift\": false}",
+        "created_at": "2026-03-02T08:00:02Z", "creator": {"__typename": "Bot", "login":
+        "github-actions"}, "latestStatus": {"node_id": "DES_5000001007", "state":
+        "FAILURE", "description": "It is failure", "log_url": "https://example.com/1",
+        "created_at": "2026-03-02T08:00:05Z", "creator": {"__typename": "Bot", "login":
         "github-actions"}}}], "pageInfo": {"hasNextPage": false, "endCursor": "0"}}}}}'
     headers:
       content-type:
@@ -291,26 +295,26 @@ interactions:
     uri: https://api.github.com/repos/octo/shop/deployments?per_page=1&task=sluiceway%3Atest
   response:
     body:
-      string: '[{"id": 1004, "node_id": "DE_1004", "sha": "5c556ebd25689deab67610e62567c1bbb0760bcd",
-        "ref": "5c556ebd25689deab67610e62567c1bbb0760bcd", "task": "sluiceway:test",
+      string: '[{"id": 5000001004, "node_id": "DE_5000001004", "sha": "edf787f0038eb71ffcb53068a983942ec23d63d1",
+        "ref": "edf787f0038eb71ffcb53068a983942ec23d63d1", "task": "sluiceway:test",
         "environment": "sluiceway-test", "creator": {"avatar_url": "https://api.github.invalid/",
         "events_url": "", "followers_url": "https://api.github.invalid/", "following_url":
         "", "gists_url": "", "gravatar_id": null, "html_url": "https://api.github.invalid/",
-        "id": 1002, "node_id": "U_1002", "login": "github-actions[bot]", "organizations_url":
-        "https://api.github.invalid/", "received_events_url": "https://api.github.invalid/",
-        "repos_url": "https://api.github.invalid/", "site_admin": false, "starred_url":
-        "", "subscriptions_url": "https://api.github.invalid/", "type": "Bot", "url":
-        "https://api.github.invalid/"}, "payload": {"v": 1, "hash": "abc", "run":
-        "1/1", "drift": false}, "description": "", "statuses_url": "https://api.github.invalid/",
-        "repository_url": "https://api.github.invalid/", "url": "https://api.github.invalid/",
-        "created_at": "2026-03-02T08:00:02Z", "updated_at": "2026-03-02T08:00:05Z",
-        "original_environment": "sluiceway-test", "transient_environment": true, "production_environment":
-        false}]'
+        "id": 5000001002, "node_id": "U_5000001002", "login": "github-actions[bot]",
+        "organizations_url": "https://api.github.invalid/", "received_events_url":
+        "https://api.github.invalid/", "repos_url": "https://api.github.invalid/",
+        "site_admin": false, "starred_url": "", "subscriptions_url": "https://api.github.invalid/",
+        "type": "Bot", "url": "https://api.github.invalid/"}, "payload": {"v": 1,
+        "hash": "abc", "run": "1/1", "drift": false}, "description": "", "statuses_url":
+        "https://api.github.invalid/", "repository_url": "https://api.github.invalid/",
+        "url": "https://api.github.invalid/", "created_at": "2026-03-02T08:00:02Z",
+        "updated_at": "2026-03-02T08:00:05Z", "original_environment": "sluiceway-test",
+        "transient_environment": false, "production_environment": false}]'
     headers:
       content-type:
       - application/json; charset=utf-8
       etag:
-      - W/"35d787daf4a6b696e3bfd1af91130f59f0c800e459b6f4ab22eedb384d0dcadd"
+      - W/"4436bfec8e0dd03356128ba55387a8e9e02c61ad5a0bfaa242cfa29560ceb4be"
     status:
       code: 200
       message: OK

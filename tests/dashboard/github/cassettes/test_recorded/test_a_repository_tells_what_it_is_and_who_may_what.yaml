@@ -40,12 +40,13 @@ interactions:
         "shop", "notifications_url": "", "owner": {"avatar_url": "https://api.github.invalid/",
         "events_url": "", "followers_url": "https://api.github.invalid/", "following_url":
         "", "gists_url": "", "gravatar_id": null, "html_url": "https://api.github.invalid/",
-        "id": 1001, "node_id": "U_1001", "login": "octo", "organizations_url": "https://api.github.invalid/",
-        "received_events_url": "https://api.github.invalid/", "repos_url": "https://api.github.invalid/",
-        "site_admin": false, "starred_url": "", "subscriptions_url": "https://api.github.invalid/",
-        "type": "Organization", "url": "https://api.github.invalid/"}, "private":
-        false, "pulls_url": "", "releases_url": "", "stargazers_url": "https://api.github.invalid/",
-        "statuses_url": "", "subscribers_url": "https://api.github.invalid/", "subscription_url":
+        "id": 5000001001, "node_id": "U_5000001001", "login": "octo", "organizations_url":
+        "https://api.github.invalid/", "received_events_url": "https://api.github.invalid/",
+        "repos_url": "https://api.github.invalid/", "site_admin": false, "starred_url":
+        "", "subscriptions_url": "https://api.github.invalid/", "type": "Organization",
+        "url": "https://api.github.invalid/"}, "private": false, "pulls_url": "",
+        "releases_url": "", "stargazers_url": "https://api.github.invalid/", "statuses_url":
+        "", "subscribers_url": "https://api.github.invalid/", "subscription_url":
         "https://api.github.invalid/", "tags_url": "https://api.github.invalid/",
         "teams_url": "https://api.github.invalid/", "trees_url": "", "url": "https://api.github.invalid/repos/octo/shop",
         "clone_url": "", "default_branch": "main", "forks": 0, "forks_count": 0, "git_url":
@@ -60,34 +61,7 @@ interactions:
       content-type:
       - application/json; charset=utf-8
       etag:
-      - W/"157e085b90a908c2a7454b98b99729ca2e5d67d985954d3bd9375de612499cf5"
-    status:
-      code: 200
-      message: OK
-- request:
-    body: null
-    headers:
-      X-GitHub-Api-Version:
-      - '2022-11-28'
-    method: GET
-    uri: https://api.github.com/users/github-actions%5Bbot%5D
-  response:
-    body:
-      string: '{"avatar_url": "https://api.github.invalid/", "events_url": "", "followers_url":
-        "https://api.github.invalid/", "following_url": "", "gists_url": "", "gravatar_id":
-        null, "html_url": "https://api.github.invalid/", "id": 1002, "node_id": "U_1002",
-        "login": "github-actions[bot]", "organizations_url": "https://api.github.invalid/",
-        "received_events_url": "https://api.github.invalid/", "repos_url": "https://api.github.invalid/",
-        "site_admin": false, "starred_url": "", "subscriptions_url": "https://api.github.invalid/",
-        "type": "Bot", "url": "https://api.github.invalid/", "bio": null, "blog":
-        null, "company": null, "email": null, "followers": 0, "following": 0, "hireable":
-        null, "location": null, "name": null, "public_gists": 0, "public_repos": 0,
-        "created_at": "2026-01-01T00:00:00Z", "updated_at": "2026-01-01T00:00:00Z"}'
-    headers:
-      content-type:
-      - application/json; charset=utf-8
-      etag:
-      - W/"500d7f1ef6074964cfd0a10e2214adc466ef2e57e59a281723b6db45e41e6e24"
+      - W/"a5e82676176887b85c300d0e3cb0093810350b6f677a60b235fbca70be9d97d4"
     status:
       code: 200
       message: OK

@@ -27,9 +27,9 @@ interactions:
     uri: https://api.github.com/repos/octo/shop/labels
   response:
     body:
-      string: '{"id": 1004, "node_id": "", "url": "https://api.github.invalid/", "name":
-        "sluiceway-test", "description": "Made by a test", "color": "0e8a16", "default":
-        false, "archived_at": null, "archived_by": null}'
+      string: '{"id": 5000001004, "node_id": "", "url": "https://api.github.invalid/",
+        "name": "sluiceway-test", "description": "Made by a test", "color": "0e8a16",
+        "default": false, "archived_at": null, "archived_by": null}'
     headers:
       content-type:
       - application/json; charset=utf-8
@@ -68,16 +68,16 @@ interactions:
     body:
       string: '{"assignee": null, "closed_at": null, "comments": 0, "comments_url":
         "https://api.github.invalid/", "events_url": "https://api.github.invalid/",
-        "html_url": "https://github.invalid/octo/shop/issues/1", "id": 1005, "node_id":
-        "I_1005", "labels": [{"id": 1004, "node_id": "", "url": "https://api.github.invalid/",
-        "name": "sluiceway-test", "description": "Made by a test", "color": "0e8a16",
-        "default": false, "archived_by": null}], "labels_url": "", "milestone": null,
-        "number": 1, "repository_url": "https://api.github.invalid/", "state": "open",
-        "locked": false, "title": "Sluiceway''s test", "url": "https://api.github.invalid/repos/octo/shop/issues/1",
+        "html_url": "https://github.invalid/octo/shop/issues/1", "id": 5000001005,
+        "node_id": "I_5000001005", "labels": [{"id": 5000001004, "node_id": "", "url":
+        "https://api.github.invalid/", "name": "sluiceway-test", "description": "Made
+        by a test", "color": "0e8a16", "default": false, "archived_by": null}], "labels_url":
+        "", "milestone": null, "number": 1, "repository_url": "https://api.github.invalid/",
+        "state": "open", "locked": false, "title": "Sluiceway''s test", "url": "https://api.github.invalid/repos/octo/shop/issues/1",
         "user": {"avatar_url": "https://api.github.invalid/", "events_url": "", "followers_url":
         "https://api.github.invalid/", "following_url": "", "gists_url": "", "gravatar_id":
-        null, "html_url": "https://api.github.invalid/", "id": 1002, "node_id": "U_1002",
-        "login": "github-actions[bot]", "organizations_url": "https://api.github.invalid/",
+        null, "html_url": "https://api.github.invalid/", "id": 5000001002, "node_id":
+        "U_5000001002", "login": "github-actions[bot]", "organizations_url": "https://api.github.invalid/",
         "received_events_url": "https://api.github.invalid/", "repos_url": "https://api.github.invalid/",
         "site_admin": false, "starred_url": "", "subscriptions_url": "https://api.github.invalid/",
         "type": "Bot", "url": "https://api.github.invalid/"}, "created_at": "2026-03-02T08:00:02Z",
@@ -90,6 +90,24 @@ interactions:
       code: 201
       message: Created
 - request:
+    body: '{"query": "\nquery Viewer { viewer { login } }\n", "variables": {}}'
+    headers:
+      Content-Type:
+      - application/json
+      X-GitHub-Api-Version:
+      - '2022-11-28'
+    method: POST
+    uri: https://api.github.com/graphql
+  response:
+    body:
+      string: '{"data": {"viewer": {"login": "github-actions[bot]"}}}'
+    headers:
+      content-type:
+      - application/json; charset=utf-8
+    status:
+      code: 200
+      message: OK
+- request:
     body: null
     headers:
       X-GitHub-Api-Version:
@@ -100,16 +118,16 @@ interactions:
     body:
       string: '[{"assignee": null, "closed_at": null, "comments": 0, "comments_url":
         "https://api.github.invalid/", "events_url": "https://api.github.invalid/",
-        "html_url": "https://github.invalid/octo/shop/issues/1", "id": 1005, "node_id":
-        "I_1005", "labels": [{"id": 1004, "node_id": "", "url": "https://api.github.invalid/",
-        "name": "sluiceway-test", "description": "Made by a test", "color": "0e8a16",
-        "default": false, "archived_by": null}], "labels_url": "", "milestone": null,
-        "number": 1, "repository_url": "https://api.github.invalid/", "state": "open",
-        "locked": false, "title": "Sluiceway''s test", "url": "https://api.github.invalid/repos/octo/shop/issues/1",
+        "html_url": "https://github.invalid/octo/shop/issues/1", "id": 5000001005,
+        "node_id": "I_5000001005", "labels": [{"id": 5000001004, "node_id": "", "url":
+        "https://api.github.invalid/", "name": "sluiceway-test", "description": "Made
+        by a test", "color": "0e8a16", "default": false, "archived_by": null}], "labels_url":
+        "", "milestone": null, "number": 1, "repository_url": "https://api.github.invalid/",
+        "state": "open", "locked": false, "title": "Sluiceway''s test", "url": "https://api.github.invalid/repos/octo/shop/issues/1",
         "user": {"avatar_url": "https://api.github.invalid/", "events_url": "", "followers_url":
         "https://api.github.invalid/", "following_url": "", "gists_url": "", "gravatar_id":
-        null, "html_url": "https://api.github.invalid/", "id": 1002, "node_id": "U_1002",
-        "login": "github-actions[bot]", "organizations_url": "https://api.github.invalid/",
+        null, "html_url": "https://api.github.invalid/", "id": 5000001002, "node_id":
+        "U_5000001002", "login": "github-actions[bot]", "organizations_url": "https://api.github.invalid/",
         "received_events_url": "https://api.github.invalid/", "repos_url": "https://api.github.invalid/",
         "site_admin": false, "starred_url": "", "subscriptions_url": "https://api.github.invalid/",
         "type": "Bot", "url": "https://api.github.invalid/"}, "created_at": "2026-03-02T08:00:02Z",
@@ -119,7 +137,7 @@ interactions:
       content-type:
       - application/json; charset=utf-8
       etag:
-      - W/"b9150bb082310d32ade218219548a587787c12a39219389e3c9f425af9fa37e4"
+      - W/"0a1e1f4914f7c737e0d343b9721ad46ae51a41bbc847e62015402fa2dfcfb88a"
     status:
       code: 200
       message: OK
@@ -136,16 +154,16 @@ interactions:
     body:
       string: '{"assignee": null, "closed_at": null, "comments": 0, "comments_url":
         "https://api.github.invalid/", "events_url": "https://api.github.invalid/",
-        "html_url": "https://github.invalid/octo/shop/issues/1", "id": 1005, "node_id":
-        "I_1005", "labels": [{"id": 1004, "node_id": "", "url": "https://api.github.invalid/",
-        "name": "sluiceway-test", "description": "Made by a test", "color": "0e8a16",
-        "default": false, "archived_by": null}], "labels_url": "", "milestone": null,
-        "number": 1, "repository_url": "https://api.github.invalid/", "state": "open",
-        "locked": false, "title": "Sluiceway''s test", "url": "https://api.github.invalid/repos/octo/shop/issues/1",
+        "html_url": "https://github.invalid/octo/shop/issues/1", "id": 5000001005,
+        "node_id": "I_5000001005", "labels": [{"id": 5000001004, "node_id": "", "url":
+        "https://api.github.invalid/", "name": "sluiceway-test", "description": "Made
+        by a test", "color": "0e8a16", "default": false, "archived_by": null}], "labels_url":
+        "", "milestone": null, "number": 1, "repository_url": "https://api.github.invalid/",
+        "state": "open", "locked": false, "title": "Sluiceway''s test", "url": "https://api.github.invalid/repos/octo/shop/issues/1",
         "user": {"avatar_url": "https://api.github.invalid/", "events_url": "", "followers_url":
         "https://api.github.invalid/", "following_url": "", "gists_url": "", "gravatar_id":
-        null, "html_url": "https://api.github.invalid/", "id": 1002, "node_id": "U_1002",
-        "login": "github-actions[bot]", "organizations_url": "https://api.github.invalid/",
+        null, "html_url": "https://api.github.invalid/", "id": 5000001002, "node_id":
+        "U_5000001002", "login": "github-actions[bot]", "organizations_url": "https://api.github.invalid/",
         "received_events_url": "https://api.github.invalid/", "repos_url": "https://api.github.invalid/",
         "site_admin": false, "starred_url": "", "subscriptions_url": "https://api.github.invalid/",
         "type": "Bot", "url": "https://api.github.invalid/"}, "created_at": "2026-03-02T08:00:02Z",
@@ -160,11 +178,10 @@ interactions:
 - request:
     body: '{"query": "\nquery History($owner: String!, $name: String!, $number: Int!,
       $first: Int!, $after: String) {\n  repository(owner: $owner, name: $name) {\n    issue(number:
-      $number) {\n      body\n      author { __typename login }\n      userContentEdits(first:
-      $first, after: $after) {\n        nodes { editedAt diff editor { __typename
-      login } }\n        pageInfo { hasNextPage endCursor }\n      }\n    }\n  }\n}\n",
-      "variables": {"owner": "octo", "name": "shop", "number": 1, "first": 20, "after":
-      null}}'
+      $number) {\n      body\n      userContentEdits(first: $first, after: $after)
+      {\n        nodes { editedAt diff editor { __typename login } }\n        pageInfo
+      { hasNextPage endCursor }\n      }\n    }\n  }\n}\n", "variables": {"owner":
+      "octo", "name": "shop", "number": 1, "first": 20, "after": null}}'
     headers:
       Content-Type:
       - application/json
@@ -175,13 +192,12 @@ interactions:
   response:
     body:
       string: '{"data": {"repository": {"issue": {"body": "<!-- root -->\n- [x] **one**
-        3 to create <!-- row -->\n", "author": {"__typename": "Bot", "login": "github-actions"},
-        "userContentEdits": {"nodes": [{"editedAt": "2026-03-02T08:00:03Z", "diff":
-        "<!-- root -->\n- [x] **one** 3 to create <!-- row -->\n", "editor": {"__typename":
-        "Bot", "login": "github-actions"}}, {"editedAt": "2026-03-02T08:00:02Z", "diff":
-        "<!-- root -->\n- [ ] **one** 3 to create <!-- row -->\n", "editor": {"__typename":
-        "Bot", "login": "github-actions"}}], "pageInfo": {"hasNextPage": false, "endCursor":
-        "0"}}}}}}'
+        3 to create <!-- row -->\n", "userContentEdits": {"nodes": [{"editedAt": "2026-03-02T08:00:03Z",
+        "diff": "<!-- root -->\n- [x] **one** 3 to create <!-- row -->\n", "editor":
+        {"__typename": "Bot", "login": "github-actions"}}, {"editedAt": "2026-03-02T08:00:02Z",
+        "diff": "<!-- root -->\n- [ ] **one** 3 to create <!-- row -->\n", "editor":
+        {"__typename": "Bot", "login": "github-actions"}}], "pageInfo": {"hasNextPage":
+        false, "endCursor": "0"}}}}}}'
     headers:
       content-type:
       - application/json; charset=utf-8
@@ -221,51 +237,23 @@ interactions:
     uri: https://api.github.com/repos/octo/shop/issues/1/comments
   response:
     body:
-      string: '{"id": 1006, "node_id": "IC_1006", "html_url": "https://github.invalid/octo/shop/issues/1#issuecomment-1006",
+      string: '{"id": 5000001006, "node_id": "IC_5000001006", "html_url": "https://github.invalid/octo/shop/issues/1#issuecomment-5000001006",
         "issue_url": "https://api.github.invalid/", "user": {"avatar_url": "https://api.github.invalid/",
         "events_url": "", "followers_url": "https://api.github.invalid/", "following_url":
         "", "gists_url": "", "gravatar_id": null, "html_url": "https://api.github.invalid/",
-        "id": 1002, "node_id": "U_1002", "login": "github-actions[bot]", "organizations_url":
-        "https://api.github.invalid/", "received_events_url": "https://api.github.invalid/",
-        "repos_url": "https://api.github.invalid/", "site_admin": false, "starred_url":
-        "", "subscriptions_url": "https://api.github.invalid/", "type": "Bot", "url":
-        "https://api.github.invalid/"}, "url": "https://api.github.invalid/", "created_at":
-        "2026-03-02T08:00:04Z", "updated_at": "2026-03-02T08:00:04Z", "body": "Words
-        of run 1/1"}'
+        "id": 5000001002, "node_id": "U_5000001002", "login": "github-actions[bot]",
+        "organizations_url": "https://api.github.invalid/", "received_events_url":
+        "https://api.github.invalid/", "repos_url": "https://api.github.invalid/",
+        "site_admin": false, "starred_url": "", "subscriptions_url": "https://api.github.invalid/",
+        "type": "Bot", "url": "https://api.github.invalid/"}, "url": "https://api.github.invalid/",
+        "created_at": "2026-03-02T08:00:04Z", "updated_at": "2026-03-02T08:00:04Z",
+        "body": "Words of run 1/1"}'
     headers:
       content-type:
       - application/json; charset=utf-8
     status:
       code: 201
       message: Created
-- request:
-    body: null
-    headers:
-      X-GitHub-Api-Version:
-      - '2022-11-28'
-    method: GET
-    uri: https://api.github.com/repos/octo/shop/issues/1/comments?per_page=100
-  response:
-    body:
-      string: '[{"id": 1006, "node_id": "IC_1006", "html_url": "https://github.invalid/octo/shop/issues/1#issuecomment-1006",
-        "issue_url": "https://api.github.invalid/", "user": {"avatar_url": "https://api.github.invalid/",
-        "events_url": "", "followers_url": "https://api.github.invalid/", "following_url":
-        "", "gists_url": "", "gravatar_id": null, "html_url": "https://api.github.invalid/",
-        "id": 1002, "node_id": "U_1002", "login": "github-actions[bot]", "organizations_url":
-        "https://api.github.invalid/", "received_events_url": "https://api.github.invalid/",
-        "repos_url": "https://api.github.invalid/", "site_admin": false, "starred_url":
-        "", "subscriptions_url": "https://api.github.invalid/", "type": "Bot", "url":
-        "https://api.github.invalid/"}, "url": "https://api.github.invalid/", "created_at":
-        "2026-03-02T08:00:04Z", "updated_at": "2026-03-02T08:00:04Z", "body": "Words
-        of run 1/1"}]'
-    headers:
-      content-type:
-      - application/json; charset=utf-8
-      etag:
-      - W/"fa6834e4778e29eb247467e82da17322f0fda6eee5480727587960a2d19b389e"
-    status:
-      code: 200
-      message: OK
 - request:
     body: '{"query": "\nquery Pinned($owner: String!, $name: String!, $number: Int!)
       {\n  repository(owner: $owner, name: $name) { issue(number: $number) { isPinned
@@ -288,7 +276,7 @@ interactions:
       message: OK
 - request:
     body: '{"query": "\nmutation Pin($issue: ID!) { pinIssue(input: {issueId: $issue})
-      { issue { number } } }\n", "variables": {"issue": "I_1005"}}'
+      { issue { number } } }\n", "variables": {"issue": "I_5000001005"}}'
     headers:
       Content-Type:
       - application/json
@@ -306,7 +294,7 @@ interactions:
       code: 200
       message: OK
 - request:
-    body: '{"state": "closed", "state_reason": "not_planned"}'
+    body: '{"state": "closed"}'
     headers:
       Content-Type:
       - application/json
@@ -318,16 +306,16 @@ interactions:
     body:
       string: '{"assignee": null, "closed_at": "2026-03-02T08:00:05Z", "comments":
         1, "comments_url": "https://api.github.invalid/", "events_url": "https://api.github.invalid/",
-        "html_url": "https://github.invalid/octo/shop/issues/1", "id": 1005, "node_id":
-        "I_1005", "labels": [{"id": 1004, "node_id": "", "url": "https://api.github.invalid/",
-        "name": "sluiceway-test", "description": "Made by a test", "color": "0e8a16",
-        "default": false, "archived_by": null}], "labels_url": "", "milestone": null,
-        "number": 1, "repository_url": "https://api.github.invalid/", "state": "closed",
-        "locked": false, "title": "Sluiceway''s test", "url": "https://api.github.invalid/repos/octo/shop/issues/1",
+        "html_url": "https://github.invalid/octo/shop/issues/1", "id": 5000001005,
+        "node_id": "I_5000001005", "labels": [{"id": 5000001004, "node_id": "", "url":
+        "https://api.github.invalid/", "name": "sluiceway-test", "description": "Made
+        by a test", "color": "0e8a16", "default": false, "archived_by": null}], "labels_url":
+        "", "milestone": null, "number": 1, "repository_url": "https://api.github.invalid/",
+        "state": "closed", "locked": false, "title": "Sluiceway''s test", "url": "https://api.github.invalid/repos/octo/shop/issues/1",
         "user": {"avatar_url": "https://api.github.invalid/", "events_url": "", "followers_url":
         "https://api.github.invalid/", "following_url": "", "gists_url": "", "gravatar_id":
-        null, "html_url": "https://api.github.invalid/", "id": 1002, "node_id": "U_1002",
-        "login": "github-actions[bot]", "organizations_url": "https://api.github.invalid/",
+        null, "html_url": "https://api.github.invalid/", "id": 5000001002, "node_id":
+        "U_5000001002", "login": "github-actions[bot]", "organizations_url": "https://api.github.invalid/",
         "received_events_url": "https://api.github.invalid/", "repos_url": "https://api.github.invalid/",
         "site_admin": false, "starred_url": "", "subscriptions_url": "https://api.github.invalid/",
         "type": "Bot", "url": "https://api.github.invalid/"}, "created_at": "2026-03-02T08:00:02Z",
@@ -350,16 +338,16 @@ interactions:
     body:
       string: '[{"assignee": null, "closed_at": "2026-03-02T08:00:05Z", "comments":
         1, "comments_url": "https://api.github.invalid/", "events_url": "https://api.github.invalid/",
-        "html_url": "https://github.invalid/octo/shop/issues/1", "id": 1005, "node_id":
-        "I_1005", "labels": [{"id": 1004, "node_id": "", "url": "https://api.github.invalid/",
-        "name": "sluiceway-test", "description": "Made by a test", "color": "0e8a16",
-        "default": false, "archived_by": null}], "labels_url": "", "milestone": null,
-        "number": 1, "repository_url": "https://api.github.invalid/", "state": "closed",
-        "locked": false, "title": "Sluiceway''s test", "url": "https://api.github.invalid/repos/octo/shop/issues/1",
+        "html_url": "https://github.invalid/octo/shop/issues/1", "id": 5000001005,
+        "node_id": "I_5000001005", "labels": [{"id": 5000001004, "node_id": "", "url":
+        "https://api.github.invalid/", "name": "sluiceway-test", "description": "Made
+        by a test", "color": "0e8a16", "default": false, "archived_by": null}], "labels_url":
+        "", "milestone": null, "number": 1, "repository_url": "https://api.github.invalid/",
+        "state": "closed", "locked": false, "title": "Sluiceway''s test", "url": "https://api.github.invalid/repos/octo/shop/issues/1",
         "user": {"avatar_url": "https://api.github.invalid/", "events_url": "", "followers_url":
         "https://api.github.invalid/", "following_url": "", "gists_url": "", "gravatar_id":
-        null, "html_url": "https://api.github.invalid/", "id": 1002, "node_id": "U_1002",
-        "login": "github-actions[bot]", "organizations_url": "https://api.github.invalid/",
+        null, "html_url": "https://api.github.invalid/", "id": 5000001002, "node_id":
+        "U_5000001002", "login": "github-actions[bot]", "organizations_url": "https://api.github.invalid/",
         "received_events_url": "https://api.github.invalid/", "repos_url": "https://api.github.invalid/",
         "site_admin": false, "starred_url": "", "subscriptions_url": "https://api.github.invalid/",
         "type": "Bot", "url": "https://api.github.invalid/"}, "created_at": "2026-03-02T08:00:02Z",
@@ -369,7 +357,7 @@ interactions:
       content-type:
       - application/json; charset=utf-8
       etag:
-      - W/"b161c8739ffe5d88c7e4a2e1468c77560e71b193b4bf4edb60b5fa807307a532"
+      - W/"91f6a48c8a6ba16ff6e35f31a69604422311d072dd309ca724334da30770040c"
     status:
       code: 200
       message: OK

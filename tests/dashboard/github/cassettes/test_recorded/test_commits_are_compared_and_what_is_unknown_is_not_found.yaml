@@ -22,12 +22,13 @@ interactions:
         "shop", "notifications_url": "", "owner": {"avatar_url": "https://api.github.invalid/",
         "events_url": "", "followers_url": "https://api.github.invalid/", "following_url":
         "", "gists_url": "", "gravatar_id": null, "html_url": "https://api.github.invalid/",
-        "id": 1001, "node_id": "U_1001", "login": "octo", "organizations_url": "https://api.github.invalid/",
-        "received_events_url": "https://api.github.invalid/", "repos_url": "https://api.github.invalid/",
-        "site_admin": false, "starred_url": "", "subscriptions_url": "https://api.github.invalid/",
-        "type": "Organization", "url": "https://api.github.invalid/"}, "private":
-        false, "pulls_url": "", "releases_url": "", "stargazers_url": "https://api.github.invalid/",
-        "statuses_url": "", "subscribers_url": "https://api.github.invalid/", "subscription_url":
+        "id": 5000001001, "node_id": "U_5000001001", "login": "octo", "organizations_url":
+        "https://api.github.invalid/", "received_events_url": "https://api.github.invalid/",
+        "repos_url": "https://api.github.invalid/", "site_admin": false, "starred_url":
+        "", "subscriptions_url": "https://api.github.invalid/", "type": "Organization",
+        "url": "https://api.github.invalid/"}, "private": false, "pulls_url": "",
+        "releases_url": "", "stargazers_url": "https://api.github.invalid/", "statuses_url":
+        "", "subscribers_url": "https://api.github.invalid/", "subscription_url":
         "https://api.github.invalid/", "tags_url": "https://api.github.invalid/",
         "teams_url": "https://api.github.invalid/", "trees_url": "", "url": "https://api.github.invalid/repos/octo/shop",
         "clone_url": "", "default_branch": "main", "forks": 0, "forks_count": 0, "git_url":
@@ -42,7 +43,7 @@ interactions:
       content-type:
       - application/json; charset=utf-8
       etag:
-      - W/"157e085b90a908c2a7454b98b99729ca2e5d67d985954d3bd9375de612499cf5"
+      - W/"a5e82676176887b85c300d0e3cb0093810350b6f677a60b235fbca70be9d97d4"
     status:
       code: 200
       message: OK
@@ -55,8 +56,8 @@ interactions:
     uri: https://api.github.com/repos/octo/shop/commits/main?per_page=1
   response:
     body:
-      string: '{"url": "https://api.github.invalid/", "sha": "5c556ebd25689deab67610e62567c1bbb0760bcd",
-        "node_id": "C_5c556ebd25689deab67610e62567c1bbb0760bcd", "html_url": "https://api.github.invalid/",
+      string: '{"url": "https://api.github.invalid/", "sha": "edf787f0038eb71ffcb53068a983942ec23d63d1",
+        "node_id": "C_edf787f0038eb71ffcb53068a983942ec23d63d1", "html_url": "https://api.github.invalid/",
         "comments_url": "https://api.github.invalid/", "commit": {"author": null,
         "committer": null, "comment_count": 0, "message": "", "tree": {"sha": "",
         "url": "https://api.github.invalid/"}, "url": "https://api.github.invalid/"},
@@ -65,7 +66,7 @@ interactions:
       content-type:
       - application/json; charset=utf-8
       etag:
-      - W/"1cef18cd9a29554f5358d24f64ff90a5779eb0e4463e6f7bd78eb2590e9fed50"
+      - W/"b3f1229b0551d42f9eafe4e3188437f96f1c2c480ae85b400c15e335e17d7d38"
     status:
       code: 200
       message: OK
@@ -75,19 +76,19 @@ interactions:
       X-GitHub-Api-Version:
       - '2022-11-28'
     method: GET
-    uri: https://api.github.com/repos/octo/shop/compare/5c556ebd25689deab67610e62567c1bbb0760bcd...5c556ebd25689deab67610e62567c1bbb0760bcd
+    uri: https://api.github.com/repos/octo/shop/compare/edf787f0038eb71ffcb53068a983942ec23d63d1...edf787f0038eb71ffcb53068a983942ec23d63d1
   response:
     body:
       string: '{"url": "https://api.github.invalid/", "html_url": "https://api.github.invalid/",
         "permalink_url": "https://api.github.invalid/", "diff_url": "https://api.github.invalid/",
         "patch_url": "https://api.github.invalid/", "base_commit": {"url": "https://api.github.invalid/",
-        "sha": "5c556ebd25689deab67610e62567c1bbb0760bcd", "node_id": "C_5c556ebd25689deab67610e62567c1bbb0760bcd",
+        "sha": "edf787f0038eb71ffcb53068a983942ec23d63d1", "node_id": "C_edf787f0038eb71ffcb53068a983942ec23d63d1",
         "html_url": "https://api.github.invalid/", "comments_url": "https://api.github.invalid/",
         "commit": {"author": null, "committer": null, "comment_count": 0, "message":
         "", "tree": {"sha": "", "url": "https://api.github.invalid/"}, "url": "https://api.github.invalid/"},
         "author": {}, "committer": {}, "parents": []}, "merge_base_commit": {"url":
-        "https://api.github.invalid/", "sha": "5c556ebd25689deab67610e62567c1bbb0760bcd",
-        "node_id": "C_5c556ebd25689deab67610e62567c1bbb0760bcd", "html_url": "https://api.github.invalid/",
+        "https://api.github.invalid/", "sha": "edf787f0038eb71ffcb53068a983942ec23d63d1",
+        "node_id": "C_edf787f0038eb71ffcb53068a983942ec23d63d1", "html_url": "https://api.github.invalid/",
         "comments_url": "https://api.github.invalid/", "commit": {"author": null,
         "committer": null, "comment_count": 0, "message": "", "tree": {"sha": "",
         "url": "https://api.github.invalid/"}, "url": "https://api.github.invalid/"},
@@ -97,7 +98,7 @@ interactions:
       content-type:
       - application/json; charset=utf-8
       etag:
-      - W/"5d9222e8fe6af6b606a85a151cd620b143fa3f1f3015a37fc739d8eaefe8d989"
+      - W/"5ed4c8709dca7dc0945557575ecec264dd9281ae855d8271f739d32be1772357"
     status:
       code: 200
       message: OK
@@ -107,7 +108,7 @@ interactions:
       X-GitHub-Api-Version:
       - '2022-11-28'
     method: GET
-    uri: https://api.github.com/repos/octo/shop/compare/0000000000000000000000000000000000000000...5c556ebd25689deab67610e62567c1bbb0760bcd
+    uri: https://api.github.com/repos/octo/shop/compare/0000000000000000000000000000000000000000...edf787f0038eb71ffcb53068a983942ec23d63d1
   response:
     body:
       string: '{"message": "Not Found", "documentation_url": "https://docs.github.com/rest"}'
@@ -140,7 +141,7 @@ interactions:
       X-GitHub-Api-Version:
       - '2022-11-28'
     method: GET
-    uri: https://api.github.com/repos/octo/shop/actions/runs/1
+    uri: https://api.github.com/repos/octo/shop/actions/runs/1/attempts/1
   response:
     body:
       string: '{"message": "Not Found", "documentation_url": "https://docs.github.com/rest"}'

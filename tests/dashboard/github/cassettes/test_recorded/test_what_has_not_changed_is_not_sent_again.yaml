@@ -31,14 +31,14 @@ interactions:
     body:
       string: '{"assignee": null, "closed_at": null, "comments": 0, "comments_url":
         "https://api.github.invalid/", "events_url": "https://api.github.invalid/",
-        "html_url": "https://github.invalid/octo/shop/issues/1", "id": 1004, "node_id":
-        "I_1004", "labels": [], "labels_url": "", "milestone": null, "number": 1,
-        "repository_url": "https://api.github.invalid/", "state": "open", "locked":
-        false, "title": "Sluiceway''s test", "url": "https://api.github.invalid/repos/octo/shop/issues/1",
+        "html_url": "https://github.invalid/octo/shop/issues/1", "id": 5000001004,
+        "node_id": "I_5000001004", "labels": [], "labels_url": "", "milestone": null,
+        "number": 1, "repository_url": "https://api.github.invalid/", "state": "open",
+        "locked": false, "title": "Sluiceway''s test", "url": "https://api.github.invalid/repos/octo/shop/issues/1",
         "user": {"avatar_url": "https://api.github.invalid/", "events_url": "", "followers_url":
         "https://api.github.invalid/", "following_url": "", "gists_url": "", "gravatar_id":
-        null, "html_url": "https://api.github.invalid/", "id": 1002, "node_id": "U_1002",
-        "login": "github-actions[bot]", "organizations_url": "https://api.github.invalid/",
+        null, "html_url": "https://api.github.invalid/", "id": 5000001002, "node_id":
+        "U_5000001002", "login": "github-actions[bot]", "organizations_url": "https://api.github.invalid/",
         "received_events_url": "https://api.github.invalid/", "repos_url": "https://api.github.invalid/",
         "site_admin": false, "starred_url": "", "subscriptions_url": "https://api.github.invalid/",
         "type": "Bot", "url": "https://api.github.invalid/"}, "created_at": "2026-03-02T08:00:02Z",
@@ -61,14 +61,14 @@ interactions:
     body:
       string: '{"assignee": null, "closed_at": null, "comments": 0, "comments_url":
         "https://api.github.invalid/", "events_url": "https://api.github.invalid/",
-        "html_url": "https://github.invalid/octo/shop/issues/1", "id": 1004, "node_id":
-        "I_1004", "labels": [], "labels_url": "", "milestone": null, "number": 1,
-        "repository_url": "https://api.github.invalid/", "state": "open", "locked":
-        false, "title": "Sluiceway''s test", "url": "https://api.github.invalid/repos/octo/shop/issues/1",
+        "html_url": "https://github.invalid/octo/shop/issues/1", "id": 5000001004,
+        "node_id": "I_5000001004", "labels": [], "labels_url": "", "milestone": null,
+        "number": 1, "repository_url": "https://api.github.invalid/", "state": "open",
+        "locked": false, "title": "Sluiceway''s test", "url": "https://api.github.invalid/repos/octo/shop/issues/1",
         "user": {"avatar_url": "https://api.github.invalid/", "events_url": "", "followers_url":
         "https://api.github.invalid/", "following_url": "", "gists_url": "", "gravatar_id":
-        null, "html_url": "https://api.github.invalid/", "id": 1002, "node_id": "U_1002",
-        "login": "github-actions[bot]", "organizations_url": "https://api.github.invalid/",
+        null, "html_url": "https://api.github.invalid/", "id": 5000001002, "node_id":
+        "U_5000001002", "login": "github-actions[bot]", "organizations_url": "https://api.github.invalid/",
         "received_events_url": "https://api.github.invalid/", "repos_url": "https://api.github.invalid/",
         "site_admin": false, "starred_url": "", "subscriptions_url": "https://api.github.invalid/",
         "type": "Bot", "url": "https://api.github.invalid/"}, "created_at": "2026-03-02T08:00:02Z",
@@ -78,7 +78,7 @@ interactions:
       content-type:
       - application/json; charset=utf-8
       etag:
-      - W/"d8c0e4e091c06adc1881d50c49706684e3369fbbe0ecd99ac6cd148eed7d5bd4"
+      - W/"23aca037875d16e4c3ae829bb3d309deb4ab9aaf601bfbb865625997686aaece"
     status:
       code: 200
       message: OK
@@ -86,7 +86,7 @@ interactions:
     body: null
     headers:
       If-None-Match:
-      - W/"d8c0e4e091c06adc1881d50c49706684e3369fbbe0ecd99ac6cd148eed7d5bd4"
+      - W/"23aca037875d16e4c3ae829bb3d309deb4ab9aaf601bfbb865625997686aaece"
       X-GitHub-Api-Version:
       - '2022-11-28'
     method: GET
@@ -98,12 +98,12 @@ interactions:
       content-type:
       - application/json; charset=utf-8
       etag:
-      - W/"d8c0e4e091c06adc1881d50c49706684e3369fbbe0ecd99ac6cd148eed7d5bd4"
+      - W/"23aca037875d16e4c3ae829bb3d309deb4ab9aaf601bfbb865625997686aaece"
     status:
       code: 304
       message: Not Modified
 - request:
-    body: '{"state": "closed", "state_reason": "not_planned"}'
+    body: '{"state": "closed"}'
     headers:
       Content-Type:
       - application/json
@@ -115,14 +115,14 @@ interactions:
     body:
       string: '{"assignee": null, "closed_at": "2026-03-02T08:00:03Z", "comments":
         0, "comments_url": "https://api.github.invalid/", "events_url": "https://api.github.invalid/",
-        "html_url": "https://github.invalid/octo/shop/issues/1", "id": 1004, "node_id":
-        "I_1004", "labels": [], "labels_url": "", "milestone": null, "number": 1,
-        "repository_url": "https://api.github.invalid/", "state": "closed", "locked":
-        false, "title": "Sluiceway''s test", "url": "https://api.github.invalid/repos/octo/shop/issues/1",
+        "html_url": "https://github.invalid/octo/shop/issues/1", "id": 5000001004,
+        "node_id": "I_5000001004", "labels": [], "labels_url": "", "milestone": null,
+        "number": 1, "repository_url": "https://api.github.invalid/", "state": "closed",
+        "locked": false, "title": "Sluiceway''s test", "url": "https://api.github.invalid/repos/octo/shop/issues/1",
         "user": {"avatar_url": "https://api.github.invalid/", "events_url": "", "followers_url":
         "https://api.github.invalid/", "following_url": "", "gists_url": "", "gravatar_id":
-        null, "html_url": "https://api.github.invalid/", "id": 1002, "node_id": "U_1002",
-        "login": "github-actions[bot]", "organizations_url": "https://api.github.invalid/",
+        null, "html_url": "https://api.github.invalid/", "id": 5000001002, "node_id":
+        "U_5000001002", "login": "github-actions[bot]", "organizations_url": "https://api.github.invalid/",
         "received_events_url": "https://api.github.invalid/", "repos_url": "https://api.github.invalid/",
         "site_admin": false, "starred_url": "", "subscriptions_url": "https://api.github.invalid/",
         "type": "Bot", "url": "https://api.github.invalid/"}, "created_at": "2026-03-02T08:00:02Z",
@@ -138,7 +138,7 @@ interactions:
     body: null
     headers:
       If-None-Match:
-      - W/"d8c0e4e091c06adc1881d50c49706684e3369fbbe0ecd99ac6cd148eed7d5bd4"
+      - W/"23aca037875d16e4c3ae829bb3d309deb4ab9aaf601bfbb865625997686aaece"
       X-GitHub-Api-Version:
       - '2022-11-28'
     method: GET
@@ -147,14 +147,14 @@ interactions:
     body:
       string: '{"assignee": null, "closed_at": "2026-03-02T08:00:03Z", "comments":
         0, "comments_url": "https://api.github.invalid/", "events_url": "https://api.github.invalid/",
-        "html_url": "https://github.invalid/octo/shop/issues/1", "id": 1004, "node_id":
-        "I_1004", "labels": [], "labels_url": "", "milestone": null, "number": 1,
-        "repository_url": "https://api.github.invalid/", "state": "closed", "locked":
-        false, "title": "Sluiceway''s test", "url": "https://api.github.invalid/repos/octo/shop/issues/1",
+        "html_url": "https://github.invalid/octo/shop/issues/1", "id": 5000001004,
+        "node_id": "I_5000001004", "labels": [], "labels_url": "", "milestone": null,
+        "number": 1, "repository_url": "https://api.github.invalid/", "state": "closed",
+        "locked": false, "title": "Sluiceway''s test", "url": "https://api.github.invalid/repos/octo/shop/issues/1",
         "user": {"avatar_url": "https://api.github.invalid/", "events_url": "", "followers_url":
         "https://api.github.invalid/", "following_url": "", "gists_url": "", "gravatar_id":
-        null, "html_url": "https://api.github.invalid/", "id": 1002, "node_id": "U_1002",
-        "login": "github-actions[bot]", "organizations_url": "https://api.github.invalid/",
+        null, "html_url": "https://api.github.invalid/", "id": 5000001002, "node_id":
+        "U_5000001002", "login": "github-actions[bot]", "organizations_url": "https://api.github.invalid/",
         "received_events_url": "https://api.github.invalid/", "repos_url": "https://api.github.invalid/",
         "site_admin": false, "starred_url": "", "subscriptions_url": "https://api.github.invalid/",
         "type": "Bot", "url": "https://api.github.invalid/"}, "created_at": "2026-03-02T08:00:02Z",
@@ -164,7 +164,7 @@ interactions:
       content-type:
       - application/json; charset=utf-8
       etag:
-      - W/"e9602e13df6678aaca5cd84d9dc0e8d89f2f13a4ac944fec2b8cd838cffe1011"
+      - W/"d381de0455309f33edb77b91ada807712863c8c19f36992b0fb2d70366dd1d1c"
     status:
       code: 200
       message: OK

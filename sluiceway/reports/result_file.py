@@ -1,0 +1,79 @@
+"""The JSON file that a dashboard command writes with ``--result``: its types, and its schema."""
+
+from typing import Annotated, Any, Literal, NotRequired
+
+from typing_extensions import TypedDict
+
+from sluiceway.reports.schema import Says, strict_schema
+
+Command = Literal["scan", "resolve", "apply", "settle", "auto"]
+Fate = Literal["queued", "waiting", "deployed", "in-sync", "moved", "refused", "failed", "error"]
+
+_Stack = Annotated[str, Says("A stack's id. It is opaque: never split it.")]
+_Count = Annotated[int, Says("How many stacks.", minimum=0)]
+_Sentence = Annotated[str, Says("A sentence for a person.")]
+_Login = Annotated[str, Says("The login of the person.")]
+_Record = Annotated[int, Says("The id of the deployment record.", minimum=1)]
+
+
+class CountsDocument(TypedDict):
+    """How many rows of the dashboard are in which state."""
+
+    deploying: _Count
+    queued: _Count
+    pending: _Count
+    drift: _Count
+    previewFailed: _Count
+    inSync: _Count
+
+
+class DeploymentDocument(TypedDict):
+    """A deployment record that the command opened, deployed, or gave a result."""
+
+    deployment: _Record
+    stack: _Stack
+    hash: Annotated[str, Says("What was approved.", pattern="^[0-9a-f]{16}$")]
+    ticker: _Login
+    outcome: Annotated[
+        Fate,
+        Says("queued: an apply job follows; waiting: for other stacks; else how it ended (error: the run died)."),
+    ]
+    note: NotRequired[_Sentence]
+
+
+class RefusalDocument(TypedDict):
+    """A tick that deploys nothing, and why. Its box was cleared."""
+
+    stack: _Stack
+    ticker: NotRequired[_Login]
+    why: _Sentence
+
+
+class GoDocument(TypedDict):
+    """One apply job: ``sluiceway apply --deployment-id``."""
+
+    deployment: _Record
+    stack: _Stack
+
+
+class ResultDocument(TypedDict):
+    """What one command of the dashboard came to."""
+
+    version: Annotated[Literal[1], Says("The version of this form.")]
+    command: Annotated[Command, Says("The command.")]
+    outcome: Annotated[Literal["ok", "failed"], Says("ok: the exit code is 0.")]
+    dashboardUrl: NotRequired[Annotated[str, Says("The page of the dashboard issue.")]]
+    counts: NotRequired[CountsDocument]
+    deployments: Annotated[list[DeploymentDocument], Says("In the order in which they were dealt with.")]
+    refused: Annotated[list[RefusalDocument], Says("Ticks that deploy nothing.")]
+    matrix: Annotated[list[GoDocument], Says("What is to be deployed by apply jobs.")]
+    rescan: Annotated[bool, Says("Someone ticked the box that asks for a scan of all stacks.")]
+    problems: Annotated[list[_Sentence], Says("Why the outcome is failed, as far as no row says it.")]
+
+
+def result_schema() -> dict[str, Any]:
+    """Return the JSON Schema of the result file: draft 2020-12, strict."""
+    from pydantic import TypeAdapter  # noqa: PLC0415 - heavy, and needed only where a schema is made
+
+    title = "What a command of the dashboard writes with --result, version 1"
+    return strict_schema(TypeAdapter(ResultDocument).json_schema(), title)
