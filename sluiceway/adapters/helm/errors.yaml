@@ -1,21 +1,25 @@
 # Why helm failed, by what it wrote to stderr. ../kubernetes/errors/cluster.yaml explains the format.
 # Here `next` may also hold `<release>` and `<namespace>`.
 
+# `<file>` is defined in errors.py.
 parts:
   invalid: '(?P<kind>[A-Za-z][A-Za-z0-9]{0,62})(?:\.[a-z0-9.-]{1,200})? "(?:(?P<object><name>)|<odd name>)" is invalid'
   refuses: '<server>'
   unmapped:
-    - '\[?(?:unable to recognize "": |resource mapping not found for name: <quoted> namespace: '
-    - '<quoted> from <quoted>: )'
+    - '\[?(?:unable to recognize "": |'
+    - 'resource mapping not found for name: <quoted> namespace: <quoted> from <quoted>: )'
   unanswered: '(?:<unusable>|<server>)(?:Get|Put|Post|Patch|Delete) <quoted>: '
   unusable: '[Kk]ubernetes cluster unreachable: '
   denies: ''
   server: '(?:<storing>)?'
+  # Before what goes wrong with the Secret in which helm stores a release.
   storing: '(?:create: failed to create|update: failed to update|query: failed to query with labels): '
   unread:
     - '(?:cannot unmarshal yaml document: )?error converting YAML to JSON: |cannot unmarshal yaml document: |'
     - 'error unmarshaling JSON: '
+  # A place in a template.
   at: '(?:(?P<file><file>)|[^\n()]{1,400}?):(?P<line>\d+)(?::\d+)?'
+  # Before what goes wrong with an OCI registry. `errors.py` appends the group `below` to `chart`.
   pulls: '(?:failed to resolve [^\s"]{1,400}: |failed to perform "[A-Za-z]{1,40}" on source: )'
   url:
     - '"https?://(?P<chart>[A-Za-z0-9._-]{1,253}(?::\d+)?)/v2(?P<below>/[a-z0-9._/-]{1,300})/manifests/'
@@ -73,7 +77,7 @@ wrappers:
     pattern: 'failed (?P<hook>(?:pre|post)-install): '
   - id: in-hook-file
     pattern: 'warning: Hook [a-z-]+ (?P<file><file>) failed: '
-  - id: in-hook-unbuilt
+  - id: in-hook-build
     pattern: 'unable to build kubernetes object for (?:deleting|[a-z-]+) hook (?P<file><file>): '
   - id: several-errors
     pattern: '\d+ errors? occurred:\n\t\* '
@@ -92,8 +96,8 @@ wrappers:
     pattern: 'failed to delete resource namespace=(?:<name>)?, name=(?P<object><name>), kind=(?P<kind><name>): '
   - id: in-get
     pattern:
-      - 'could not get information about the '
-      - 'resource(?: (?P<kind><name>) "(?P<object><name>)" in namespace "(?:<name>)?")?: '
+      - 'could not get information about the resource'
+      - '(?: (?P<kind><name>) "(?P<object><name>)" in namespace "(?:<name>)?")?: '
   - id: unable-to-continue
     pattern: '[Uu]nable to continue with (?:install|update): '
   - id: in-generate
@@ -164,9 +168,10 @@ errors:
       - '(?P<kind><name>) "(?P<object><name>)" in namespace "(?P<namespace><name>)?" exists and cannot be imported '
       - 'into the current release: invalid ownership metadata; '
       - '(?:label validation error: [^;"\n]{0,80}"[^";\n]{1,80}"[^;"\n]{0,40}"[^";\n]{0,80}"'
-      - '(?:: current value is "[^";\n]{0,80}")?; )?(?:annotation validation error: key "meta\.helm\.sh/release-name" '
-      - 'must equal "<name>": current value is "(?P<owner><name>)"(?:$|; ))?(?:annotation validation error: '
-      - 'key "meta\.helm\.sh/release-namespace" must equal "<name>": '
+      - '(?:: current value is "[^";\n]{0,80}")?; )?'
+      - '(?:annotation validation error: key "meta\.helm\.sh/release-name" must equal "<name>": '
+      - 'current value is "(?P<owner><name>)"(?:$|; ))?'
+      - '(?:annotation validation error: key "meta\.helm\.sh/release-namespace" must equal "<name>": '
       - 'current value is "(?P<owner_namespace><name>)"(?=$|; ))?'
     what: "{kind} {object} is there already, and is not this release's: {owned}"
     next: Give the chart's object another name, or take it out of one of the two charts.
@@ -459,7 +464,7 @@ dependency-build:
     next: Correct the version in the chart's list of dependencies, or in its lock file.
 
   - id: dependency-repository
-    pattern: '(?:no repository definition for |no cached repository for )'
+    pattern: 'no repository definition for |no cached repository for '
     what: helm does not know the repository of a dependency
     next: Let the job add it with `helm repo add` first.
 

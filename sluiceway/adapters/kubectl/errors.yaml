@@ -1,13 +1,14 @@
 # Why kubectl failed, by what it wrote to stderr. ../kubernetes/errors/cluster.yaml explains the format.
 
 parts:
+  # Before what does not fit the schema of an object.
   refused:
     - '<server>failed to (?:create typed patch|convert new) object \((?:<name>)?/(?P<object><name>); [^,\n]{1,200}, '
     - 'Kind=(?P<kind><name>)\)'
   modified: '<denies>Operation cannot be fulfilled on <name>'
   invalid:
-    - '<refuses>(?P<kind>[A-Za-z][A-Za-z0-9-]{0,62})(?:\.[a-z0-9.-]{1,253})? "(?:(?P<object><name>)|'
-    - '<odd name>)" is invalid'
+    - '<refuses>(?P<kind>[A-Za-z][A-Za-z0-9-]{0,62})(?:\.[a-z0-9.-]{1,253})? '
+    - '"(?:(?P<object><name>)|<odd name>)" is invalid'
   refuses: '(?:The |<server>)'
   denies: '(?:<server>|error: |The request is invalid: |<sentence>)?'
   # A webhook may give any words as the reason of its status.
@@ -18,7 +19,7 @@ parts:
   unusable: 'error: '
   unanswered:
     - '(?:Unable to connect to the server: |(?:error: )?(?:unable to recognize <quoted>: |<validating>)?Get <quoted>: )'
-  server: 'Error from server(?: \([A-Za-z]{1,40}\))?: (?:error when [a-z ]{1,40} \"[^\"\n]{1,400}\": )?'
+  server: 'Error from server(?: \([A-Za-z]{1,40}\))?: (?:error when [a-z ]{1,40} "[^"\n]{1,400}": )?'
   validating: 'error validating <quoted>: error validating data: failed to download openapi: '
   end: '(?=$|\]$|, )'
   # Before an error in a base, kustomize lists the bases through which it came there.
@@ -40,8 +41,8 @@ errors:
   # kubectl remembers for hours what the cluster served.
   - id: version-not-served
     pattern:
-      - '<server>the server could not find the requested resource \((?:get|patch) (?P<resource><name>) '
-      - '(?P<object><name>)\)'
+      - '<server>the server could not find the requested resource '
+      - '\((?:get|patch) (?P<resource><name>) (?P<object><name>)\)'
     detail: kind-unknown
     what: the cluster no longer serves the version in which {object} ({resource}) is written
     next: >-

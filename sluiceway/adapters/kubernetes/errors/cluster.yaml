@@ -64,8 +64,8 @@ refusals:
 
   - id: pod-class-missing
     pattern:
-      - '<server>pods "<name>" is forbidden: (?:no|pod rejected:) (?P<kind>PriorityClass|RuntimeClass) (?:with name |'
-      - '")(?P<object><name>)(?: was|" not) found<end>'
+      - '<server>pods "<name>" is forbidden: (?:no|pod rejected:) (?P<kind>PriorityClass|RuntimeClass) '
+      - '(?:with name |")(?P<object><name>)(?: was|" not) found<end>'
     detail: needs-earlier-object
     what: a Pod needs the {kind} {object}, which is not there yet
     next: Put it into a stack of its own that is deployed before, and name it in dependsOn.
