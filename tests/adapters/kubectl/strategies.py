@@ -2,12 +2,13 @@
 
 import re
 import string
+from random import Random
 from typing import Any, Final
-
-from hypothesis import strategies as st
 
 from sluiceway.adapters.kubernetes.goscalars import json_value, resolve
 from sluiceway.model.trees import Float
+from tests.adapters.kubectl.cases import load_cases
+from tests.strategies import between, builds, flags, one_of, text_of
 
 LONGEST_KEY = 128
 """Where Go's emitter starts to write a key behind a question mark."""
@@ -18,151 +19,75 @@ WIDTH = 80
 _PLAIN = re.compile(r"[A-Za-z0-9_./+=~$%^()*;<>|\\-][A-Za-z0-9_./+=~$%^()*;<>|\\ é😀-]*\Z")
 _PLAIN_START = re.compile(r"[-*%|>=~]|\.\.\.|$")
 
-HOSTILE_TEXTS: Final = (
-    *(
-        "",
-        " ",
-        "  ",
-        "\n",
-        "\n\n",
-        "a\n",
-        "a\nb",
-        "a\n\nb\n",
-        " a\n",
-        "\n a",
-        "a\n\n",
-        "a \nb",
-        "\ta\nb",
-        "a: b\nc: d\n",
-    ),
-    *(
-        "y",
-        "n",
-        "on",
-        "yes",
-        "true",
-        "null",
-        "~",
-        "5",
-        "1.5",
-        "1e3",
-        "0x1",
-        "2020-01-01",
-        "12:30:45",
-        "=",
-        "<<",
-        ".inf",
-    ),
-    *(
-        "---",
-        "--- a",
-        "...",
-        "--- a\n+++ b\n@@ -1 +1 @@\n",
-        "diff a b",
-        "@@ -1,2 +1,2 @@",
-        "- a",
-        "-",
-        "? a",
-        ": a",
-        "a:",
-    ),
-    *(
-        "# a",
-        "a # b",
-        "a #",
-        "&a",
-        "*a",
-        "!a",
-        "! a",
-        "%a",
-        "@a",
-        "`a",
-        "{a",
-        "[a",
-        "a]",
-        '"',
-        "'",
-        "it's",
-        '"a"',
-        "a, b",
-    ),
-    *("é😀", "\x85", "a\x85b", "a\u2028b", "a\u2028\nb", "\ufeff", "a\rb", "a\r\nb", "\x00", "\x07"),
-    *("\\ No newline at end of file", "\\", "a\\nb", "x" * 200, "word " * 30, "word  " * 30, '"w" ' * 40, "é: " * 40),
-)
+HOSTILE_TEXTS: Final = tuple(load_cases("texts")["hostile"])
 _CHARACTERS = string.ascii_letters[:4] + "y01 .:-#&*!|>'\"%@`,?{}[]\n\t\\~=\x85\u2028é😀"
 
-texts = st.sampled_from(HOSTILE_TEXTS) | st.text(_CHARACTERS, max_size=12)
-names = st.text("abcyn01", min_size=1, max_size=3)
-keys = st.one_of(
-    names,
-    names,
-    st.sampled_from(["y", "true", "null", "5", "1.5", "a.b/c", "a-b", "_a", "A", "a b", "x" * 130, "last-applied"]),
-    texts,
+texts = one_of(one_of(*HOSTILE_TEXTS), text_of(_CHARACTERS, 12))
+names = text_of("abcyn01", 3, 1)
+_odd_keys = one_of("y", "true", "null", "5", "1.5", "a.b/c", "a-b", "_a", "A", "a b", "x" * 130, "last-applied")
+keys = one_of(names, names, _odd_keys, texts)
+_whole_numbers = one_of(between(-3, 12), between(-(2**63), 2**64 - 1))
+_floats = builds(
+    lambda digits, power: json_value(float(f"{digits}e{power}")),
+    between(-9999, 9999),
+    one_of(between(-4, 20), between(-324, 300)),
 )
-whole_numbers = st.integers(-3, 12) | st.integers(-(2**63), 2**64 - 1)
-floats = st.floats(allow_nan=False, allow_infinity=False).map(json_value)
-scalars = st.none() | st.booleans() | whole_numbers | floats | texts
+scalars = one_of(None, flags, _whole_numbers, _floats, texts)
 
 
-_chance = st.integers(0, 5)
+def trees(dice: Random) -> dict[str, Any]:
+    """Draw a map of maps, lists and scalars."""
+    return {keys(dice): _node(dice, 3) for _ in range(dice.randint(1, 3))}
 
 
-def trees(leaves: st.SearchStrategy[Any] = scalars) -> st.SearchStrategy[dict[str, Any]]:
-    """Return maps of maps, lists and scalars."""
-    nodes = st.recursive(
-        leaves,
-        lambda below: st.lists(below, max_size=3) | st.dictionaries(keys, below, max_size=2),
-        max_leaves=6,
-    )
-    return st.dictionaries(keys, nodes, min_size=1, max_size=3)
+def _node(dice: Random, depth: int) -> Any:
+    shape = dice.randrange(3) if depth else 0
+    if shape == 0:
+        return scalars(dice)
+    below = [_node(dice, depth - 1) for _ in range(dice.randint(0, 3))]
+    return below if shape == 1 else {keys(dice): node for node in below}
 
 
-@st.composite
-def edited(draw: st.DrawFn, tree: Any) -> Any:
+def _edited(dice: Random, node: Any) -> Any:
     """Draw what became of a tree: parts of it kept, changed, dropped and added."""
-    return _edited(draw, tree)
-
-
-def _edited(draw: st.DrawFn, node: Any) -> Any:
-    choice = draw(_chance)
+    choice = dice.randint(0, 5)
     if choice == 0 or not isinstance(node, dict | list):
-        return draw(scalars) if choice == 0 else node
+        return scalars(dice) if choice == 0 else node
     if isinstance(node, list):
-        kept = [_edited(draw, item) for item in node if draw(_chance)]
-        return [*kept, draw(scalars)] if choice == 1 else kept
-    tree = {key: _edited(draw, child) for key, child in node.items() if draw(_chance)}
-    return {**tree, draw(keys): draw(scalars)} if choice == 1 else tree
+        kept = [_edited(dice, item) for item in node if dice.randint(0, 5)]
+        return [*kept, scalars(dice)] if choice == 1 else kept
+    tree = {key: _edited(dice, child) for key, child in node.items() if dice.randint(0, 5)}
+    return {**tree, keys(dice): scalars(dice)} if choice == 1 else tree
 
 
-@st.composite
-def pairs(draw: st.DrawFn) -> tuple[dict[str, Any], dict[str, Any]]:
+def pairs(dice: Random) -> tuple[dict[str, Any], dict[str, Any]]:
     """Draw a map, and what became of it."""
-    before = draw(trees())
-    after = draw(edited(before))
+    before = trees(dice)
+    after = _edited(dice, before)
     return before, after if isinstance(after, dict) and after else before
 
 
-@st.composite
-def objects(draw: st.DrawFn, body: st.SearchStrategy[dict[str, Any]] | None = None) -> dict[str, Any]:
-    """Draw an object of Kubernetes with any content."""
-    metadata: dict[str, Any] = {"name": draw(names)}
-    if draw(st.booleans()):
-        metadata["namespace"] = draw(names)
-    if draw(st.booleans()):
-        metadata["labels"] = draw(st.dictionaries(names, texts, max_size=2))
-    kind = draw(st.sampled_from([("v1", "ConfigMap"), ("v1", "Secret"), ("apps/v1", "Deployment"), ("e.com/v1", "W")]))
-    content = draw(trees() if body is None else body)
-    return {**content, "apiVersion": kind[0], "kind": kind[1], "metadata": metadata}
+def bare_objects(dice: Random) -> dict[str, Any]:
+    """Draw a Kubernetes object that has metadata alone."""
+    metadata: dict[str, Any] = {"name": names(dice)}
+    if flags(dice):
+        metadata["namespace"] = names(dice)
+    if flags(dice):
+        metadata["labels"] = {names(dice): texts(dice) for _ in range(dice.randint(0, 2))}
+    kind = dice.choice([("v1", "ConfigMap"), ("v1", "Secret"), ("apps/v1", "Deployment"), ("e.com/v1", "W")])
+    return {"apiVersion": kind[0], "kind": kind[1], "metadata": metadata}
 
 
-@st.composite
-def object_pairs(draw: st.DrawFn) -> tuple[dict[str, Any] | None, dict[str, Any] | None]:
+def objects(dice: Random) -> dict[str, Any]:
+    """Draw a Kubernetes object with any content."""
+    return {**trees(dice), **bare_objects(dice)}
+
+
+def object_pairs(dice: Random) -> tuple[dict[str, Any] | None, dict[str, Any] | None]:
     """Draw both sides of an object as a diff shows them: one of them may be missing."""
-    before = draw(objects())
-    spec = draw(edited(before.get("spec", {"a": 1})))
-    after = {**before, "spec": spec}
-    side = draw(st.sampled_from(["both", "both", "merged", "live"]))
-    return (None if side == "merged" else before), (None if side == "live" else after)
+    before = objects(dice)
+    after = {**before, "spec": _edited(dice, before.get("spec", {"a": 1}))}
+    return dice.choice([(before, after), (before, after), (None, after), (before, None)])
 
 
 def dump(tree: Any) -> str:

@@ -2,8 +2,6 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
 
 from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.cluster.diff_sides import load_sides
@@ -14,6 +12,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change, Holder
 from tests.adapters.kubectl.made import OWN, applied, entry, held_by, live, sides
 from tests.adapters.kubectl.strategies import dump
+from tests.strategies import builds, flags, for_all, for_each, text_of
 
 CANARY = "c4n4ry-v4lue"
 TIME = "2026-11-30T12:30:56Z"
@@ -204,13 +203,12 @@ def test_an_item_of_a_set_that_only_moved_is_no_drift() -> None:
     assert keys(found) == ("metadata.finalizers[1]",)
 
 
-names = st.lists(st.sampled_from("ABCZ"), unique=True, max_size=4)
+names = builds(lambda drawn: list(dict.fromkeys(drawn)), text_of("ABCZ", 5))
 
 
-@settings(max_examples=60)
-@given(before=names, after=names, ours=names, theirs=names, scale=st.booleans())
+@for_all(names, names, names, names, flags, examples=60)
 def test_a_diff_that_was_read_tells_the_same_as_the_whole_objects(
-    before: list[str], after: list[str], ours: list[str], theirs: list[str], *, scale: bool
+    before: list[str], after: list[str], ours: list[str], theirs: list[str], scale: bool
 ) -> None:
     others = {"f:spec": {**of_env(*theirs)["f:spec"], **of_spec("r")["f:spec"]}}
     trees = [
@@ -299,8 +297,7 @@ def test_an_object_that_is_listed_and_not_there_is_a_delete() -> None:
     assert deleted(listed, [new()], "home") == [Change("ConfigMap/t/a", "ConfigMap", "t/a", "delete")]
 
 
-@pytest.mark.parametrize(
-    ("listed", "home", "found"),
+@for_each(
     [
         (ObjectRef("v1", "ConfigMap", None, "a"), "t", True),
         (ObjectRef("v1", "ConfigMap", None, "a"), "other", False),
@@ -309,9 +306,9 @@ def test_an_object_that_is_listed_and_not_there_is_a_delete() -> None:
         (ObjectRef("v1", "Secret", "t", "a"), None, False),
         (ObjectRef("v1", "ConfigMap", "t", "b"), None, False),
         (ObjectRef("v1", "ConfigMap", "other", "a"), None, False),
-    ],
+    ]
 )
-def test_which_listed_object_it_is(listed: ObjectRef, home: str | None, *, found: bool) -> None:
+def test_which_listed_object_it_is(listed: ObjectRef, home: str | None, found: bool) -> None:
     assert bool(deleted([listed], [new()], home)) is found
 
 

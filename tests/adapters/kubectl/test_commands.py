@@ -11,6 +11,10 @@ from sluiceway.adapters.kubernetes.ignore_differences import IgnoreRules
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command
 from sluiceway.processes.streams import StderrFilter
+from tests.adapters.kubectl.cases import load_cases
+from tests.strategies import for_each
+
+CASES = load_cases("commands")
 
 ROOT = Path("/repo")
 SET, PRUNE, PROBE = "/private/manifests.yaml", "/private/prune.yaml", "/private/probe.yaml"
@@ -34,8 +38,7 @@ def test_the_version_is_asked_in_the_root_of_the_repo_and_reaches_no_cluster() -
     assert (argv(command), command.cwd) == (("version", "--client", "--output=json"), ROOT)
 
 
-@pytest.mark.parametrize(
-    ("command", "expected"),
+@for_each(
     [
         (made().diff(), ("diff", "--server-side", *APPLY, "--concurrency=4", "-f", PARTS)),
         (
@@ -114,7 +117,7 @@ def test_the_version_is_asked_in_the_root_of_the_repo_and_reaches_no_cluster() -
         (made(Target()).diff(), ("diff", "--server-side", "-f", SET)),
         (made(Target()).apply(), ("apply", "--server-side", "-f", SET)),
         (made(Target()).delete(namespaced=False), ("delete", "--ignore-not-found", "-f", PRUNE)),
-    ],
+    ]
 )
 def test_the_command_lines_exactly(command: Command, expected: tuple[str, ...]) -> None:
     assert argv(command) == expected
@@ -197,21 +200,7 @@ def test_private_paths_have_placeholders() -> None:
 CONFIG = "error: trouble configuring builtin PatchTransformer with config: `\n"
 
 
-@pytest.mark.parametrize(
-    "said",
-    [
-        f'{CONFIG}patch: |-\n  p: CANARY\n`: unable to parse SM or JSON patch from [patch: "p: CANARY"]',
-        f"{CONFIG}paths:\n- |-\n  p: CANARY\n`: lstat /repo/web/p: CANARY: no such file or directory",
-        'error: must specify a target for JSON patch [patch: "- {op: replace, path: /data/p, value: CANARY}"]',
-        "error: loading KV pairs: literal sources [a=CANARY b]: invalid literal source b, expected key=value",
-        "error: trouble configuring builtin HelmChartInflationGenerator with config: `\nvaluesInline:\n  p: CANARY",
-        f"{CONFIG}- path: r.yaml\n  sourceValue: CANARY\n`: unsupported replacement type",
-        "error: accumulating resources from 'apiVersion: v1\nkind: Secret\nstringData: {p: CANARY}\n': evalsymlink",
-        "error: loading KV pairs: env source files: [a.env]: line [80 61 67] has invalid utf8 bytes : P=CANARY\ufffd",
-        "error: wrong node kind: expected MappingNode but got ScalarNode: node contents:\nCANARY",
-        "error: options.index 5 is out of bounds for value CANARY\nCANARY",
-    ],
-)
+@for_each(CASES["what_kustomize_quotes_of_a_set_that_it_could_not_render_is_left_out_of_the_log"])
 def test_what_kustomize_quotes_of_a_set_that_it_could_not_render_is_left_out_of_the_log(said: str) -> None:
     relayed = [line for line in map(StderrFilter(made().kustomize()), said.split("\n")) if line is not None]
     assert relayed[0].startswith(said[:20])
@@ -219,15 +208,14 @@ def test_what_kustomize_quotes_of_a_set_that_it_could_not_render_is_left_out_of_
     assert "CANARY" not in "\n".join(relayed)
 
 
-@pytest.mark.parametrize(
-    "said",
+@for_each(
     [
         "error: accumulating resources from 'x.yaml': MalformedYAMLError: yaml: unknown anchor 'CANARY' referenced",
         "error: error loading config file \"/kubeconfig\": yaml: unknown anchor 'CANARY' referenced",
         'error: invalid \'proxy-url\' "http://me:CANARY word@proxy" for cluster "c": could not parse: http://me:CANARY',
         'error: host must be a URL or a host:port pair: "https://me:CANARY word@cluster"',
         """error: unable to decode "set.yaml": Object 'Kind' is missing in '{"data":{"k":"CANARY"}}'""",
-    ],
+    ]
 )
 def test_what_an_error_quotes_as_unreadable_is_left_out_of_the_log(said: str) -> None:
     for command in (*EVERY, made().diff_for_a_person()):

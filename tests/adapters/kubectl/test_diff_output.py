@@ -4,14 +4,16 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
 
 from sluiceway.adapters.kubectl.cluster import diff_output
 from sluiceway.adapters.kubectl.cluster.diff_output import Hunk, ObjectDiff, UnreadableDiff, read_diff
 from sluiceway.adapters.kubectl.commands import DIFF_PROGRAM
 from sluiceway.model.trees import same
+from tests.adapters.kubectl.cases import load_cases
 from tests.adapters.kubectl.strategies import HOSTILE_TEXTS, dump, object_pairs
+from tests.strategies import for_all, for_each, some
+
+CASES = load_cases("diff_output")
 
 CANARY = "c4n4ry-v4lue"
 HEAD = (
@@ -51,8 +53,7 @@ def refusal(content: str | bytes) -> UnreadableDiff:
 # what the diff program prints reads back
 
 
-@settings(max_examples=20)
-@given(st.lists(object_pairs(), min_size=1, max_size=2))
+@for_all(some(object_pairs, 15, 5), examples=3)
 def test_objects_read_back_whole(pairs: list[tuple[dict[str, Any] | None, dict[str, Any] | None]]) -> None:
     texts = [tuple("" if side is None else dump(side) for side in pair) for pair in pairs]
     differing = [(pair, text) for pair, text in zip(pairs, texts, strict=True) if text[0] != text[1]]
@@ -65,27 +66,24 @@ def test_objects_read_back_whole(pairs: list[tuple[dict[str, Any] | None, dict[s
         assert (found.live is None, found.merged is None) == (live is None, merged is None)
 
 
-@pytest.mark.parametrize("text", HOSTILE_TEXTS)
-def test_lines_of_an_object_that_look_like_lines_of_a_diff_are_lines_of_the_object(text: str) -> None:
-    trees = [
-        {"apiVersion": "v1", "data": {"a": value, "k": text}, "kind": "C", "metadata": {"name": "a"}} for value in "xy"
+def test_lines_of_an_object_that_look_like_lines_of_a_diff_are_lines_of_the_object() -> None:
+    pairs = [
+        [
+            {"apiVersion": "v1", "data": {"a": value, "k": text}, "kind": "C", "metadata": {"name": "a"}}
+            for value in "xy"
+        ]
+        for text in HOSTILE_TEXTS
     ]
-    (found,) = read_diff(diffed([(dump(trees[0]), dump(trees[1]))]))
-    assert all(same(whole, tree) for whole, tree in zip(found.whole(), trees, strict=True))
+    read = read_diff(diffed([(dump(before), dump(after)) for before, after in pairs]))
+    for found, trees in zip(read, pairs, strict=True):
+        assert all(same(whole, tree) for whole, tree in zip(found.whole(), trees, strict=True)), trees
 
 
-@pytest.mark.parametrize(
-    "line", ["--- a", "+++ b", "diff a b", "@@ -1 +1 @@", "-- a", "++ b", "\\ No newline at end of file", ""]
-)
+@for_each(["--- a", "+++ b", "diff a b", "@@ -1 +1 @@", "-- a", "++ b", "\\ No newline at end of file", ""])
 def test_such_a_line_may_come_go_and_stay(line: str) -> None:
     without, with_line = config_map("|\n    x\n"), config_map(f"|\n    x\n    {line}\n")
-    for pair in (
-        (without, with_line),
-        (with_line, without),
-        (with_line, with_line.replace("name: a", "name: a\n  uid: u")),
-    ):
-        (found,) = hunks(diffed([pair]).decode())
-        assert (found.live, found.merged) == pair
+    pairs = [(without, with_line), (with_line, without), (with_line, with_line.replace("name: a", "name: a\n  uid: u"))]
+    assert [(found.live, found.merged) for found in hunks(diffed(pairs).decode())] == pairs
 
 
 def test_many_objects_are_read_in_the_order_of_the_output() -> None:
@@ -127,9 +125,7 @@ def test_two_objects_in_one_file_are_refused() -> None:
     assert refusal(diffed([(config_map(), other)])).expected == "the same object on both sides"
 
 
-@pytest.mark.parametrize(
-    "side", ["- a\n", "text\n", "a: 1\n", "kind: A\nmetadata: {name: a}\n", "apiVersion: v1\nkind: A\nmetadata: []\n"]
-)
+@for_each(["- a\n", "text\n", "a: 1\n", "kind: A\nmetadata: {name: a}\n", "apiVersion: v1\nkind: A\nmetadata: []\n"])
 def test_a_side_that_names_no_object_is_refused(side: str) -> None:
     assert "apiVersion, kind and name" in refusal(diffed([(config_map(), side)])).expected
     assert "live side" in refusal(diffed([(side, config_map())])).place
@@ -167,31 +163,7 @@ def test_the_marker_may_be_of_any_language() -> None:
 # output that cannot be read
 
 
-@pytest.mark.parametrize(
-    ("content", "line", "expected"),
-    [
-        ("error: it broke\n", 1, "'---'"),
-        (HEAD, 4, "header of a hunk"),
-        (HEAD.replace("--- ", "---"), 2, "'---'"),
-        (HEAD.replace("+++ ", "++ ") + hunk("a\n", "b\n"), 3, "'+++'"),
-        ("".join(HEAD.splitlines(keepends=True)[:2]), 3, "'+++'"),
-        ("Only in /tmp/LIVE-1: a\n", 1, "'---'"),
-        ("Binary files /tmp/LIVE-1/a and /tmp/MERGED-1/a differ\n", 1, "'---'"),
-        (HEAD + "@@ -1,2 +1,2 @@\n a\n", 6, "line of the object"),
-        (HEAD + "@@ -1 +1 @@\n-a\n-b\n", 6, "line of the object"),
-        (HEAD + "@@ -1 +1 @@\n-a\n*b\n", 6, "line of the object"),
-        (HEAD + "@@ -1,2 +1 @@\n-a\n+b\n c\n", 7, "line of the object"),
-        (HEAD + "@@ -1,3 +1,3 @@\n a\n\n c\n", 6, "line of the object"),
-        (HEAD + "@@ -1 +1 @@\n-a\n+b\n@@ -9 +9 @@\n-a\n+b\n", 7, "'---'"),
-        (HEAD + "@@ -2 +2 @@\n-a\n+b\n", 4, "from line 1"),
-        (HEAD + "@@ -1 +2 @@\n-a\n+b\n", 4, "from line 1"),
-        (HEAD + "@@ -0,0 +2 @@\n+b\n", 4, "from line 1"),
-        (HEAD + "@@ -1,0 +1 @@\n+b\n", 4, "from line 1"),
-        (HEAD + "@@ -a +1 @@\n+b\n", 4, "header of a hunk"),
-        (HEAD + "@@ @@\n", 4, "header of a hunk"),
-        (HEAD + "@@ -1 +1 @@\n-a\n+b\nand more\n", 7, "'---'"),
-    ],
-)
+@for_each(CASES["the_place_and_what_was_expected_are_named"])
 def test_the_place_and_what_was_expected_are_named(content: str, line: int, expected: str) -> None:
     with pytest.raises(UnreadableDiff) as caught:
         hunks(content)
@@ -205,11 +177,9 @@ def test_the_second_object_is_counted() -> None:
     assert refusal(good + HEAD + hunk("a: [\n", "a: 1\n")).place.startswith("object 2 of the diff")
 
 
-@given(st.data())
-def test_cut_output_is_never_taken_for_whole(data: st.DataObject) -> None:
+def test_cut_output_is_never_taken_for_whole() -> None:
     whole = HEAD + hunk(config_map(), config_map("w"))
-    cut = whole[: data.draw(st.integers(1, len(whole) - 2))]
-    assert refusal(cut)
+    assert all(refusal(whole[:end]) for end in range(1, len(whole) - 1))
 
 
 def test_bytes_that_are_no_utf_8_are_refused() -> None:

@@ -2,6 +2,10 @@ import pytest
 
 from sluiceway.adapters.kubectl.manifests import documents
 from sluiceway.adapters.kubectl.manifests.documents import Manifest, Reading, RefusedManifest
+from tests.adapters.kubectl.cases import load_cases
+from tests.strategies import for_each
+
+CASES = load_cases("documents")
 
 CANARY = "c4n4ry-v4lue"
 
@@ -36,8 +40,7 @@ def refusal(content: str) -> tuple[int, str]:
 # bytes
 
 
-@pytest.mark.parametrize(
-    ("data", "line", "problem"),
+@for_each(
     [
         ("a: 1".encode("utf-16"), 1, "UTF-16"),
         (b"\xfe\xff\0a", 1, "UTF-16"),
@@ -46,7 +49,7 @@ def refusal(content: str) -> tuple[int, str]:
         (b"a: 1\nb: \0\n", 2, "NUL"),
         (b"a: 1\n\nb: \xff\n", 3, "not UTF-8"),
         (b"a: \xed\xa0\x80\n", 1, "not UTF-8"),
-    ],
+    ]
 )
 def test_bytes_that_are_no_manifest(data: bytes, line: int, problem: str) -> None:
     with pytest.raises(RefusedManifest, match=problem) as caught:
@@ -63,32 +66,12 @@ def test_utf_8_is_read_with_and_without_a_byte_order_mark() -> None:
 # separators
 
 
-@pytest.mark.parametrize(
-    "content",
-    [
-        "",
-        "\n\n",
-        "# a comment",
-        "   # one more\n\n# and another",
-        "---",
-        "---\n---\n# c\n---",
-        "\ufeff",
-        "\ufeff# c\n",
-        "---\n\ufeff# c\n",
-        "null",
-        "---\n\n...\n",
-        "~\n",
-        "--- # c\n",
-        "\r\n---\r\n",
-    ],
-)
+@for_each(CASES["what_holds_no_object"])
 def test_what_holds_no_object(content: str) -> None:
     assert objects(content) == []
 
 
-@pytest.mark.parametrize(
-    "separator", ["---\n", "--- \n", "---\t\n", "--- # c\n", "---#c\n", "---\r\n", "---\n---\n", "...\n---\n"]
-)
+@for_each(["---\n", "--- \n", "---\t\n", "--- # c\n", "---#c\n", "---\r\n", "---\n---\n", "...\n---\n"])
 def test_separators(separator: str) -> None:
     assert names(config_map("a") + separator + config_map("b")) == ["a", "b"]
     assert names(separator.removeprefix("...\n") + config_map("a") + separator) == ["a"]
@@ -103,7 +86,7 @@ def test_line_ends_and_byte_order_marks_do_not_matter() -> None:
     assert names(config_map("a").replace("\n", "\r")) == ["a"]
 
 
-@pytest.mark.parametrize("separator", ["--- a: 1", "---x", "----", "--- |", "--- {}", "--- !t"])
+@for_each(["--- a: 1", "---x", "----", "--- |", "--- {}", "--- !t"])
 def test_a_separator_with_more_than_a_comment_behind_it_is_refused(separator: str) -> None:
     line, problem = refusal(config_map("a") + f"{separator}\n")
     assert line == 4
@@ -139,7 +122,7 @@ def test_other_line_ends_give_the_same_objects_at_the_same_lines(end: str) -> No
     assert [manifest.line for manifest in objects(content)] == [3, 13]
 
 
-@pytest.mark.parametrize("end", ["\r", "\x85", "\u2028", "\u2029"])
+@for_each(["\r", "\x85", "\u2028", "\u2029"])
 def test_a_comment_ends_at_each_line_break_of_yaml(end: str) -> None:
     assert names(f"# settings{end}{json_map('a')}") == ["a"]
     assert names(("# c\n" + config_map("a")).replace("\n", end)) == ["a"]
@@ -152,37 +135,12 @@ def test_a_separator_that_is_one_for_yaml_alone_is_refused(before: str, end: str
     assert (line, f"line end U+{ord(end):04X}" in problem) == (2, True)
 
 
-@pytest.mark.parametrize(
-    "content", ["\xa0\n", "\x0c\n", "\x1c# c\n", "\u3000# c\n", "\t# c\n", "---\x1f\n", "...\na: 1"]
-)
+@for_each(["\xa0\n", "\x0c\n", "\x1c# c\n", "\u3000# c\n", "\t# c\n", "---\x1f\n", "...\na: 1"])
 def test_what_is_white_space_for_python_alone_is_never_taken_for_nothing(content: str) -> None:
     assert refusal(config_map("a") + "---\n" + content)[0] >= 5
 
 
-@pytest.mark.parametrize(
-    ("content", "line", "cause"),
-    [
-        (config_map("a", f"data:\n\tk: {CANARY}\n"), 5, "a tab"),
-        (config_map("a", f"data:\n  j: x\n\tk: {CANARY}\n"), 6, "a tab"),
-        (f"```yaml\n{config_map('a')}```\n", 1, "a Markdown fence"),
-        (f"Here it is:\n\n```yaml\n{config_map('a')}```\n", 3, "a Markdown fence"),
-        (f"{CANARY} of the shop\n\n{config_map('a')}", 1, "a title"),
-        (f"Settings\n---\n{config_map('a')}", 1, "a title"),
-        (config_map("a", f"data:\n\xa0\xa0k: {CANARY}\n"), 5, "a no-break space (U+00A0)"),
-        (config_map("a", f"data:\n  k:\xa0{CANARY}\n"), 5, "a no-break space (U+00A0)"),
-        (config_map("a", f"data:\n  k:\xa0{CANARY}\n  j: x\n"), 5, "a no-break space (U+00A0)"),
-        (json_map("a").replace(", ", ",\n\xa0\xa0"), 2, "a no-break space (U+00A0)"),
-        ("\u200b" + config_map("a"), 1, "an invisible character (U+200B)"),
-        ("# c\n\ufeff" + config_map("a"), 2, "a byte order mark"),
-        ("---\n\ufeff---\n" + config_map("a"), 2, "a byte order mark"),
-        (config_map("a", "<<<<<<< HEAD\na: 1\n=======\na: 2\n>>>>>>> b\n"), 4, "a merge conflict"),
-        (config_map("a", f"data:\n  k: {{{{ .{CANARY} }}}}\n"), 5, "a template"),
-        (config_map("a", f"data:\n  k: *{CANARY}\n"), 5, "an alias"),
-        (config_map("a", f'data:\n  k: "\\{CANARY}"\n'), 5, "a backslash"),
-        (config_map("a", "--- # c\x1c\n"), 4, "a control character"),
-        ("# " + "é" * 80 + "\n\x1b[0m" + config_map("a"), 2, "a control character"),
-    ],
-)
+@for_each(CASES["what_is_no_yaml_is_refused_with_its_cause"])
 def test_what_is_no_yaml_is_refused_with_its_cause(content: str, line: int, cause: str) -> None:
     found, problem = refusal(content)
     assert cause in problem
@@ -235,29 +193,28 @@ def test_an_object_says_who_it_is_and_where_it_stands() -> None:
     assert second.readable
 
 
-@pytest.mark.parametrize("namespace", ["", "null", "''", "~", "5"])
+@for_each(["", "null", "''", "~", "5"])
 def test_a_namespace_that_is_no_text_is_none(namespace: str) -> None:
     (manifest,) = objects(f"apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n  namespace: {namespace}\n")
     assert manifest.namespace is None
 
 
-@pytest.mark.parametrize(
-    ("metadata", "generated"),
+@for_each(
     [
         ("{generateName: a-}", True),
         ("{generateName: a-, name: b}", False),
         ("{name: b}", False),
         ("{}", False),
         ("null", False),
-    ],
+    ]
 )
-def test_a_generated_name(metadata: str, *, generated: bool) -> None:
+def test_a_generated_name(metadata: str, generated: bool) -> None:
     (manifest,) = objects(f"apiVersion: v1\nkind: ConfigMap\nmetadata: {metadata}\n")
     assert manifest.generated_name is generated
     assert manifest.readable is ("name: b" in metadata)
 
 
-@pytest.mark.parametrize("content", ["foo\n", "- a\n", "5\n", f"[{json_map('a')}]\n", "''\n", "false\n", "0\n"])
+@for_each(["foo\n", "- a\n", "5\n", f"[{json_map('a')}]\n", "''\n", "false\n", "0\n"])
 def test_a_document_that_is_no_object_is_refused(content: str) -> None:
     assert "no object" in refusal(content)[1]
 
@@ -303,24 +260,7 @@ def test_an_item_of_a_typed_list_has_its_kind_from_the_list() -> None:
     assert not bare.readable
 
 
-@pytest.mark.parametrize(
-    ("content", "problem"),
-    [
-        (
-            written_list("List", f'{{"kind": "List", "items": [{json_map("a")}]}}'),
-            "list in a list",
-        ),
-        (written_list("List", "{kind: Cart, items: null}"), "list in a list"),
-        (f"apiVersion: v1\nitems:\n- {json_map('a')}\n", "cut off"),
-        (config_map("a", "items: []\n"), "applies nothing"),
-        (written_list("List", "1"), "no object"),
-        (written_list("List", "null"), "no object"),
-        (written_list("List", "[]"), "no object"),
-        (config_map("a", "items: null\n"), "no list"),
-        (config_map("a", "items: {a: 1}\n"), "no list"),
-        (config_map("a", "items: x\n"), "no list"),
-    ],
-)
+@for_each(CASES["lists_that_kubectl_would_not_read_whole"])
 def test_lists_that_kubectl_would_not_read_whole(content: str, problem: str) -> None:
     assert problem in refusal("# c\n" + content)[1]
     assert refusal("# c\n" + content)[0] == 2
@@ -349,13 +289,13 @@ def test_what_only_begins_like_json_is_read_as_yaml(*, leads: bool) -> None:
     assert manifest.tree["d"] == "NaN"
 
 
-@pytest.mark.parametrize(("between", "line"), [("", 1), (" ", 1), ("\n", 2), ("\n\n\t", 3), ("\nnull\n", 3)])
+@for_each([("", 1), (" ", 1), ("\n", 2), ("\n\n\t", 3), ("\nnull\n", 3)])
 def test_each_of_several_json_values_is_an_object(between: str, line: int) -> None:
     found = objects(json_map("a") + between + json_map("b"))
     assert [(manifest.name, manifest.line) for manifest in found] == [("a", 1), ("b", line)]
 
 
-@pytest.mark.parametrize("more", [",{}", '{"cut": ', "a: 1", "# c\u2028{}", "... {}", "5"])
+@for_each([",{}", '{"cut": ', "a: 1", "# c\u2028{}", "... {}", "5"])
 def test_anything_else_behind_a_json_value_is_refused(more: str) -> None:
     assert refusal(f"{json_map('a')}\n{more}")[0] == 2
 

@@ -3,8 +3,6 @@
 from dataclasses import replace
 from typing import Any
 
-import pytest
-
 from sluiceway.adapters.kubectl.client_side.removals import Removals
 from sluiceway.adapters.kubectl.cluster.readings import Readings, pair
 from sluiceway.adapters.kubectl.ownership import takeover
@@ -12,6 +10,7 @@ from sluiceway.adapters.kubectl.ownership.drift import Ownership, ownership_of
 from sluiceway.adapters.kubernetes import object_changes
 from tests.adapters.kubectl.made import applied, entry, held_by, kubectl_for, live, manifest, sides, workplace
 from tests.adapters.kubectl.test_leftovers import data
+from tests.strategies import for_each
 
 KEY, OTHER = data("k"), data("other")
 MADE: dict[str, Any] = {"f:data": {".": {}, "f:k": {}}}
@@ -27,8 +26,7 @@ def judged(entries: list[dict[str, Any]], **options: Any) -> Ownership:
     return ownership_of(kubectl_for(workplace(options=options)), [change], pairing, Removals(), None)
 
 
-@pytest.mark.parametrize(
-    ("entries", "tracking"),
+@for_each(
     [
         ([], "import"),
         ([entry("helm", MADE)], "import"),
@@ -39,7 +37,7 @@ def judged(entries: list[dict[str, Any]], **options: Any) -> Ownership:
         ([applied(KEY), entry("kubectl-patch", KEY)], None),
         ([applied(OTHER), entry("kubectl-create", MADE)], None),
         ([applied(OTHER, time=LATE), entry("helm", MADE, time=EARLY)], None),
-    ],
+    ]
 )
 def test_a_plain_deploy_takes_it(entries: list[dict[str, Any]], tracking: str | None) -> None:
     found = judged(entries)
@@ -48,8 +46,7 @@ def test_a_plain_deploy_takes_it(entries: list[dict[str, Any]], tracking: str | 
     assert found.changes[0].tracking == tracking
 
 
-@pytest.mark.parametrize(
-    "entries",
+@for_each(
     [
         [entry("kubectl-patch", KEY)],
         [entry("argocd-controller", MADE | ANNOTATION)],
@@ -59,7 +56,7 @@ def test_a_plain_deploy_takes_it(entries: list[dict[str, Any]], tracking: str | 
         [applied(data()), entry("kubectl-edit", KEY)],
         [applied(OTHER), entry("kubectl-patch", KEY, apiVersion="v2")],
         [applied(OTHER, time=EARLY), entry("helm", MADE, time=LATE)],
-    ],
+    ]
 )
 def test_only_a_repair_or_the_option_takes_it_from_the_last_of_these(entries: list[dict[str, Any]]) -> None:
     found, forced = judged(entries), judged(entries, forceConflicts=True)

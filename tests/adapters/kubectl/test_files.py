@@ -3,12 +3,12 @@ import os
 from pathlib import Path
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from sluiceway.adapters.kubectl.manifests import paths as files
 from sluiceway.adapters.kubectl.manifests.paths import file_problem, kustomization_in, manifest_names
 from sluiceway.model.stacks import Stack
+from tests.adapters.kubernetes.random_trees import dice_of, seeds
+from tests.strategies import builds, some, text_of
 
 
 def make(root: Path, *names: str) -> None:
@@ -70,14 +70,12 @@ def test_recursive_is_in_byte_order_where_code_units_differ(tmp_path: Path) -> N
     assert manifest_names(tmp_path / "web", tmp_path, recursive=False) == ["😀.yaml", "\uffee.yaml"]
 
 
-segments = st.text(st.sampled_from("ab-.Z0é"), min_size=1, max_size=3).filter(lambda name: name.strip(".") != "")
+segments = builds(lambda name: name if name.strip(".") else "a", text_of("ab-.Z0é", 3, 1))
 
 
-@given(st.lists(st.lists(segments, min_size=1, max_size=3), min_size=1, max_size=6))
-def test_recursive_reads_every_manifest_once_in_the_order_of_the_walk(
-    tmp_path_factory: pytest.TempPathFactory, paths: list[list[str]]
-) -> None:
-    root = tmp_path_factory.mktemp("walk")
+@seeds
+def test_recursive_reads_every_manifest_once_in_the_order_of_the_walk(tmp_path: Path, seed: int) -> None:
+    root, paths = tmp_path, some(some(segments, 3, 1), 60, 60)(dice_of(seed))
     expected: set[tuple[str, ...]] = set()
     for *folders, name in paths:
         try:

@@ -11,6 +11,7 @@ from sluiceway.adapters.kubectl.ownership.former_deployers import hand_over, uns
 from sluiceway.processes import Command, Outcome
 from tests.adapters.kubectl.made import OWN, Answered, applied, entry, held_by, kubectl_for, live, manifest, workplace
 from tests.adapters.kubectl.test_leftovers import data
+from tests.strategies import for_each
 
 VALUES = {"k": "1", "old": "1"}
 SHARED = live(metadata=held_by(applied(data("k")), entry("helm", data("k", "old"))), data=VALUES)
@@ -24,7 +25,7 @@ def test_a_former_deployer_keeps_only_what_the_stack_does_not_hold() -> None:
     assert will_share({"data": VALUES}, done, OWN)
 
 
-@pytest.mark.parametrize("manager", ["kubectl", "team-a", "helm-controller", "argocd-controller"])
+@for_each(["kubectl", "team-a", "helm-controller", "argocd-controller"])
 def test_controllers_and_other_stacks_keep_all(manager: str) -> None:
     there = live(metadata=held_by(applied(data("k"), "mine"), applied(data("k"), manager)), data=VALUES)
     assert unshared(there, "mine") is None

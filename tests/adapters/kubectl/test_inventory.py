@@ -1,10 +1,9 @@
 import hashlib
 import json
+import re
 from typing import Any
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from sluiceway.adapters.kubectl.manifests.documents import ObjectRef, as_set
 from sluiceway.adapters.kubectl.pruning.inventory import (
@@ -22,11 +21,12 @@ from sluiceway.adapters.kubectl.pruning.inventory import (
 )
 from sluiceway.adapters.kubernetes import goyaml
 from tests.adapters.kubectl.made import live, manifest
+from tests.strategies import any_text, builds, for_all, for_each, one_of, some
 
 CANARY = "c4n4ry-v4lue"
-words = st.text(st.characters(exclude_categories=["Cs"]), min_size=1, max_size=6)
-names = st.text(st.characters(exclude_categories=["Cs"], exclude_characters="\0"), min_size=1, max_size=6)
-listed = st.builds(ObjectRef, names, names.filter(lambda kind: kind[0] != "-"), st.none() | names, names)
+words = builds(lambda text: re.sub("[\ud800-\udfff]", "?", text), any_text(6, 1))
+names = builds(lambda text: text.replace("\0", "0"), words)
+listed = builds(ObjectRef, names, builds(lambda kind: kind.lstrip("-") or "K", names), one_of(None, names), names)
 
 
 def line_of(ref: ObjectRef) -> str:
@@ -62,14 +62,14 @@ def test_the_lines_are_sorted_by_code_unit_and_end_with_a_newline() -> None:
     assert objects_text([]) == ""
 
 
-@given(st.lists(listed, max_size=5))
+@for_all(some(listed, 5))
 def test_what_is_written_reads_back(items: list[ObjectRef]) -> None:
     read = read_inventory(live(data={"objects": objects_text(items)}))
     assert set(read) == set(items)
     assert [line_of(item) for item in read] == objects_text(items).split("\n")[:-1]
 
 
-@given(st.lists(listed, max_size=3), words, words)
+@for_all(some(listed, 3), words, words)
 def test_the_document_is_that_config_map_whatever_the_names(items: list[ObjectRef], name: str, stack: str) -> None:
     objects = objects_text(items)
     content = document(name, stack, objects).decode()
@@ -97,7 +97,7 @@ def test_the_version_that_was_read_is_the_one_that_may_be_written_over() -> None
     assert metadata_of(document("sluiceway-x", "web", "", "4711"))["resourceVersion"] == "4711"
 
 
-@given(st.lists(listed, min_size=1, max_size=3, unique=True))
+@for_all(builds(lambda drawn: list(dict.fromkeys(drawn)), some(listed, 3, 1)))
 def test_the_mark_tells_what_goes_from_what_stays(items: list[ObjectRef]) -> None:
     marks = {
         leaving_mark(items),
@@ -119,7 +119,7 @@ def test_the_document_names_no_namespace_and_holds_no_value() -> None:
     assert CANARY not in content
 
 
-@given(st.text(st.characters(exclude_categories=["Cs"])))
+@for_all(one_of("", words, words, words), examples=60)
 def test_a_quoted_word_is_one_line_that_reads_back(word: str) -> None:
     written = quoted(word)
     assert goyaml.load(f"k: {written}\n", alone=True) == {"k": word}
@@ -148,8 +148,7 @@ def test_how_kubectl_is_told_of_it() -> None:
 GOOD = '{"apiVersion":"v1","kind":"A","name":"a"}'
 
 
-@pytest.mark.parametrize(
-    ("objects", "line"),
+@for_each(
     [
         (f"{GOOD}\n{CANARY}\n", 2),
         (f"{GOOD}\n\n{GOOD}\n", 2),
@@ -170,7 +169,7 @@ GOOD = '{"apiVersion":"v1","kind":"A","name":"a"}'
         (GOOD.replace('"A"', '"--all"'), 1),
         (f"{GOOD} {GOOD}\n", 1),
         (f"{GOOD}\n{'[' * 100_000}\n", 2),
-    ],
+    ]
 )
 def test_an_inventory_that_someone_edited_is_refused_at_its_line_and_never_read_as_less(
     objects: str, line: int
@@ -181,9 +180,7 @@ def test_an_inventory_that_someone_edited_is_refused_at_its_line_and_never_read_
     assert CANARY not in f"{caught.value!r} {caught.value} {caught.value.expected}"
 
 
-@pytest.mark.parametrize(
-    "data", [None, {}, [], "x", {"objects": None}, {"objects": 5}, {"objects": {}}, {"object": GOOD}]
-)
+@for_each([None, {}, [], "x", {"objects": None}, {"objects": 5}, {"objects": {}}, {"object": GOOD}])
 def test_an_inventory_without_its_list_is_refused(data: Any) -> None:
     with pytest.raises(UnreadableInventory) as caught:
         read_inventory(live(data=data))

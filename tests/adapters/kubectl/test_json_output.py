@@ -2,7 +2,6 @@ import json
 from typing import Any
 
 import pytest
-from hypothesis import given
 
 from sluiceway.adapters.kubectl.cluster.json_output import read_objects, read_stream
 from sluiceway.adapters.kubernetes.errors.exits import succeeded
@@ -12,6 +11,7 @@ from sluiceway.model.trees import Float
 from sluiceway.processes import End, Outcome
 from tests.adapters.kubectl.made import live
 from tests.adapters.kubectl.strategies import objects
+from tests.strategies import for_all, for_each
 
 CANARY = "c4n4ry-v4lue"
 PLACE = "the live objects"
@@ -45,8 +45,7 @@ def test_numbers_are_as_in_yaml() -> None:
     assert found[0].tree["spec"] == {"a": 1, "b": Float("1.5"), "c": 9007199254740993, "d": Float("1e+20")}
 
 
-@pytest.mark.parametrize(
-    "output",
+@for_each(
     [
         f"error: {CANARY}",
         f'{{"a": "{CANARY}"',
@@ -61,7 +60,7 @@ def test_numbers_are_as_in_yaml() -> None:
         json.dumps({"kind": CANARY}),
         json.dumps({"apiVersion": "v1", "kind": "A", "metadata": {"name": 5}}),
         '{"apiVersion": "v1", "kind": "A", "metadata": {"name": "a"}, "x": NaN}',
-    ],
+    ]
 )
 def test_output_that_is_no_object_is_refused_with_its_place_and_without_what_was_found(output: str) -> None:
     reason = read_objects(output.encode(), PLACE)
@@ -76,7 +75,7 @@ def test_bytes_that_are_no_utf_8_do_not_break_the_reading() -> None:
     assert addresses(read_objects(output, PLACE)) == ["ConfigMap/t/a"]
 
 
-@given(objects())
+@for_all(objects)
 def test_what_is_printed_reads_back(printed: dict[str, Any]) -> None:
     def plain(node: Any) -> Any:
         if isinstance(node, dict):
@@ -104,7 +103,7 @@ def test_a_list_in_a_stream_is_its_items() -> None:
     assert len(read_stream(b'{"items": 5}{"items": null}[]5"x"')) == 2
 
 
-@pytest.mark.parametrize("rest", ["", "\n", "{", '{"a"', "error", "[1]x", "\xff"])
+@for_each(["", "\n", "{", '{"a"', "error", "[1]x", "\xff"])
 def test_a_stream_is_read_as_far_as_it_goes(rest: str) -> None:
     assert len(read_stream(f"{json.dumps(tree())}\n{rest}".encode("latin-1"))) == 1
     assert read_stream(b"") == []
@@ -113,15 +112,14 @@ def test_a_stream_is_read_as_far_as_it_goes(rest: str) -> None:
 # how it ended
 
 
-@pytest.mark.parametrize(
-    ("ended", "code", "well"),
+@for_each(
     [
         ("exited", 0, True),
         ("exited", 1, False),
         ("timed-out", 0, False),
         ("too-large", 0, False),
         ("not-started", None, False),
-    ],
+    ]
 )
-def test_only_an_exit_with_0_is_an_answer(ended: End, code: int | None, *, well: bool) -> None:
+def test_only_an_exit_with_0_is_an_answer(ended: End, code: int | None, well: bool) -> None:
     assert succeeded(Outcome(ended, code)) is well

@@ -1,12 +1,11 @@
 from typing import Any
 
-import pytest
-
 from sluiceway.adapters.kubectl.cluster.readings import Pair
 from sluiceway.adapters.kubectl.ownership.leftovers import Leftovers, find_leftovers, grouped_notes
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.field_sets import compare
 from tests.adapters.kubectl.made import OWN, applied, entry, held_by, live, manifest
+from tests.strategies import for_each
 
 
 def data(*keys: str) -> dict[str, Any]:
@@ -19,21 +18,19 @@ def held(*entries: dict[str, Any], kind: str = "ConfigMap") -> Leftovers:
     return find_leftovers([Pair(manifest(kind, data={"k": "1"}), now)], OWN, set())
 
 
-@pytest.mark.parametrize(
-    ("entries", "said"),
+@for_each(
     [
         ([applied(data("k"))], []),
         ([entry(OWN, data("k"))], ["the stack does not hold it yet; it is held by kubectl (Update)"]),
         ([applied(data()), entry("edit", data("k"))], ["the stack does not hold data.k yet"]),
         ([applied(data("k", "old"))], ["the stack still holds data.old, which no manifest states (the value stays)"]),
-    ],
+    ]
 )
 def test_what_a_deploy_puts_in_order(entries: list[dict[str, Any]], said: list[str]) -> None:
     assert list(held(*entries).unheld) == said
 
 
-@pytest.mark.parametrize(
-    ("other", "former"),
+@for_each(
     [
         (applied(data("old"), "team-a"), True),
         (entry("kubectl-create", data("old")), True),
@@ -43,7 +40,7 @@ def test_what_a_deploy_puts_in_order(entries: list[dict[str, Any]], said: list[s
         (applied({"f:metadata": {"f:labels": {"f:x": {}}}}, "operator"), False),
         (applied(data("old"), "scaler", subresource="scale"), False),
         (applied(data("gone"), "team-a"), False),
-    ],
+    ]
 )
 def test_a_former_holder_is_told_and_who_only_adds_is_not(other: dict[str, Any], former: bool) -> None:
     left = held(applied(data("k")), other).left
@@ -87,8 +84,7 @@ def test_items_are_found_by_their_keys_with_any_default() -> None:
     assert (found.unheld, found.unstated) == ([("l", 1), ("s", 0)], [("l", 1)])
 
 
-@pytest.mark.parametrize(
-    ("spec", "default"),
+@for_each(
     [
         ({"replicas": 1}, True),
         ({"replicas": 2}, False),
@@ -100,7 +96,7 @@ def test_items_are_found_by_their_keys_with_any_default() -> None:
         ({"imagePullPolicy": "Always", "image": "a:1"}, False),
         ({"targetPort": 80, "port": 80}, True),
         ({"targetPort": 81, "port": 80}, False),
-    ],
+    ]
 )
 def test_a_default_is_told_from_what_someone_stated(spec: dict[str, Any], default: bool) -> None:
     assert is_filled_in({"spec": spec}, ("spec", next(iter(spec)))) is default

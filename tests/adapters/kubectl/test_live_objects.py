@@ -11,6 +11,7 @@ from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome, Running
 from tests.adapters.kubectl.made import Answered, kubectl_for, live, manifest, workplace
+from tests.strategies import for_each
 
 NOTHING = Outcome("exited", 0)
 DENIED = Outcome("exited", 1, b"", 'Error from server (Forbidden): configmaps is forbidden: User "ci" cannot list\n')
@@ -105,12 +106,12 @@ def test_a_secret_of_another_group_is_any_kind() -> None:
     assert len(to_list(many("Secret", version="vault.example.com/v1"))[None]) == MANY
 
 
-@pytest.mark.parametrize("kind", ["--all", "a,b", "a b", "Pod/x", "K\n"])
+@for_each(["--all", "a,b", "a b", "Pod/x", "K\n"])
 def test_what_could_be_a_flag_or_another_kind_is_never_on_a_command_line(kind: str) -> None:
     assert to_list(tuple(many(kind))) == {}
 
 
-@pytest.mark.parametrize("version", ["", "v1,pods", "e.com/v1,secrets", "E.com/v1", "v1/../v2", "e.com/v1\n"])
+@for_each(["", "v1,pods", "e.com/v1,secrets", "E.com/v1", "v1/../v2", "e.com/v1\n"])
 def test_nor_is_a_strange_version(version: str) -> None:
     assert to_list(tuple(many(version=version))) == {}
 

@@ -1,10 +1,9 @@
-import pytest
-
 from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.cluster.readings import Pairing, Readings, pair
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from tests.adapters.kubectl.made import live, manifest
+from tests.strategies import for_each
 
 
 def paired(
@@ -13,8 +12,7 @@ def paired(
     return pair(tuple(manifests), Readings(tuple(ObjectDiff(None, item) for item in new), found), home)
 
 
-@pytest.mark.parametrize(
-    ("stated", "found", "home", "same"),
+@for_each(
     [
         (manifest(namespace="t"), live(), None, True),
         (manifest(namespace="t"), live(namespace="other"), None, False),
@@ -27,10 +25,10 @@ def paired(
         (manifest(namespace="t"), live(version="e.com/v1"), None, False),
         (manifest(namespace="t"), live("Secret"), None, False),
         (manifest(namespace="t"), live(name="b"), None, False),
-    ],
+    ]
 )
 def test_an_object_of_the_set_is_the_live_one_where_the_manifest_puts_it(
-    stated: Manifest, found: LiveObject, home: str | None, *, same: bool
+    stated: Manifest, found: LiveObject, home: str | None, same: bool
 ) -> None:
     pairing = paired([stated], found, home=home)
     assert (pairing.pairs[0].live is found) is same

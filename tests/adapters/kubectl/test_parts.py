@@ -2,12 +2,11 @@ from pathlib import Path
 from stat import S_IMODE
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.manifests import documents
 from tests.adapters.kubectl.made import kubectl_for, workplace
+from tests.strategies import between, builds, for_all, some, text_of
 
 SET = "# first\na: 1\n---\na: 2\n---\n# nothing\n---\na: 3\n"
 
@@ -28,7 +27,7 @@ def test_what_looks_like_nothing_is_in_a_part_all_the_same() -> None:
     assert documents.deal("# c\n--- # d\n", 2) == ["---\n# c\n--- # d\n"]
 
 
-@given(st.lists(st.text("ab: -#{}\"'\n\r\t|é", min_size=1).filter(lambda text: "---" not in text)), st.integers(1, 9))
+@for_all(some(builds(lambda text: text.replace("---", "-"), text_of("ab: -#{}\"'\n\r\t|é", 12, 1)), 8), between(1, 9))
 def test_together_the_parts_are_the_set(texts: list[str], count: int) -> None:
     content = "".join(f"---\n{text}\n" for text in texts)
     assert sorted(found for part in documents.deal(content, count) for found in read(part)) == sorted(read(content))

@@ -1,12 +1,12 @@
 from pathlib import Path
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
 
 from sluiceway.adapters.base import Proposal
 from sluiceway.adapters.kubectl.proposals import propose
 from tests.adapters.kubectl.test_inputs import write
+from tests.adapters.kubernetes.random_trees import dice_of, seeds
+from tests.strategies import builds, one_of, some, text_of
 
 
 def manifest(kind: str, name: str, namespace: str = "", version: str = "v1") -> str:
@@ -245,9 +245,13 @@ NAMES = ["README.md", "a/", "a/web.yaml", "a/prod.yaml", "a/b/", "a/b/web.yaml",
 PIECES = [app(), SHOP, "resources: [web.yaml, ../../a, ..]\n", "kind: Component\n", "kubectl apply -k a", "{{", "- "]
 
 
-@settings(max_examples=100, derandomize=True)
-@given(st.dictionaries(st.sampled_from(NAMES), st.lists(st.sampled_from(PIECES) | st.text(max_size=4), max_size=3)))
-def test_whatever_the_files_hold_a_stack_is_there_and_not_also_left_out(tmp_path_factory, files):
-    root = tmp_path_factory.mktemp("repo")
-    stacks, left_out = found(root, {name: "".join(pieces) for name, pieces in files.items()})
-    assert all((root / path).exists() and path not in left_out for path in stacks)
+contents = builds("".join, some(one_of(one_of(*PIECES), one_of(*PIECES), text_of("a:- \n\0é{#", 4)), 3))
+
+
+@seeds
+def test_whatever_the_files_hold_a_stack_is_there_and_not_also_left_out(tmp_path, seed):
+    dice = dice_of(seed)
+    for root in (tmp_path / str(number) for number in range(20)):
+        root.mkdir()
+        stacks, left_out = found(root, {name: contents(dice) for name in dice.sample(NAMES, dice.randint(0, 8))})
+        assert all((root / path).exists() and path not in left_out for path in stacks)

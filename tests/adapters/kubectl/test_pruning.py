@@ -3,8 +3,6 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
 
 from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
 from sluiceway.adapters.kubectl.pruning.candidates import delete_file, matched, prune_file
@@ -17,6 +15,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from tests.adapters.kubectl.made import OWN, applied, entry, held_by, kubectl_for, live, manifest, workplace
 from tests.adapters.kubectl.test_deletion import Answers
 from tests.adapters.kubectl.test_readings import objects
+from tests.strategies import builds, for_all, for_each, one_of, some, text_of
 
 INVENTORY = "sluiceway-0123456789abcdef"
 CANARY = "c4n4ry-v4lue"
@@ -105,8 +104,7 @@ def test_what_takes_more_with_it_goes_with_a_warning(found: LiveObject, warning:
 # what is kept
 
 
-@pytest.mark.parametrize(
-    ("found", "reason"),
+@for_each(
     [
         (ours(name=INVENTORY, namespace="home"), "the stack's own inventory"),
         (ours("Namespace", "default", None), "a namespace of the cluster itself"),
@@ -131,7 +129,7 @@ def test_what_takes_more_with_it_goes_with_a_warning(found: LiveObject, warning:
             ours(metadata={"deletionTimestamp": "now", "finalizers": ["a/b", "c"]}),
             "waits for the finalizers a/b, c",
         ),
-    ],
+    ]
 )
 def test_what_is_kept_and_why(found: LiveObject, reason: str) -> None:
     assert reason in why(found)
@@ -140,8 +138,7 @@ def test_what_is_kept_and_why(found: LiveObject, reason: str) -> None:
     assert judged.notes == (f"{found.address} is no longer in the manifests and is kept: {why(found)}",)
 
 
-@pytest.mark.parametrize(
-    "found",
+@for_each(
     [
         ours("ConfigMap", INVENTORY, version="e.com/v1"),
         ours("Secret", INVENTORY),
@@ -151,7 +148,7 @@ def test_what_is_kept_and_why(found: LiveObject, reason: str) -> None:
         ours("Namespace", "my-kube-system", None),
         ours(metadata={"annotations": {"sluiceway.dev/prune": "enabled"}}),
         ours(metadata={"labels": {"sluiceway.dev/prune": "disabled"}}),
-    ],
+    ]
 )
 def test_what_only_looks_like_something_that_is_kept_goes(found: LiveObject) -> None:
     assert why(found) == ""
@@ -162,30 +159,28 @@ def test_an_object_without_managed_fields_says_how_it_can_be_pruned() -> None:
     assert "by hand" in why(live("ServiceAccount", "bare"))
 
 
-@pytest.mark.parametrize(
-    ("needs", "home", "kept"),
+@for_each(
     [
         (manifest(namespace="shop"), "home", True),
         (manifest("Deployment", "web", version="apps/v1"), "shop", True),
         (manifest(namespace="other"), "home", False),
         (manifest(), "home", False),
-    ],
+    ]
 )
-def test_a_namespace_that_objects_of_the_set_live_in_is_kept(needs: Manifest, home: str, *, kept: bool) -> None:
+def test_a_namespace_that_objects_of_the_set_live_in_is_kept(needs: Manifest, home: str, kept: bool) -> None:
     reason = why(ours("Namespace", "shop", None), around(needs, home=home))
     assert bool(reason) is kept
 
 
-@pytest.mark.parametrize(
-    ("needs", "kept"),
+@for_each(
     [
         (manifest("Widget", "w", "t", version="e.com/v1"), True),
         (manifest("Widget", "w", "t", version="e.com/v2"), True),
         (manifest("Widget", "w", "t", version="other.com/v1"), False),
         (manifest("Gizmo", "w", "t", version="e.com/v1"), False),
-    ],
+    ]
 )
-def test_a_definition_whose_kind_the_set_uses_is_kept(needs: Manifest, *, kept: bool) -> None:
+def test_a_definition_whose_kind_the_set_uses_is_kept(needs: Manifest, kept: bool) -> None:
     spec = {"group": "e.com", "names": {"kind": "Widget"}}
     definition = ours("CustomResourceDefinition", "widgets.e.com", None, version=CRDS, spec=spec)
     reason = why(definition, around(needs))
@@ -193,8 +188,7 @@ def test_a_definition_whose_kind_the_set_uses_is_kept(needs: Manifest, *, kept: 
     assert why(ours("CustomResourceDefinition", "x", None, version=CRDS, spec=None), around(needs)) == ""
 
 
-@pytest.mark.parametrize(
-    ("held", "kept"),
+@for_each(
     [
         (used("", "ConfigMap", "t", "a", "the inventory x"), True),
         (used("", "ConfigMap", "other", "a", "the inventory x"), False),
@@ -202,9 +196,9 @@ def test_a_definition_whose_kind_the_set_uses_is_kept(needs: Manifest, *, kept: 
         (used("", "Secret", "t", "a", "the inventory x"), False),
         (used("e.com", "ConfigMap", "t", "a", "the inventory x"), False),
         (used("", "ConfigMap", "t", "b", "the inventory x"), False),
-    ],
+    ]
 )
-def test_what_another_stack_holds_is_kept(held: OtherUse, *, kept: bool) -> None:
+def test_what_another_stack_holds_is_kept(held: OtherUse, kept: bool) -> None:
     assert why(ours(), around(holders=(held,))) == ("the inventory x holds it" if kept else "")
 
 
@@ -216,15 +210,14 @@ def test_an_object_of_the_cluster_is_held_whatever_namespace_is_written() -> Non
 # the same object, spelled otherwise
 
 
-@pytest.mark.parametrize(
-    ("found", "spelled", "home"),
+@for_each(
     [
         (ours(), manifest(namespace="t"), "home"),
         (ours(), manifest(), "t"),
         (ours("ClusterRole", "r", None), manifest("ClusterRole", "r", "written"), "home"),
         (ours("ClusterRole", "r", None), manifest("ClusterRole", "r"), None),
         (ours(version="e.com/v1"), manifest(namespace="t", version="e.com/v2"), "home"),
-    ],
+    ]
 )
 def test_an_object_that_the_set_still_holds_is_never_a_delete(
     found: LiveObject, spelled: Manifest, home: str | None
@@ -234,47 +227,41 @@ def test_an_object_that_the_set_still_holds_is_never_a_delete(
     assert len(judged.renamed) == 1
 
 
-@pytest.mark.parametrize(
-    ("spelled", "home"),
-    [(manifest(), "home"), (manifest(namespace="other"), "t"), (manifest("Secret"), "t"), (manifest(name="b"), "t")],
+@for_each(
+    [(manifest(), "home"), (manifest(namespace="other"), "t"), (manifest("Secret"), "t"), (manifest(name="b"), "t")]
 )
 def test_an_object_elsewhere_is_not_the_same(spelled: Manifest, home: str) -> None:
     assert not around(spelled, home=home).still_in_set(ours())
     assert len(sorted_by([candidate(ours())], around(spelled, home=home)).deletes) == 1
 
 
-kinds = st.sampled_from(
-    [("v1", "ConfigMap"), ("v1", "Namespace"), ("e.com/v1", "Widget"), (CRDS, "CustomResourceDefinition")]
+kinds = one_of(("v1", "ConfigMap"), ("v1", "Namespace"), ("e.com/v1", "Widget"), (CRDS, "CustomResourceDefinition"))
+names = one_of("a", "t", "home", "default", "kube-system", INVENTORY)
+places = one_of(None, "t", "home")
+metadata = one_of(
+    held_by(applied()),
+    held_by(entry(OWN, {})),
+    {},
+    held_by(applied(manager="x")),
+    held_by(applied(), deletionTimestamp="now"),
 )
-names = st.sampled_from(["a", "t", "home", "default", "kube-system", INVENTORY])
-places = st.sampled_from([None, "t", "home"])
-metadata = st.sampled_from(
-    [
-        held_by(applied()),
-        held_by(entry(OWN, {})),
-        {},
-        held_by(applied(manager="x")),
-        held_by(applied(), deletionTimestamp="now"),
-    ]
-)
-candidates = st.lists(
-    st.builds(
+candidates = some(
+    builds(
         lambda kind, name, place, meta: candidate(live(kind[1], name, place, version=kind[0], metadata=meta)),
         kinds,
         names,
         places,
         metadata,
     ),
-    max_size=4,
+    4,
 )
-sets = st.lists(
-    st.builds(lambda kind, name, place: manifest(kind[1], name, place, version=kind[0]), kinds, names, places),
-    max_size=4,
+sets = some(
+    builds(lambda kind, name, place: manifest(kind[1], name, place, version=kind[0]), kinds, names, places),
+    4,
 )
 
 
-@settings(max_examples=100)
-@given(candidates, sets, places)
+@for_all(candidates, sets, places, examples=100)
 def test_only_what_the_own_manager_applied_and_the_set_does_not_hold_is_ever_a_delete(
     found: list[Candidate], held: list[Manifest], home: str | None
 ) -> None:
@@ -321,10 +308,10 @@ def test_what_others_live_in_or_are_a_kind_of_is_deleted_last() -> None:
     assert found == ["ConfigMap", "Secret", "CustomResourceDefinition", "Namespace"]
 
 
-hostile = st.text(st.sampled_from('ab"\\\n:-{}#&*\x00\x85\u2028é😀'), min_size=1, max_size=6)
+hostile = text_of('ab"\\\n:-{}#&*\x00\x85\u2028é😀', 6, 1)
 
 
-@given(st.lists(st.builds(ObjectRef, hostile, hostile, st.none() | hostile, hostile), min_size=1, max_size=3))
+@for_all(some(builds(ObjectRef, hostile, hostile, one_of(None, hostile), hostile), 3, 1))
 def test_names_of_any_kind_stay_one_word_each(listed: list[ObjectRef]) -> None:
     parts = prune_file(listed).decode().split("\n---\n")
     assert len(parts) == len(listed)
@@ -357,10 +344,7 @@ def test_an_answer_is_paired_with_what_was_asked_and_the_rest_is_gone() -> None:
     assert [item.listed.namespace is not None for item in found] == [True, False, False]
 
 
-@pytest.mark.parametrize(
-    "answer",
-    [live(namespace="other"), live(name="b"), live("Secret"), live(version="e.com/v1")],
-)
+@for_each([live(namespace="other"), live(name="b"), live("Secret"), live(version="e.com/v1")])
 def test_an_answer_to_something_else_is_never_a_candidate(answer: LiveObject) -> None:
     assert matched([ObjectRef("v1", "ConfigMap", "t", "a")], [answer]) == []
 
@@ -387,8 +371,7 @@ def test_an_object_that_was_made_anew_or_applied_again_is_not_the_one_that_was_j
     assert "applied it again" in str(changed_since(planned, at("u"), OWN))
 
 
-@pytest.mark.parametrize(
-    ("kind", "name", "generated"),
+@for_each(
     [
         ("ConfigMap", "other-k4b9tgf9m9", True),
         ("Secret", "other-k4b9tgf9m9", True),
@@ -397,7 +380,7 @@ def test_an_object_that_was_made_anew_or_applied_again_is_not_the_one_that_was_j
         ("ConfigMap", "token-3f9a12bc", False),
         ("ConfigMap", "conf-20260101", False),
         ("ConfigMap", "conf-production", False),
-    ],
+    ]
 )
 def test_what_is_generated_is_told_by_its_name(kind: str, name: str, generated: bool) -> None:
     gone = Candidate(ObjectRef("v1", kind, None, name), live(kind, name))

@@ -12,6 +12,7 @@ from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome, Running
 from tests.adapters.kubectl.made import Answered, kubectl_for, live, manifest, workplace
 from tests.adapters.kubectl.test_diff_output import HEAD, hunk
+from tests.strategies import for_each
 
 CANARY = "c4n4ry-v4lue"
 
@@ -77,8 +78,7 @@ def test_exit_1_with_objects_is_differences() -> None:
     assert [found.either.address for found in read(changed())] == ["ConfigMap/t/a"]
 
 
-@pytest.mark.parametrize(
-    ("outcome", "kind"),
+@for_each(
     [
         (Outcome("exited", 0, b"diff"), "unreadable-output"),
         (Outcome("exited", 1, b"\n"), "unreadable-output"),
@@ -93,7 +93,7 @@ def test_exit_1_with_objects_is_differences() -> None:
         (Outcome("too-large", -9, changed().stdout), "output-too-large"),
         (Outcome("interrupted", -2, changed().stdout), "tool-error"),
         (Outcome("not-started"), "tool-missing"),
-    ],
+    ]
 )
 def test_anything_else_is_a_failure_and_never_in_sync(outcome: Outcome, kind: str) -> None:
     result = read(outcome)

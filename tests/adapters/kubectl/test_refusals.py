@@ -11,6 +11,7 @@ from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
 from sluiceway.processes import Command, Outcome
 from tests.adapters.kubectl.made import Answered, applied, entry, held_by, kubectl_for, live, manifest, workplace
 from tests.adapters.kubectl.test_errors import TEXTS, reason_of
+from tests.strategies import for_each
 
 SET = (manifest(name="a"), replace(manifest(name="copy"), line=7))
 DENIED = TEXTS["webhook-sentence.diff"]
@@ -69,8 +70,7 @@ def test_a_diff_that_crashed_is_explained_by_the_dry_run() -> None:
     assert "web/a.yaml:7: the manifest of copy (configmaps) states the metadata.uid" in reason.text
 
 
-@pytest.mark.parametrize(
-    ("said", "holder", "stated", "ending"),
+@for_each(
     [
         ("recreate.diff", applied(), None, "deploy once; then make the change and take the field out."),
         ("recreate.diff", entry("old", CLIENT_SIDE | SURGE), None, "then make the change and take the field out."),
@@ -79,7 +79,7 @@ def test_a_diff_that_crashed_is_explained_by_the_dry_run() -> None:
         ("csa-port.diff", entry("old", CLIENT_SIDE), None, "takes the object over, and make the change then."),
         ("csa-port.diff", entry("helm", SURGE), None, "takes the object over, and make the change then."),
         ("csa-port.diff", applied(), None, "Why stands in the job log."),
-    ],
+    ]
 )
 def test_the_way_out_is_told_by_who_holds_what(said: str, holder: dict[str, Any], stated: Any, ending: str) -> None:
     reason = reason_of(TEXTS[said])
@@ -90,15 +90,14 @@ def test_the_way_out_is_told_by_who_holds_what(said: str, holder: dict[str, Any]
     assert explain_diff(kubectl(None, (code,)), reason, [there]).next_step.endswith(ending)
 
 
-@pytest.mark.parametrize(
-    ("said", "odd", "words"),
+@for_each(
     [
         ("name-tab.diff", manifest(name="a\tb"), r"the cluster refuses ConfigMap 'a\tb' as invalid: metadata.name"),
         ("name-slash.diff", manifest(name="a/b"), "an object has a name that"),
         ("name-namespace.diff", manifest(namespace="a b"), "an object names a namespace that"),
         ("kind-space.diff", manifest("Config Map"), "an object has a kind or apiVersion that"),
         ("policy.apply", manifest(name="pol"), "the admission policy units-policy denied pol (configmaps)"),
-    ],
+    ]
 )
 def test_the_manifest_is_found(said: str, odd: Manifest, words: str) -> None:
     manifests = (*SET, manifest("Secret", "pol"), replace(odd, line=9))

@@ -13,6 +13,7 @@ from sluiceway.adapters.kubectl.manifests.rendering import Rendered
 from sluiceway.adapters.kubernetes import goyaml
 from tests.adapters.kubectl import saved
 from tests.adapters.kubectl.test_documents import config_map, json_map
+from tests.adapters.kubernetes.random_trees import seeds
 
 CANARY = "c4n4ry-v4lue"
 
@@ -106,7 +107,7 @@ def kubectl_objects(content: str) -> list[object]:
     return [tree for tree in map(goyaml.load, chunks) if tree is not None]
 
 
-@pytest.mark.parametrize("seed", range(8))
+@seeds
 def test_however_objects_are_saved_the_trees_the_set_and_its_parts_hold_them(tmp_path: Path, seed: int) -> None:
     files = saved.files(seed, 40)
     stated = saved.spelled(tree for file in files for tree in file.trees)
@@ -120,15 +121,16 @@ def test_however_objects_are_saved_the_trees_the_set_and_its_parts_hold_them(tmp
     assert not {"\r", "\ufeff"} & set(content)
 
 
-def test_a_file_with_stray_characters_is_refused_or_reads_the_same_wherever_it_stands() -> None:
+@seeds
+def test_a_file_with_stray_characters_is_refused_or_reads_the_same_wherever_it_stands(seed: int) -> None:
     taken = 0
-    for data in saved.damaged(1, 1500):
+    for data in saved.damaged(seed, 250):
         with suppress(RefusedManifest):
             result = rendering.from_kustomize(data, "a.yaml")
             taken += 1
             for before in ("", "---\n", "---\n---\n"):
                 assert kubectl_objects(before + result.content.decode()) == [each.tree for each in result.manifests]
-    assert 300 < taken < 1200
+    assert 50 < taken < 200
 
 
 # one object twice

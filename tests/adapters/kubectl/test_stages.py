@@ -11,6 +11,7 @@ from sluiceway.adapters.kubectl.stages.needs import Needs
 from sluiceway.adapters.kubectl.stages.validation import schema_error
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.trees import same
+from tests.strategies import for_each
 
 RBAC = "rbac.authorization.k8s.io"
 DEFINITION = "CustomResourceDefinition.apiextensions.k8s.io/gears.example.com"
@@ -27,8 +28,7 @@ def definition(scope="Namespaced", spec=None):
     return manifest("CustomResourceDefinition", "gears.example.com", "apiextensions.k8s.io/v1", "stray", spec=spec)
 
 
-@pytest.mark.parametrize(
-    ("one", "scope", "needed"),
+@for_each(
     [
         (manifest("ConfigMap", "c"), "Cluster", ["Namespace/shop"]),
         (manifest("ConfigMap", "c", namespace="other"), "Cluster", []),
@@ -43,7 +43,7 @@ def definition(scope="Namespaced", spec=None):
             "",
             [f"Role.{RBAC}/x/r"],
         ),
-    ],
+    ]
 )
 def test_what_an_object_needs_of_its_set(one, scope, needed):
     others = [manifest("Namespace", "shop"), manifest("ServiceAccount", "a"), manifest("Role", "r", f"{RBAC}/v1", "x")]
@@ -108,8 +108,7 @@ def test_the_forecast_of_an_apply(schema, live, held, stated, after):
     )
 
 
-@pytest.mark.parametrize(
-    ("stated", "live", "strategy", "said"),
+@for_each(
     [
         ({"a": 1}, {"a": 2.0, "gone": 1}, "None", None),
         ({"c": 1}, {}, "None", "has the field spec.c"),
@@ -117,7 +116,7 @@ def test_the_forecast_of_an_apply(schema, live, held, stated, after):
         ({"b": 1}, {}, "None", "would lose spec.b"),
         ({"a": 1}, {"a": "1"}, "None", "spec.a in the cluster with the old type"),
         ({"b": 1}, {"a": "1"}, "Webhook", "last written as example.com/v0"),
-    ],
+    ]
 )
 def test_what_no_order_mends(stated, live, strategy, said):
     kind = definition(spec={"properties": {"a": {"type": "integer"}, "b": {}}}).tree

@@ -3,11 +3,13 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-import pytest
-
 from sluiceway.adapters.kubectl.adapter import KubectlAdapter
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command, Outcome, Running
+from tests.adapters.kubectl.cases import load_cases
+from tests.strategies import for_each
+
+CASES = load_cases("versions")
 
 adapter = KubectlAdapter()
 CANARY = "c4n4ry-v4lue"
@@ -39,29 +41,12 @@ def printed(version: Any) -> Outcome:
     return Outcome("exited", 0, json.dumps({"clientVersion": {"gitVersion": version}}).encode())
 
 
-@pytest.mark.parametrize(
-    "version",
-    [
-        "v1.34.0",
-        "v1.34.7",
-        "v1.37.1",
-        "v1.100.0",
-        "v2.0.0",
-        "1.34.0",
-        "v1.35.2-eks-1234567",
-        "v1.34.0-gke.100",
-        "v1.34.0+k3s1",
-        "v1.35.0-alpha.1",
-        "v1.34.1-rc.0",
-    ],
-)
+@for_each(CASES["a_version_that_serves"])
 def test_a_version_that_serves(version: str) -> None:
     assert check(printed(version)) is None
 
 
-@pytest.mark.parametrize(
-    "version", ["v1.33.99", "v1.9.0", "v0.99.0", "v1.33.5-eks-1", "v1.34.0-rc.1", "v1.34.0-alpha.3"]
-)
+@for_each(["v1.33.99", "v1.9.0", "v0.99.0", "v1.33.5-eks-1", "v1.34.0-rc.1", "v1.34.0-alpha.3"])
 def test_a_version_that_is_too_old_names_found_needed_and_the_fix(version: str) -> None:
     reason = check(printed(version))
     assert reason is not None
@@ -71,8 +56,7 @@ def test_a_version_that_is_too_old_names_found_needed_and_the_fix(version: str) 
     assert reason.next_step
 
 
-@pytest.mark.parametrize(
-    "stdout",
+@for_each(
     [
         b"",
         b"Client Version: v1.37.0\n",
@@ -87,7 +71,7 @@ def test_a_version_that_is_too_old_names_found_needed_and_the_fix(version: str) 
         b'{"clientVersion": {"gitVersion": "v1.37.0\\n"}}',
         b"\xff",
         b"[" * 100_000,
-    ],
+    ]
 )
 def test_a_tool_that_prints_no_version(stdout: bytes) -> None:
     reason = check(Outcome("exited", 1, stdout))

@@ -3,13 +3,13 @@ import time
 from typing import Any
 
 import pytest
-from hypothesis import given
 
 from sluiceway.adapters.kubernetes.goyaml import DEPTH_LIMIT, RepeatedKey, UnreadableYAML, load
 from sluiceway.model.trees import Float, same
 from tests.adapters.kubectl.strategies import dump, trees
 from tests.adapters.kubernetes.random_trees import dice_of
 from tests.adapters.kubernetes.yaml_cases import CASES
+from tests.strategies import for_all
 
 CANARY = "c4n4ry-v4lue"
 SECONDS = 3
@@ -182,7 +182,7 @@ def test_floats_and_dates_are_never_objects_of_python() -> None:
     assert [type(value) for value in tree.values()] == [str, Float, str]
 
 
-@given(trees())
+@for_all(trees)
 def test_what_kubectl_would_print_reads_back(tree: Any) -> None:
     assert same(load(dump(tree), refuse_tags=True, alone=True), tree)
 

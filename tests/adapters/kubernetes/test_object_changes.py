@@ -1,7 +1,6 @@
 from typing import Any
 
 import pytest
-from hypothesis import given
 
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.object_changes import SERVER_FIELDS, comparable, cut, differing, update
@@ -12,6 +11,7 @@ from sluiceway.model.show_values import ShowValues
 from sluiceway.model.trees import changed_paths
 from tests.adapters.kubectl.made import live
 from tests.adapters.kubectl.strategies import pairs
+from tests.strategies import for_all
 
 CANARY = "c4n4ry-v4lue"
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
@@ -154,7 +154,7 @@ def test_the_annotation_that_holds_an_applied_object_is_never_shown() -> None:
     assert change.values == (ShownValue("metadata.annotations.other", "1", "2"),)
 
 
-@given(pairs())
+@for_all(pairs)
 def test_an_update_lists_what_differs_and_nothing_of_what_it_holds(pair: tuple[dict[str, Any], dict[str, Any]]) -> None:
     before = live(spec=pair[0])
     change = changed(before, after(before, spec=pair[1]))
