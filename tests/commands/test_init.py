@@ -17,7 +17,7 @@ from sluiceway.config.file import NAMES
 from sluiceway.model.show_values import USUAL
 from sluiceway.workflows import check_workflows
 from tests.adapters.helm.chart.test_proposals import chart
-from tests.adapters.kubectl.test_inputs import write
+from tests.adapters.kubectl.manifests.test_inputs import write
 from tests.adapters.kubectl.test_proposals import app
 from tests.expressions import Expressions
 from tests.workflow import read_workflow

@@ -13,7 +13,7 @@ import pytest
 import yaml
 
 from sluiceway.adapters.kubectl.client_side.probes import probe_of
-from tests.adapters.kubectl.test_migration import of_tree
+from tests.adapters.kubectl.client_side.test_migration import of_tree
 from tests.live.repo import Repo, config_map, deployment, documents
 
 pytestmark = pytest.mark.live

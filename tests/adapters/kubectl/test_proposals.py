@@ -4,7 +4,7 @@ import pytest
 
 from sluiceway.adapters.base import Proposal
 from sluiceway.adapters.kubectl.proposals import propose
-from tests.adapters.kubectl.test_inputs import write
+from tests.adapters.kubectl.manifests.test_inputs import write
 from tests.adapters.kubernetes.random_trees import dice_of, seeds
 from tests.strategies import builds, one_of, some, text_of
 

@@ -4,7 +4,7 @@ import pytest
 
 from sluiceway.adapters.helm.chart.proposals import propose, reads
 from sluiceway.model.stacks import Stack
-from tests.adapters.kubectl.test_inputs import write
+from tests.adapters.kubectl.manifests.test_inputs import write
 
 
 def chart(root: Path, path: str, needs: str = "") -> None:

@@ -9,7 +9,7 @@ from sluiceway.processes import Command, Outcome, Running
 from tests.adapters.kubectl.cases import load_cases
 from tests.strategies import for_each
 
-CASES = load_cases("versions")
+CASES = load_cases("adapter")
 
 adapter = KubectlAdapter()
 CANARY = "c4n4ry-v4lue"

@@ -9,9 +9,9 @@ from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Outcome
+from tests.adapters.kubectl.cluster.test_diff_output import HEAD
 from tests.adapters.kubectl.made import entry, held_by, live
-from tests.adapters.kubectl.test_diff_output import HEAD
-from tests.adapters.kubectl.test_readings import Answers, objects
+from tests.adapters.kubectl.preview.test_survey import Answers, objects
 
 CANARY = "c4n4ry-v4lue"
 

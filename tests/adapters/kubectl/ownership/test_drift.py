@@ -9,7 +9,7 @@ from sluiceway.adapters.kubectl.ownership import takeover
 from sluiceway.adapters.kubectl.ownership.drift import Ownership, ownership_of
 from sluiceway.adapters.kubernetes import object_changes
 from tests.adapters.kubectl.made import applied, entry, held_by, kubectl_for, live, manifest, sides, workplace
-from tests.adapters.kubectl.test_leftovers import data
+from tests.adapters.kubectl.ownership.test_leftovers import data
 from tests.strategies import for_each
 
 KEY, OTHER = data("k"), data("other")

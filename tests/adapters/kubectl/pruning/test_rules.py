@@ -13,8 +13,8 @@ from sluiceway.adapters.kubectl.pruning.rules import Candidate, OtherUse, Rules,
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from tests.adapters.kubectl.made import OWN, applied, entry, held_by, kubectl_for, live, manifest, workplace
-from tests.adapters.kubectl.test_deletion import Answers
-from tests.adapters.kubectl.test_readings import objects
+from tests.adapters.kubectl.preview.test_survey import objects
+from tests.adapters.kubectl.pruning.test_deletion import Answers
 from tests.strategies import builds, for_all, for_each, one_of, some, text_of
 
 INVENTORY = "sluiceway-0123456789abcdef"

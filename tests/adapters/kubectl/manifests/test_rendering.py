@@ -12,7 +12,7 @@ from sluiceway.adapters.kubectl.manifests.documents import RefusedManifest
 from sluiceway.adapters.kubectl.manifests.rendering import Rendered
 from sluiceway.adapters.kubernetes import goyaml
 from tests.adapters.kubectl import saved
-from tests.adapters.kubectl.test_documents import config_map, json_map
+from tests.adapters.kubectl.manifests.test_documents import config_map, json_map
 from tests.adapters.kubernetes.random_trees import seeds
 
 CANARY = "c4n4ry-v4lue"

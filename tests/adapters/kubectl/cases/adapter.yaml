@@ -1,4 +1,4 @@
-# Cases of test_versions.py, by the name of the test.
+# Cases of test_adapter.py, by the name of the test.
 
 a_version_that_serves:
 - v1.34.0
