@@ -7,6 +7,8 @@ from sluiceway.adapters.kubectl.adapter import KubectlAdapter
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command, Outcome, Running
 from tests.adapters.kubectl.cases import load_cases
+from tests.adapters.kubectl.made import applied, entry, held_by, live, workplace
+from tests.adapters.kubectl.preview.test_survey import Answers, changed, objects
 from tests.strategies import for_each
 
 CASES = load_cases("adapter")
@@ -100,3 +102,18 @@ def test_it_is_asked_once_and_reaches_no_cluster() -> None:
     adapter.check_version(runner, Path("/repo"))
     assert [command.argv for command in runner.asked] == [("kubectl", "version", "--client", "--output=json")]
     assert runner.asked[0].cwd == Path("/repo")
+
+
+def test_a_drift_check_runs_no_command_beyond_the_preview(tmp_path: Path) -> None:
+    (tmp_path / "web").mkdir()
+    (tmp_path / "web/a.yaml").write_text("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {k: w}\n")
+    owners = held_by(applied({"f:data": {"f:other": {}}}), entry("kubectl-patch", {"f:data": {"f:k": {}}}))
+    answers = Answers([changed()], objects(live(data={"k": "v"}, metadata=owners)))
+    place = workplace(answers, tmp_path)
+
+    found = adapter.drift(place, adapter.preview(place, keep=False))
+
+    assert [(change.changed_keys, change.holders[0].manager) for change in found.drift] == [
+        (("data.k",), "kubectl-patch")
+    ]
+    assert answers.asked == ["diff", "get"]

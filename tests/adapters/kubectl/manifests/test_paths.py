@@ -14,7 +14,6 @@ from sluiceway.adapters.kubectl.manifests.rendering import Rendered, render
 from sluiceway.config.discovery import Discovered, discover
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Problem, Stack
-from tests.adapters.kubectl.manifests.test_paths import make
 from tests.adapters.kubernetes.random_trees import dice_of, seeds
 from tests.strategies import builds, some, text_of
 
