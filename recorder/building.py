@@ -1,6 +1,6 @@
 """Builds tools that are missing from their Go modules, into the asset cache.
 
-Each is built in a module made for it alone: a module that is not the main one keeps none of its replacements, and
+Most are built in a module made for them alone: a module that is not the main one keeps none of its replacements, and
 Kubernetes' own point into its repository, so that its staging modules are replaced by their releases instead.
 """
 
@@ -21,6 +21,9 @@ BUILD_SECONDS = 3600.0
 
 KUBERNETES = "k8s.io/kubernetes"
 CRANE = "github.com/google/go-containerregistry"
+OPENTOFU = "github.com/opentofu/opentofu"
+TIME = "github.com/hashicorp/terraform-provider-time"
+SHELF = Path(__file__).parent / "providers" / "source"
 
 
 class BuildError(Exception):
@@ -31,7 +34,8 @@ class BuildError(Exception):
 class Recipe:
     """How the release ``version`` (without v; ``1.34`` is its newest patch) is built from ``package`` of ``module``.
 
-    ``variable`` is the one that the linker sets to the version; without, the source knows it.
+    ``variable`` is the one that the linker sets to the version; without, the source knows it. ``source`` is the
+    directory of a module that the recorder brings itself.
     """
 
     tool: str
@@ -39,6 +43,7 @@ class Recipe:
     module: str
     package: str
     variable: str = ""
+    source: Path | None = None
 
 
 _HELPERS = (
@@ -46,6 +51,9 @@ _HELPERS = (
     Recipe("kwok", "0.7.0", "sigs.k8s.io/kwok", "sigs.k8s.io/kwok/cmd/kwok", "sigs.k8s.io/kwok/pkg/consts.Version"),
     Recipe("kind", "0.33.0", "sigs.k8s.io/kind", "sigs.k8s.io/kind"),
     Recipe("crane", "0.22.1", CRANE, f"{CRANE}/cmd/crane", f"{CRANE}/cmd/crane/cmd.Version"),
+    Recipe("rclone", "1.73.3", "github.com/rclone/rclone", "github.com/rclone/rclone"),
+    Recipe("provider-shelf", tools.PROVIDERS["provider-shelf"], "example.test/acme/shelf", ".", source=SHELF),
+    Recipe("provider-time", tools.PROVIDERS["provider-time"], TIME, TIME),
 )
 
 
@@ -53,6 +61,8 @@ def recipe_for(tool: str, wanted: str) -> Recipe | None:
     """Return the recipe of a ``tool`` in the version ``wanted`` (as for ``tools.find``), None when there is none."""
     if wanted and tool in ("kubectl", *tools.CONTROL_PLANE):
         return Recipe(tool, wanted, KUBERNETES, f"{KUBERNETES}/cmd/{tool}", "k8s.io/component-base/version.gitVersion")
+    if wanted and tool in ("opentofu", "tofu"):
+        return Recipe(tool, wanted, OPENTOFU, "./cmd/tofu")
     if wanted and tool == "helm":
         module = f"helm.sh/helm/v{tools.numbers(wanted)[0]}"
         return Recipe(tool, wanted, module, f"{module}/cmd/helm", f"{module}/internal/version.version")
@@ -70,8 +80,10 @@ def build(recipe: Recipe, environment: Mapping[str, str] = os.environ) -> Found:
         said = tools.version_of(recipe.tool, made, environment)
         if said is None or not tools.satisfies(said, recipe.version):
             raise BuildError(f"{recipe.tool} v{recipe.version} was built, but says it is {said or 'nothing'}")
-        target = folder / f"v{said}" / recipe.tool
-        target.parent.mkdir(exist_ok=True)
+        target = folder / f"v{said}" / tools.TOOLS[recipe.tool].program
+        if recipe.tool in tools.PROVIDERS:
+            target = tools.provider_path(recipe.tool, environment)
+        target.parent.mkdir(parents=True, exist_ok=True)
         made.replace(target)
     return Found(recipe.tool, f"v{said}", target, str(folder))
 
@@ -92,8 +104,14 @@ class _Go:
     def build(self, target: Path) -> None:
         """Build the recipe's package to ``target``."""
         recipe = self._recipe
+        if recipe.source:
+            self._build_in_place(recipe.source, "-s -w", target)
+            return
         self._run("mod", "init", "build.invalid/build")
         module = json.loads(self._run("mod", "download", "-json", f"{recipe.module}@v{recipe.version}"))
+        if recipe.module == OPENTOFU:
+            self._build_in_place(Path(module["Dir"]), f"-s -w -X {OPENTOFU}/version.dev=no", target)
+            return
         if recipe.module == KUBERNETES:
             self._run("mod", "edit", *self._replacements(module))
         self._run("get", f"{recipe.package}@{module['Version']}")
@@ -103,6 +121,11 @@ class _Go:
             minor = tools.numbers(self._run("list", "-m", "-f={{.Version}}", "k8s.io/client-go"))[1]
             flags += f" -X {recipe.module}/pkg/chartutil.k8sVersionMinor={minor}"
         self._run("build", "-trimpath", f"-ldflags={flags}", "-o", str(target), recipe.package)
+
+    def _build_in_place(self, source: Path, flags: str, target: Path) -> None:
+        """Build with ``source`` as the main module, which keeps its replacements and its go.sum."""
+        options = ("-trimpath", "-buildvcs=false", f"-ldflags={flags}")
+        self._run("build", "-C", str(source), *options, "-o", str(target), self._recipe.package)
 
     def _replacements(self, module: Mapping[str, str]) -> Sequence[str]:
         """Return Kubernetes' staging modules as flags, each replaced by its release: v1.34.4 gives v0.34.4."""

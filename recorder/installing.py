@@ -22,7 +22,7 @@ _CONDA_PACKAGES = {
     "kind": "kubernetes-kind",
     "tofu": "opentofu",
     **dict.fromkeys(tools.CONTROL_PLANE, "kubernetes-server"),
-    **{name: name for name in ("etcd", "crane", "terraform")},
+    **{name: name for name in ("etcd", "crane", "rclone", "terraform")},
 }
 """conda-forge's package for each program."""
 

@@ -4,9 +4,11 @@ A version is what the tool says when it is run, never what a folder is called.
 """
 
 import os
+import platform
 import re
 import shutil
 import subprocess
+import sys
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -93,6 +95,12 @@ CONTROL_PLANE = ("kube-apiserver", "kube-controller-manager", "kube-scheduler")
 
 _PLUGIN_EXECUTABLE = Path("bin", "diff")
 
+PROVIDERS = {"provider-shelf": "1.0.0", "provider-time": "0.14.2"}
+"""The providers of OpenTofu and Terraform. They can't be asked for their version: their place in the mirror says it."""
+
+MIRROR = "terraform-providers"
+"""The folder of the asset cache that holds them, laid out as a filesystem mirror."""
+
 _TOFU = Tool("tofu", "opentofu", ("version",), "https://opentofu.org/docs/intro/install/")
 
 TOOLS: dict[str, Tool] = {
@@ -108,13 +116,16 @@ TOOLS: dict[str, Tool] = {
         Tool("docker", "docker", ("info", "--format={{.ServerVersion}}"), "https://docs.docker.com/engine/install/"),
         Tool("kind", "kind", ("version",), "https://kind.sigs.k8s.io/docs/user/quick-start/#installation"),
         Tool("crane", "crane", ("version",), "https://github.com/google/go-containerregistry#crane"),
+        Tool("rclone", "rclone", ("version",), "https://rclone.org/install/"),
         Tool("terraform", "terraform", ("version",), "https://developer.hashicorp.com/terraform/install"),
         _TOFU,
+        *(Tool(name, MIRROR, (), "its source, with Go: https://go.dev/doc/install") for name in PROVIDERS),
     )
 } | {"opentofu": _TOFU}
 """The tools that the recorder knows, by name."""
 
 FLOORS = {PLUGIN: PLUGIN_WANTED, "etcd": ">=3.5.0", "kwok": ">=0.7.0", "kind": ">=0.33.0", "crane": ">=0.20.0"}
+FLOORS |= {"rclone": ">=1.65.0", **PROVIDERS}
 """What is wanted of the tools that help to record, whose versions ``versions.yaml`` does not list."""
 
 
@@ -173,6 +184,8 @@ def version_of(name: str, path: Path, environment: Mapping[str, str] = os.enviro
         status = executable.stat()
     except OSError:
         return None
+    if name in PROVIDERS:
+        return PROVIDERS[name] if os.access(executable, os.X_OK) else None
     key = (str(executable), status.st_mtime_ns, status.st_size)
     if name in TOOLS:
         version = _said.get(key) or _ask_version(executable, TOOLS[name].arguments, environment)
@@ -216,8 +229,23 @@ def cache_directory(environment: Mapping[str, str] = os.environ) -> Path:
     return (Path(cache) if cache else Path.home() / ".cache") / "sluiceway" / "assets"
 
 
+def provider_source(name: str) -> str:
+    """Return a provider's source address. With a host in it, both tools take it for the same provider."""
+    return f"example.test/acme/{name.removeprefix('provider-')}"
+
+
+def provider_path(name: str, environment: Mapping[str, str] = os.environ) -> Path:
+    """Return where the mirror keeps a provider for this machine."""
+    machine = {"x86_64": "amd64", "aarch64": "arm64"}.get(platform.machine(), platform.machine())
+    folder = cache_directory(environment) / MIRROR / provider_source(name) / PROVIDERS[name]
+    return folder / f"{sys.platform}_{machine}" / f"terraform-{name}_v{PROVIDERS[name]}"
+
+
 def _places(tool: Tool, environment: Mapping[str, str]) -> Iterator[tuple[str, list[Path]]]:
     folder = cache_directory(environment) / tool.folder
+    if tool.program in PROVIDERS:
+        yield str(folder), _existing([provider_path(tool.program, environment)])
+        return
     if tool.program == PLUGIN:
         yield "HELM_PLUGINS", _plugins(environment.get("HELM_PLUGINS", ""))
         yield str(folder), _in_versions(folder, PLUGIN_FOLDER, PLUGIN)

@@ -49,11 +49,32 @@ def recipe(tool: str, wanted: str = "") -> Recipe:
     return found
 
 
-@pytest.mark.parametrize(
-    ("tool", "wanted"), [each for each in required_tools.everything(ROOT) if each[0] not in ("docker", tools.PLUGIN)]
-)
+# Terraform's module is published without the modules inside it, which it needs.
+UNBUILT = ("docker", "terraform", tools.PLUGIN)
+
+
+@pytest.mark.parametrize(("tool", "wanted"), [it for it in required_tools.everything(ROOT) if it[0] not in UNBUILT])
 def test_every_program_can_be_built(tool: str, wanted: str) -> None:
     assert tools.satisfies(recipe(tool, wanted).version, wanted)
+
+
+def test_a_provider_is_built_from_our_source_into_the_mirror(machine: Machine, calls: Path) -> None:
+    program(machine, "a plugin says no version")
+    assert not isinstance(tools.find("provider-shelf"), Found)
+
+    built = building.build(recipe("provider-shelf"))
+
+    assert built == tools.find("provider-shelf", "1.0.0")
+    assert built.path.match("terraform-providers/example.test/acme/shelf/1.0.0/*/terraform-provider-shelf_v1.0.0")
+    assert calls.read_text().startswith(f"off build -C {ROOT}/recorder/providers/source ")
+
+
+def test_opentofu_is_built_as_the_main_module(machine: Machine, calls: Path) -> None:
+    program(machine, "v1.12.6")
+    (machine.root / "download").write_text(json.dumps({"Dir": "/modules/opentofu", "Version": "v1.12.6"}))
+
+    assert building.build(recipe("opentofu", "1.12.6")).path == tools.need("opentofu", "1.12.6").path
+    assert calls.read_text().splitlines()[-1].startswith("off build -C /modules/opentofu ")
 
 
 def test_what_has_no_recipe_is_not_built() -> None:

@@ -1,0 +1,1 @@
+"""The providers that OpenTofu and Terraform are recorded with. ``source/`` is the recorder's own, ``shelf``."""

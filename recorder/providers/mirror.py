@@ -1,0 +1,27 @@
+"""Gives OpenTofu and Terraform their providers from the asset cache, so that they never ask a registry."""
+
+import json
+import os
+from collections.abc import Iterable, Mapping
+from pathlib import Path
+
+from recorder import tools
+
+USERS = ("opentofu", "terraform")
+"""The tools that load providers."""
+
+
+def named_in(texts: Iterable[str]) -> list[str]:
+    """Return the recorder's providers whose source address stands in ``texts``, as ``tools.find`` takes them."""
+    text = "\n".join(texts)
+    return [name for name in tools.PROVIDERS if tools.provider_source(name) in text]
+
+
+def variables(directory: Path, environment: Mapping[str, str] = os.environ) -> dict[str, str]:
+    """Write a CLI configuration into ``directory``; return the variables that name it, and the shelf beside it."""
+    mirror = tools.cache_directory(environment) / tools.MIRROR
+    # The tools refuse a mirror that does not exist, even for a module without providers.
+    path = json.dumps(str(mirror if mirror.is_dir() else directory), ensure_ascii=False)
+    config = directory / "cli.tfrc"
+    config.write_text(f"provider_installation {{\n  filesystem_mirror {{\n    path = {path}\n  }}\n}}\n", "utf-8")
+    return {"TF_CLI_CONFIG_FILE": str(config), "SHELF_DIR": str(directory / "shelf"), "CHECKPOINT_DISABLE": "1"}
