@@ -5,7 +5,8 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 
 from recorder import tools, versions
-from recorder.scenarios.check import tools_of
+from recorder.providers import mirror
+from recorder.scenarios.check import providers_of, tools_of
 from recorder.scenarios.model import Scenario
 from recorder.services.catalog import SERVICES
 from recorder.yaml_lines import ScenarioError
@@ -21,6 +22,7 @@ def everything(home: Path) -> list[Need]:
     order = list(dict(needed))
     needed.sort(key=lambda need: (order.index(need[0]), tools.numbers(need[1])))
     needed += _helpers(tools.PLUGIN, "crane") if "helm" in order else []
+    needed += _helpers(*tools.PROVIDERS, "rclone") if set(mirror.USERS) & set(order) else []
     if minors := versions.minors(scenarios):
         needed += _of_cluster("local", minors) + _of_cluster("kind", minors)
     return list(dict.fromkeys(needed))
@@ -44,6 +46,7 @@ def to_record(scenario: Scenario, version: str, cluster: str) -> list[Need]:
     """Return the tools that recording ``scenario`` with ``version`` on that kind of ``cluster`` takes."""
     needed = [(tool, its[1:]) for tool, its in tools_of(scenario, version).values()]
     needed += _helpers(tools.PLUGIN) if "helm" in dict(needed) else []
+    needed += _helpers(*providers_of(scenario))
     needed += _helpers(*sorted({SERVICES[name].process[0] for name in scenario.services} - {"python"}))
     if scenario.needs_cluster and (minor := versions.server_minor(scenario.home / "scenarios", scenario.tool, version)):
         needed += _of_cluster(cluster, [minor])

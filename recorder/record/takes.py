@@ -4,13 +4,16 @@ import shutil
 import subprocess
 import tempfile
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import ExitStack, closing, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
 from recorder import store
+from recorder.clusters.api import wait_until
 from recorder.clusters.client import AdminError
+from recorder.clusters.held import Held
+from recorder.providers import mirror, shelf
 from recorder.record.differences import difference
 from recorder.record.pace import Pace, Timeline
 from recorder.record.resources import Resources, Standing
@@ -18,15 +21,15 @@ from recorder.record.runner import RecordingRunner, Tape
 from recorder.record.take import Finished, Take, TakeError, TakenStep, UnsteadyError, finish
 from recorder.rules.loading import UNDECLARED, declared_variables, rules_of
 from recorder.scenarios import workdir
-from recorder.scenarios.check import tools_of
+from recorder.scenarios.check import providers_of, tools_of
 from recorder.scenarios.model import Ask, Outside, Publish, Scenario, ScenarioError
 from recorder.scenarios.player import Player, failure_of
 from recorder.services.charts import publish, remove_times
 from recorder.services.starting import open_services
-from recorder.tools import PLUGIN, MissingToolError, described
+from recorder.tools import PLUGIN, PROVIDERS, MissingToolError, described
 from recorder.versions import server_minor
 from sluiceway.model.stacks import Stack
-from sluiceway.processes import ProcessRunner, Runner
+from sluiceway.processes import Command, ProcessRunner, Runner
 from sluiceway.recordings import Places
 from sluiceway.recordings.reading import files_in
 
@@ -76,6 +79,8 @@ def find_tools(setup: Setup) -> None:
         if tool == "helm":
             setup.resources.plugin()
     scenario = setup.scenario
+    for provider in providers_of(scenario):
+        setup.resources.need(provider, PROVIDERS[provider])
     if missing := setup.resources.missing(setup.kind, _minor(setup), NODES.get(scenario.tool, 0), scenario.services):
         raise MissingToolError(missing)
 
@@ -120,14 +125,16 @@ def take(setup: Setup) -> Take:
     with (
         tempfile.TemporaryDirectory(prefix="take-", dir=setup.resources.directory) as directory,
         open_services(setup.scenario.services, Path(directory, "services"), setup.stopped) as variables,
+        ExitStack() as running,
     ):
-        return _Taking(setup, Path(directory), variables).play()
+        return _Taking(setup, Path(directory), variables, running).play()
 
 
 class _Taking:
     """One take in the making, in a private directory of its own."""
 
-    def __init__(self, setup: Setup, directory: Path, service_variables: Mapping[str, str]) -> None:
+    def __init__(self, setup: Setup, directory: Path, service_variables: Mapping[str, str], running: ExitStack) -> None:
+        self.running = running
         self.service_variables = service_variables
         self.setup = setup
         self.scenario = setup.scenario
@@ -204,6 +211,12 @@ class _Taking:
         tape = Tape() if ask.recorded else None
         files = files_in(self.source)
         environment = self._environment(self.scenario.tool, self.setup.version, number)
+        meanwhile = list(ask.meanwhile)
+
+        def before(command: Command) -> None:
+            while command.writes and meanwhile:
+                self._outside(meanwhile.pop(0), number)
+            self.pace.before_command(command)
 
         @contextmanager
         def open_runner(_stack: Stack, minutes: float | None, private: Path) -> Iterator[Runner]:
@@ -216,11 +229,13 @@ class _Taking:
                 grace=GRACE_SECONDS,
                 write_grace=GRACE_SECONDS,
             ) as runner:
-                yield RecordingRunner(runner, self.root, private, tape, self.pace.before_command)
+                yield RecordingRunner(runner, self.root, private, tape, before)
                 if tape is not None:
                     tape.finish()
 
         seen = Player(self.root, self.scenario.repository, open_runner, self.directory).play(ask)
+        if meanwhile:
+            raise ScenarioError("meanwhile was not run: the deploy ended before it wrote anything")
         if tape is not None:
             for each in tape.commands:
                 if each.outcome and each.outcome.ended == "timed-out":
@@ -230,8 +245,15 @@ class _Taking:
             raise ScenarioError("\n  ".join([f"the arranged {ask.does} failed", *failed]) + _MAY_FAIL)
 
     def _outside(self, step: Outside, number: int, advice: str = _MAY_FAIL) -> None:
+        if step.argv[0] == shelf.PROGRAM:
+            shelf.by_hand(self.directory / "state" / "shelf", step.argv[1:])
+            return
         tool, version = self.tools[step.argv[0]]
         environment = self._environment(tool, version, number)
+        if step.running:
+            held = self.running.enter_context(closing(Held(self.directory / f"running-{number}")))
+            _leave_running(step, described(tool).program, self.root, environment, held)
+            return
         done = _run_outside(step, described(tool).program, self.root, environment)
         if done is None:
             return
@@ -256,6 +278,8 @@ class _Taking:
             each.mkdir(mode=0o700, exist_ok=True)
         variables = {**self.setup.resources.variables(tool, version, home, temporary), **self.service_variables}
         variables |= declared_variables(self.rules, state)
+        if tool in mirror.USERS:
+            variables |= mirror.variables(state, self.setup.resources.environment)
         return variables | (self.standing.cluster.environment() if self.standing else {})
 
 
@@ -281,6 +305,20 @@ def _run_outside(
     if step.killed_after:
         raise ScenarioError(f"{step.argv[0]} ended before it was killed, after {seconds:g} seconds")
     return done
+
+
+def _leave_running(step: Outside, program: str, directory: Path, environment: Mapping[str, str], held: Held) -> None:
+    """Start ``step`` as a process of ``held``, and return once it has printed what it is waited for."""
+    held.start(
+        "outside", ["/bin/sh", "-c", 'cd "$0" && exec "$@"', str(directory), program, *step.argv[1:]], environment
+    )
+
+    def printed() -> bool:
+        if held.ended():
+            raise ScenarioError(f"{step.argv[0]} ended, and was to keep running")
+        return step.running in held.log("outside")
+
+    wait_until(f"{step.argv[0]} printing {step.running!r}", printed, seconds=OUTSIDE_SECONDS)
 
 
 def _unseen(_line: str) -> None:

@@ -1,8 +1,9 @@
 """Finds the mistakes of a scenario that show in its files: its steps are gone through without a tool or a cluster."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 
+from recorder.providers import mirror, shelf
 from recorder.scenarios import workdir
 from recorder.scenarios.model import Ask, Outside, Publish, Scenario, ScenarioError
 from recorder.scenarios.player import WrongStacks, chosen, stacks_in
@@ -80,8 +81,7 @@ def _check_stacks(scenario: Scenario, index: int, ask: Ask, root: Path) -> None:
 def tools_of(scenario: Scenario, version: str) -> dict[str, tuple[str, str]]:
     """Return the tool and version behind each name that ``scenario`` runs when it is recorded with ``version``."""
     found = dict.fromkeys((scenario.tool, described(scenario.tool).program), (scenario.tool, version))
-    for index, step in enumerate(scenario.steps):
-        name = step.argv[0] if isinstance(step, Outside) else "helm" if isinstance(step, Publish) else scenario.tool
+    for index, name in _programs(scenario):
         if name not in found:
             tool = outside_tool(scenario.home / "scenarios", name, scenario.tool, version)
             if tool is None:
@@ -91,3 +91,21 @@ def tools_of(scenario: Scenario, version: str) -> dict[str, tuple[str, str]]:
                 )
             found[name] = tool
     return found
+
+
+def _programs(scenario: Scenario) -> Iterator[tuple[int, str]]:
+    """Yield each tool that a step runs beside the adapter, with the step's index."""
+    for index, step in enumerate(scenario.steps):
+        for each in step.meanwhile if isinstance(step, Ask) else [step]:
+            if isinstance(each, Publish):
+                yield index, "helm"
+            elif isinstance(each, Outside) and each.argv[0] != shelf.PROGRAM:
+                yield index, each.argv[0]
+
+
+def providers_of(scenario: Scenario) -> list[str]:
+    """Return the providers that the scenario's example or steps name."""
+    if scenario.tool not in mirror.USERS:
+        return []
+    files = files_in(scenario.home / "examples" / scenario.example).values()
+    return mirror.named_in([repr(scenario.steps), *(data.decode(errors="replace") for data in files)])

@@ -13,6 +13,7 @@ from pathlib import Path, PurePosixPath
 from typing import Any, Final, Literal, get_args
 
 from recorder.clusters.admin import SYSTEM
+from recorder.providers import shelf
 from recorder.services.catalog import SERVICES
 from recorder.yaml_lines import Located, ScenarioError
 from sluiceway.model.paths import Segment
@@ -21,6 +22,8 @@ Does = Literal["check_version", "prepare", "preview", "drift", "diff", "deploy"]
 ASKS: Final[tuple[Does, ...]] = get_args(Does)
 NAMESPACE = "shop"
 """Where a scenario's stacks are deployed when it names no other: a fixed name, so that outputs are the same."""
+OWN_TOOL = "<tool>"
+"""What stacks and ``outside`` steps call the tool that is recorded, in a file that serves several tools."""
 _DNS_LABEL = r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?"
 
 
@@ -53,11 +56,13 @@ class Outside:
     """Run a command that someone else runs against the cluster. ``argv[0]`` is a tool, or ``tool-<version>``.
 
     With ``killed_after`` it is killed after so many seconds, as a job that is cancelled is; it must still run then.
+    With ``running``, the scenario goes on as soon as the command has printed that text, and it is killed at the end.
     """
 
     argv: tuple[str, ...]
     killed_after: float | None = None
     may_fail: bool = False
+    running: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,7 +78,8 @@ class Ask:
     """A step of Sluiceway on ``stack`` (empty: each stack in turn), recorded or only arranged.
 
     A deploy approves whatever its fresh preview shows, unless ``hash`` says what was approved. An arranged step
-    that fails stops the recording, unless it ``may_fail``.
+    that fails stops the recording, unless it ``may_fail``. ``meanwhile`` is what someone else runs between a deploy's
+    preview and its first write.
     """
 
     name: str
@@ -83,6 +89,7 @@ class Ask:
     hash: str = ""
     repair_drift: bool = False
     may_fail: bool = False
+    meanwhile: tuple[Outside, ...] = ()
 
 
 Step = Edit | Write | Remove | Outside | Publish | Ask
@@ -149,7 +156,8 @@ class Scenario:
         keys = ("description", "example", "repository", "namespaces", "services", "stacks", "steps")
         document = Located.load(file)
         parts = document.mapping(keys, required=("description", "example", "repository", "steps"))
-        steps = _named(parts["steps"].items())
+        tool = file.absolute().parent.name
+        steps = tuple(_for_tool(step, tool) for step in _named(parts["steps"].items()))
         if not any(isinstance(step, Ask) and step.recorded for step in steps):
             parts["steps"].fail("no step is recorded")
         return cls(
@@ -157,7 +165,7 @@ class Scenario:
             description=" ".join(parts["description"].text().split()),
             example=_inside(parts["example"]),
             repository=parts["repository"].text(),
-            stacks=tuple(_stack(item) for item in parts["stacks"].items()) if "stacks" in parts else (),
+            stacks=tuple(_stack(item, tool) for item in parts["stacks"].items()) if "stacks" in parts else (),
             namespaces=_namespaces(parts["namespaces"]) if "namespaces" in parts else (NAMESPACE,),
             steps=steps,
             services=_services(parts["services"]) if "services" in parts else (),
@@ -191,9 +199,33 @@ def _remove(node: Located) -> Remove:
 
 
 def _outside(node: Located) -> Outside:
-    parts = node.mapping(("outside", "killed_after", "may_fail"))
+    parts = node.mapping(("outside", "killed_after", "may_fail", "running"))
     argv = parts["outside"].texts() or parts["outside"].fail("a command is expected")
+    if argv[0] == shelf.PROGRAM:
+        node.mapping(("outside",))
+        try:
+            shelf.read(argv[1:])
+        except ScenarioError as error:
+            node.fail(str(error))
+    if "running" in parts:
+        node.mapping(("outside", "running"))
+        return Outside(argv, running=parts["running"].matching(r".+", "a text that the command prints is expected"))
     return Outside(argv, _seconds(parts["killed_after"]) if "killed_after" in parts else None, _flag(parts, "may_fail"))
+
+
+def _for_tool(step: Step, tool: str) -> Step:
+    def own(outside: Outside) -> Outside:
+        return replace(outside, argv=(tool, *outside.argv[1:])) if outside.argv[0] == OWN_TOOL else outside
+
+    if isinstance(step, Ask):
+        return replace(step, meanwhile=tuple(map(own, step.meanwhile)))
+    return own(step) if isinstance(step, Outside) else step
+
+
+def _meanwhile(node: Located) -> Outside:
+    if next(iter(node.keys()), "") != "outside":
+        node.fail("an outside step is expected")
+    return _outside(node)
 
 
 def _publish(node: Located) -> Publish:
@@ -219,7 +251,7 @@ def _flag(parts: dict[str, Located], key: str) -> bool:
 
 
 def _ask(does: Does, node: Located) -> Ask:
-    only_deploys = ("hash", "repair_drift") if does == "deploy" else ()
+    only_deploys = ("hash", "repair_drift", "meanwhile") if does == "deploy" else ()
     parts = node.mapping((does, "name", "stack", "may_fail", *only_deploys))
     recorded = parts[does].one_of(("recorded", "arranged")) == "recorded"
     if recorded and "may_fail" in parts:
@@ -232,6 +264,7 @@ def _ask(does: Does, node: Located) -> Ask:
         hash=parts["hash"].text() if "hash" in parts else "",
         repair_drift=_flag(parts, "repair_drift"),
         may_fail=_flag(parts, "may_fail"),
+        meanwhile=tuple(map(_meanwhile, parts["meanwhile"].items())) if "meanwhile" in parts else (),
     )
 
 
@@ -257,11 +290,11 @@ def _namespaces(node: Located) -> tuple[str, ...]:
     return tuple(names)
 
 
-def _stack(node: Located) -> dict[str, Any]:
+def _stack(node: Located, tool: str) -> dict[str, Any]:
     entry = node.plain()
     if not isinstance(entry, dict) or "path" not in entry:
         node.fail("an entry of sluiceway.yaml's stacks is expected: a mapping with path")
-    return entry
+    return entry | {"tool": tool} if entry.get("tool") == OWN_TOOL else entry
 
 
 def _inside(node: Located) -> str:

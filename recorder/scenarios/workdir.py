@@ -12,8 +12,8 @@ from recorder.scenarios.model import Edit, Remove, Scenario, ScenarioError, Writ
 CONFIG = "sluiceway.yaml"
 
 # The example's README is for its reader: no tool is shown it, and a new word in it must not age a recording. The others
-# are what helm builds, left by someone who tried the example where it stands; git ignores them too.
-_LEFT_OUT = ("README.md", "Chart.lock", "*.tgz")
+# are what tools write, left by someone who tried the example where it stands; git ignores them too.
+_LEFT_OUT = ("README.md", "Chart.lock", "*.tgz", ".terraform*", "terraform.tfstate*")
 
 
 def start(scenario: Scenario, root: Path) -> None:

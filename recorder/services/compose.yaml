@@ -20,3 +20,13 @@ services:
     x-environment: # each step has a new HOME, and would forget the repository
       HELM_REPOSITORY_CONFIG: "{directory}/helm/repositories.yaml"
       HELM_REPOSITORY_CACHE: "{directory}/helm/cache"
+  objects: # S3. Each directory is a bucket: there is one, named objects.
+    image: rclone/rclone:1.73.3
+    command: [serve, s3, --addr=0.0.0.0:9000, /data]
+    ports: ["127.0.0.1::9000"]
+    tmpfs: [/data/objects]
+    x-process: [rclone, serve, s3, "--addr=127.0.0.1:{port}", --config=, --cache-dir=.cache, .]
+    x-environment: # any key is taken; without one, a client would look for its own
+      AWS_ACCESS_KEY_ID: recorder
+      AWS_SECRET_ACCESS_KEY: recorder
+      AWS_EC2_METADATA_DISABLED: "true"

@@ -85,6 +85,18 @@ def test_a_scenario_knows_its_name_tool_home_and_what_is_recorded(repo: Repo) ->
     assert [ask.name for ask in scenario.recorded] == ["preview", "found", "preview-2", "deploy"]
 
 
+def test_one_file_serves_two_tools(repo: Repo) -> None:
+    steps = "[outside: [<tool>, a], {deploy: recorded, meanwhile: [outside: [<tool>, b]]}]"
+    file = repo.scenario("both", written(stacks="[{path: app, tool: <tool>}]", steps=steps), tool="opentofu")
+    link = repo.root / "scenarios/terraform/both.yaml"
+    link.parent.mkdir()
+    link.symlink_to(file)
+    for path, tool in ((file, "opentofu"), (link, "terraform")):
+        scenario = Scenario.load(path)
+        assert scenario.stacks == ({"path": "app", "tool": tool},)
+        assert (scenario.steps[0].argv, scenario.steps[1].meanwhile[0].argv) == ((tool, "a"), (tool, "b"))
+
+
 def test_what_is_not_said_has_a_default(repo: Repo) -> None:
     scenario = Scenario.load(repo.root / "scenarios/kubectl/version.yaml")
     assert (scenario.namespaces, scenario.stacks) == (("shop",), ())
@@ -140,6 +152,9 @@ def written(**changed: str) -> str:
         (written(steps="\n- outside: [a]\n  killed_after: 0"), 6, "a number of seconds is expected, 1 to 99"),
         (written(steps="\n- outside: [a]\n  killed_after: soon"), 6, "a number of seconds is expected, 1 to 99"),
         (written(steps="\n- deploy: recorded\n  repair_drift: maybe"), 6, "one of true, false is expected"),
+        (written(steps="\n- outside: [shelf, set, db, '[]']"), 5, "expected: shelf set ITEM JSON-OBJECT"),
+        (written(steps="\n- outside: [shelf, remove, ../db]"), 5, "expected: shelf set ITEM JSON-OBJECT"),
+        (written(steps="\n- deploy: recorded\n  meanwhile: [remove: a]"), 6, "an outside step is expected"),
         ("- a list", 1, "a mapping is expected"),
         ("a: b: c", 1, "is not YAML"),
         ("a: &x 1\nb: &x 2", 2, "is not YAML"),

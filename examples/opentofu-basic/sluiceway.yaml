@@ -1,0 +1,5 @@
+stacks:
+  - path: shop
+    tool: opentofu # or terraform
+    drift: {enabled: true}
+    options: {localState: true}
