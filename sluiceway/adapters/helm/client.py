@@ -6,13 +6,13 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.chart.charts import Chart, tree_of
 from sluiceway.adapters.helm.chart.values import values_of, with_cause
 from sluiceway.adapters.helm.commands import Commands
 from sluiceway.adapters.helm.errors import failed
 from sluiceway.adapters.helm.target import Target
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command, Outcome, Running
 

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm.changes import joined, with_holders, without_edits_of, without_paths_of
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.diff_plugin.structured import read_structured
@@ -16,7 +17,6 @@ from sluiceway.adapters.helm.preview.notes import deploy_notes
 from sluiceway.adapters.helm.preview.plan import seals
 from sluiceway.adapters.helm.preview.readings import Readings, with_live
 from sluiceway.adapters.helm.preview.row import HelmPreview
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.helm_ownership import MANAGER
 from sluiceway.adapters.kubernetes.object_changes import as_drift
 from sluiceway.adapters.kubernetes.wording import fields_and_holders, listed

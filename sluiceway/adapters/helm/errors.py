@@ -10,9 +10,9 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Literal, cast
 
+from sluiceway.adapters.exits import not_exited, unexplained
 from sluiceway.adapters.helm import commands
 from sluiceway.adapters.kubernetes.errors import conflicts
-from sluiceway.adapters.kubernetes.errors.exits import not_exited, unexplained
 from sluiceway.adapters.kubernetes.errors.table import LOGIN_FAILED, NAME, ErrorTables, Match
 from sluiceway.adapters.kubernetes.helm_ownership import hand_over
 from sluiceway.adapters.kubernetes.objects import LiveObject

@@ -11,12 +11,12 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import post_renderer
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import Manifest
 from sluiceway.adapters.helm.post_renderer import IgnoredFields
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.helm_ownership import is_applied
 from sluiceway.adapters.kubernetes.ignore_differences import IgnoreRules
 from sluiceway.adapters.kubernetes.wording import listed

@@ -6,12 +6,12 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import NOT_INSTALLED
 from sluiceway.adapters.helm.manifests import Manifest
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.objects import Tree, mapping
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.processes import Outcome

@@ -1,12 +1,12 @@
 """``sluiceway diff``: shows the diff plugin's own text, with the person's own settings of the plugin."""
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import manifests, release
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import RenderMode
 from sluiceway.adapters.helm.crds.directory import may_have_crds
 from sluiceway.adapters.helm.render import template
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure, ToolDiff
 from sluiceway.processes import Outcome

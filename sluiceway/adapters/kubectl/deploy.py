@@ -5,6 +5,7 @@ from collections import Counter
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.client_side.replacements import move_entries
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.json_output import applied_words
@@ -15,7 +16,6 @@ from sluiceway.adapters.kubectl.plan import KubectlPlan
 from sluiceway.adapters.kubectl.pruning.deletion import delete, recheck
 from sluiceway.adapters.kubectl.refusals import explain_apply
 from sluiceway.adapters.kubectl.stages.applies import stages_of
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.errors.table import NAME
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason

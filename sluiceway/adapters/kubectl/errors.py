@@ -6,8 +6,8 @@ from dataclasses import replace
 from itertools import pairwise
 from pathlib import Path
 
+from sluiceway.adapters.exits import missing, not_exited, unexplained
 from sluiceway.adapters.kubernetes.errors import conflicts
-from sluiceway.adapters.kubernetes.errors.exits import missing, not_exited, unexplained
 from sluiceway.adapters.kubernetes.errors.table import LOGIN_FAILED, NAME, ErrorTables
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome

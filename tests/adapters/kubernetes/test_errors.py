@@ -9,8 +9,8 @@ from typing import Any, get_args
 import pytest
 
 import sluiceway.adapters
+from sluiceway.adapters.exits import missing
 from sluiceway.adapters.helm.errors import State
-from sluiceway.adapters.kubernetes.errors.exits import missing
 from sluiceway.adapters.kubernetes.errors.table import ErrorTables, KnownError, Match
 from sluiceway.model.reasons import Detail
 from sluiceway.processes import End, Outcome

@@ -10,11 +10,11 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import asdict, replace
 from pathlib import Path
 
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import commands
 from sluiceway.adapters.helm.chart import charts, dependencies
 from sluiceway.adapters.helm.chart.charts import Chart, Dependency, within
 from sluiceway.adapters.helm.errors import dependency_build_failed
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.model.order import code_units
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure

@@ -10,8 +10,8 @@ from pathlib import Path
 from sluiceway.adapters.base import Proposal
 from sluiceway.adapters.helm.chart import charts
 from sluiceway.adapters.helm.chart.charts import Unread, mapping_of, within
-from sluiceway.adapters.kubernetes.source_tree import directories
 from sluiceway.adapters.layout import and_above, environment_of, is_base, samples_above, words_of
+from sluiceway.adapters.source_tree import directories
 from sluiceway.model.stacks import Stack
 
 _PLACES = ("*values*.y*ml", "values/*.y*ml", "values/*/*.y*ml", "env*/*.y*ml", "env*/*/*values*.y*ml")

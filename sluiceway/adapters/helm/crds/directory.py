@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import Capabilities, RenderMode
@@ -14,7 +15,6 @@ from sluiceway.adapters.helm.crds import unserved
 from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import Manifest
 from sluiceway.adapters.kubernetes import crd, goyaml
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome, Running

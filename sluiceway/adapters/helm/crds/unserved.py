@@ -11,11 +11,11 @@ from collections import Counter
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import Capabilities, RenderMode
 from sluiceway.adapters.helm.manifests import Document, Key
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.trees import same
 from sluiceway.processes import Outcome

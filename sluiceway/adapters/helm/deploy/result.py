@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import release, rollback
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.errors import State, state_of
@@ -23,7 +24,6 @@ from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.preview.readings import Readings
 from sluiceway.adapters.helm.release import History, read_history
 from sluiceway.adapters.helm.target import Target
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
 from sluiceway.adapters.kubernetes.wording import fields_and_holders, listed
 from sluiceway.model.order import by_code_unit, sorted_unique

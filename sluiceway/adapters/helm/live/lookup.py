@@ -6,11 +6,11 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.manifests import Manifest, ObjectRef
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes.digests import KEY_OBJECT
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping, place_of, text
 from sluiceway.adapters.kubernetes.secrets import values_of_secret

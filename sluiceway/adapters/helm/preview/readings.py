@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import manifests, rollback, versions
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import PLAIN, RenderMode
@@ -35,7 +36,6 @@ from sluiceway.adapters.helm.release import (
 from sluiceway.adapters.helm.render import template
 from sluiceway.adapters.helm.render.random_values import DrawnValues
 from sluiceway.adapters.helm.render.template import SecondRender
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.processes import Outcome, Running
 

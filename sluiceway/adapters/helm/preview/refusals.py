@@ -8,6 +8,7 @@ from dataclasses import replace
 from fnmatch import fnmatchcase
 from pathlib import Path
 
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import Capabilities, RenderMode
 from sluiceway.adapters.helm.comparison import ObjectDiff, compare, duplicates
@@ -21,7 +22,6 @@ from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import Manifest
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.helm_ownership import HAND_OVER, name_the_release, release_of
 from sluiceway.adapters.kubernetes.objects import is_built_in, mapping, text
 from sluiceway.model.reasons import Reason

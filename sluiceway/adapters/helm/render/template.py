@@ -9,6 +9,7 @@ import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import manifests, versions
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import OTHER_KUBERNETES, PLAIN, RenderMode
@@ -17,7 +18,6 @@ from sluiceway.adapters.helm.crds.directory import Crds, ask_crds, read_crds
 from sluiceway.adapters.helm.manifests import Manifest
 from sluiceway.adapters.helm.render import inputs, random_values
 from sluiceway.adapters.helm.render.random_values import DrawnValues
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.processes import Outcome, Running
 

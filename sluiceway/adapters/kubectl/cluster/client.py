@@ -5,12 +5,12 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.base import Workplace, working_directory
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.json_output import read_objects
 from sluiceway.adapters.kubectl.commands import PART, PARTS, Commands, Target
 from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests import documents
 from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.secrets import values_of_secret
 from sluiceway.model.reasons import Reason

@@ -10,6 +10,7 @@ import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.json_output import read_objects
 from sluiceway.adapters.kubectl.cluster.readings import Readings
@@ -18,7 +19,6 @@ from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
 from sluiceway.adapters.kubectl.manifests.locating import locate
 from sluiceway.adapters.kubernetes.digests import KEY_OBJECT, is_key
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, is_of_the_cluster
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure

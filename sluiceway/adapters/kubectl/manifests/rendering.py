@@ -5,6 +5,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.commands import Commands, Target
 from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests import documents
@@ -12,7 +13,6 @@ from sluiceway.adapters.kubectl.manifests.documents import SIZE_LIMIT, Document,
 from sluiceway.adapters.kubectl.manifests.kustomize import KustomizeFiles
 from sluiceway.adapters.kubectl.manifests.paths import file_problem, kustomization_in, manifest_files
 from sluiceway.adapters.kubernetes import gojson
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.secrets import values_of_secret
 from sluiceway.git_checkout import is_sparse, lacks_submodule
 from sluiceway.model.reasons import Reason

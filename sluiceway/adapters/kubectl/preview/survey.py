@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.cluster.live_objects import read_set, to_list
@@ -14,7 +15,6 @@ from sluiceway.adapters.kubectl.preview.clashes import find_clashes
 from sluiceway.adapters.kubectl.refusals import explain_diff
 from sluiceway.adapters.kubectl.stages.needs import expecting
 from sluiceway.adapters.kubectl.stages.split import Split, split_set
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure

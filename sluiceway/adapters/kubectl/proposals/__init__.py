@@ -8,8 +8,8 @@ from sluiceway.adapters.kubectl.proposals.overlays import Kustomizations
 from sluiceway.adapters.kubectl.proposals.plain import plain_sets
 from sluiceway.adapters.kubectl.proposals.readme import Instructions, instructions
 from sluiceway.adapters.kubectl.proposals.scanner import Scanner
-from sluiceway.adapters.kubernetes.source_tree import directories
 from sluiceway.adapters.layout import SAMPLES, and_above, is_go_source, samples_above
+from sluiceway.adapters.source_tree import directories
 
 __all__ = ["propose"]
 

@@ -9,6 +9,7 @@ import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.json_output import read_objects, read_stream
 from sluiceway.adapters.kubectl.commands import NOT_SERVED, PRUNE
@@ -16,7 +17,6 @@ from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
 from sluiceway.adapters.kubectl.pruning.inventory import quoted
 from sluiceway.adapters.kubectl.pruning.rules import Candidate
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in, items, mapping, place_of, text
 from sluiceway.model.reasons import Reason
 

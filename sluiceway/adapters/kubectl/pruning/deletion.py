@@ -7,6 +7,7 @@ whether somebody took an object over in that very moment.
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.commands import PRUNE
 from sluiceway.adapters.kubectl.errors import failed
@@ -15,7 +16,6 @@ from sluiceway.adapters.kubectl.pruning.inventory import objects_text
 from sluiceway.adapters.kubectl.pruning.other_stacks import listed_uses, read_inventories
 from sluiceway.adapters.kubectl.pruning.planning import Pruning
 from sluiceway.adapters.kubectl.pruning.rules import Rules, changed_since, used_by
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure

@@ -3,6 +3,7 @@
 from collections import Counter
 from dataclasses import dataclass, replace
 
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.cluster.json_output import applied_words, read_stream
@@ -16,7 +17,6 @@ from sluiceway.adapters.kubectl.stages.needs import Missing, Needs, expecting, i
 from sluiceway.adapters.kubectl.stages.validation import namespace_error, schema_error
 from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.digests import KEY_OBJECT
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.order import sorted_unique

@@ -3,8 +3,8 @@ from typing import Any
 
 import pytest
 
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.json_output import read_objects, read_stream
-from sluiceway.adapters.kubernetes.errors.exits import succeeded
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import Float
