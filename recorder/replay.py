@@ -75,8 +75,11 @@ def replay_step(scenario: Scenario, recording: Recording, name: str) -> list[See
 def _step(scenario: Scenario, recording: Recording, ask: Ask, scratch: Path, result: Replayed) -> list[Seen]:
     replay = Replay(recording, recording.step(ask.name))
     concealed = Concealed()
-    opener = _opener(replay, lambda line: result.relayed.append(concealed.clean(line)))
-    player = Player(replay.root, replay.repository, opener, scratch, concealed.add)
+
+    def relay(line: str) -> None:
+        result.relayed.append(concealed.clean(line))
+
+    player = Player(replay.root, replay.repository, _opener(replay, relay), scratch, concealed.add, relay=relay)
     try:
         seen = player.play(ask)
     finally:

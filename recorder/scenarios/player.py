@@ -51,6 +51,8 @@ class Player:
     find: Callable[[str], Adapter | None] = find_adapter
     rows: list[Row] = field(default_factory=list)
     """The rows of every step that was played, for who wants to report them."""
+    relay: Callable[[str], None] = lambda _line: None
+    """Gets what an adapter itself passes on of a tool's words."""
 
     def play(self, ask: Ask) -> list[Seen]:
         """Do ``ask``; return what was seen of each stack. Raises the first exception that an adapter let through."""
@@ -76,6 +78,7 @@ class Player:
             open_private=self._open_private,
             private=private,
             conceal=self.conceal,
+            relay=lambda _stack, line: self.relay(line),
             observe=observe,
             report_bug=lambda _stack, error: bugs.append(error),
         )

@@ -43,7 +43,8 @@ class Workplace:
     ``built`` is what an adapter that :class:`Builds` made for this stack. ``spare`` takes the kinds and names of
     objects, in which no ``Setting`` is concealed. ``warn`` writes a line to the job log,
     the same one once a job. ``next_second`` waits until the clock shows another second. ``environment`` is that of
-    the stack's tools.
+    the stack's tools, and ``environment_of`` gives that of a neighbour's. ``relay`` writes a tool's words to the job
+    log as its stderr is written there: for a tool that says them on stdout.
     """
 
     stack: Stack
@@ -61,6 +62,8 @@ class Workplace:
     warn: Callable[[str], None] = lambda _text: None
     next_second: Callable[[], None] = lambda: None
     environment: Mapping[str, str] = field(default_factory=dict, repr=False, compare=False)
+    environment_of: Callable[[Stack], Mapping[str, str]] = lambda _stack: {}
+    relay: Callable[[str], None] = lambda _text: None
 
     @property
     def directory(self) -> Path:

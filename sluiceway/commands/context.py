@@ -5,6 +5,7 @@ import sys
 from collections.abc import Iterator, Mapping
 from contextlib import AbstractContextManager, closing, contextmanager, nullcontext
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
 from threading import Lock
 from typing import TextIO, cast
@@ -75,17 +76,19 @@ class CommandContext:
             warn=self._warn,
             shared=self._shared,
             environment=self._environment,
+            relay=self._relay,
             # A recording answers for an environment that is not here.
             seal_key=_seal_key(self.args.environ) if project.replay is None else "",
         )
 
     def _open_runner(self, stack: Stack, minutes: float | None, private: Path) -> AbstractContextManager[Runner]:
-        def relay(text: str) -> None:
-            self.log.tool_line(stack.id, without_logins(self.concealed.clean(text)))
-
+        relay = partial(self._relay, stack)
         if self.project.replay is not None:
             return self.project.replay.runner(stack, private=private, relay=relay, shown=self._show)
         return ProcessRunner(environment=self._environment(stack), relay=relay, shown=self._show, limit=minutes)
+
+    def _relay(self, stack: Stack, text: str) -> None:
+        self.log.tool_line(stack.id, without_logins(self.concealed.clean(text)))
 
     def _show(self, line: str) -> None:
         """Show a line of a tool's stdout that is meant for a person."""

@@ -110,7 +110,11 @@ class Concealed:
     def clean(self, text: str) -> str:
         """Return ``text`` with ``***`` in the place of every known value; values that overlap go together."""
         whole, gaps = (text.whole, text.gaps) if isinstance(text, Gapped) else (text, ())
-        return without(whole, (*gaps, *(Gap(*span) for span in self._spans(whole))))
+        return without(whole, (*gaps, *self.gaps(whole)))
+
+    def gaps(self, text: str) -> list[Gap]:
+        """Return where known values stand in ``text``."""
+        return [Gap(*span) for span in self._spans(text)]
 
     def clean_coloured(self, text: str) -> str:
         """Return ``text`` likewise, and without its colours where they stand within a value.

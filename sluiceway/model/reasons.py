@@ -31,6 +31,15 @@ Detail = Literal[
     "rollback-failed",
     "random-render",
     "inventory-unreadable",
+    "state-locked",
+    "state-unreadable",
+    "state-shared",
+    "variable-missing",
+    "not-initialised",
+    "condition-failed",
+    "import-missing",
+    "protected",
+    "changed-while-applying",
 ]
 
 

@@ -1,6 +1,7 @@
 """What adapters return. Results are values, never exceptions."""
 
 from dataclasses import dataclass
+from typing import Any
 
 from sluiceway.model.changes import Change, Diff
 from sluiceway.model.reasons import Reason
@@ -17,6 +18,8 @@ class Failure:
     """Of a failed deploy: what was done all the same, as ``applied <address>`` or ``deleted <address>``."""
     moved: bool = False
     """Of a deploy: nothing was applied, because the stack no longer is what was previewed."""
+    refused: bool = False
+    """Of a deploy: nothing was applied, because the adapter will not deploy the stack from here."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,6 +34,8 @@ class DriftFound:
     """What a repair does besides, to objects that are not on the preview's row."""
     repairable: bool = True
     """False where a deploy would fail, or change nothing at all: the row has no hash, and a note names what helps."""
+    preview: Any = None
+    """A ``Preview`` that takes the first one's place, with its plan: where a repair does more than put fields back."""
 
 
 @dataclass(frozen=True, slots=True)

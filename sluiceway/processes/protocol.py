@@ -34,7 +34,8 @@ class Command:
     ``sieve`` makes, for each run, what finds the values that no fixed text announces.
     ``tuning`` are variables that change only the speed: those of the person go first, and no recording holds them.
     ``originals`` say, by the path of a private copy, what it is a copy of: the job log and recordings name that.
-    A line of stderr with one of ``chatter`` in it is not relayed.
+    A line of stderr with one of ``chatter`` in it is not relayed. ``watch`` gets each line of stdout as it comes.
+    A ``patient`` command that is to end is not killed while it still prints: its grace counts from its last output.
     """
 
     argv: tuple[str, ...]
@@ -54,6 +55,8 @@ class Command:
     originals: Mapping[str, str] = field(default_factory=dict)
     chatter: tuple[str, ...] = ()
     formerly: tuple[str, ...] = ()
+    watch: Callable[[str], None] | None = None
+    patient: bool = False
 
 
 def with_originals(text: str, originals: Mapping[str, str]) -> str:
@@ -69,6 +72,7 @@ class Outcome:
 
     ``exit_code`` is None when the tool never started; a tool ended by a signal has minus its number.
     ``limit`` is the time limit in minutes that ran out, with ``timed-out`` only.
+    ``replayed``: a recording answered, so no file that the tool writes is there.
     """
 
     ended: End
@@ -76,6 +80,7 @@ class Outcome:
     stdout: bytes = field(default=b"", repr=False)
     stderr: str = field(default="", repr=False)
     limit: float | None = None
+    replayed: bool = field(default=False, compare=False)
 
 
 class Running(Protocol):

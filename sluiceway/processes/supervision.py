@@ -190,6 +190,9 @@ class ProcessWatcher:
             )
             self._lines.append(shown)
             sinks[0].append(shown.feed)
+        if self._command.watch is not None:
+            self._lines.append(LineSplitter(partial(self._pass_on, self._command.watch), bound=STDOUT_LIMIT_MIB * MIB))
+            sinks[0].append(self._lines[-1].feed)
         for pipe, feeds in zip((self._process.stdout, self._process.stderr), sinks, strict=True):
             assert pipe is not None  # noqa: S101  # both were asked for
             stack.enter_context(pipe)
@@ -203,6 +206,8 @@ class ProcessWatcher:
             if not chunk:
                 selector.unregister(key.fileobj)
                 self._pace = _SHORTEST_POLL
+            elif self._command.patient and self._cause in ("timed-out", "interrupted"):
+                self._kill_at = time.monotonic() + self._grace()
             for feed in key.data:
                 feed(chunk)
 
@@ -212,11 +217,14 @@ class ProcessWatcher:
             self._gone = now
         if self._cause is None and (cause := self._cause_to_end()) is not None:
             self._cause = cause
-            self._kill_at = now + (self._state.write_grace if self._command.writes else self._state.grace)
+            self._kill_at = now + self._grace()
             self._signal(signal.SIGINT)
         if self._cause is not None and self._killed is None and (now >= self._kill_at or signals.at_once()):
             self._killed = now
             self._signal(signal.SIGKILL)
+
+    def _grace(self) -> float:
+        return self._state.write_grace if self._command.writes else self._state.grace
 
     def _cause_to_end(self) -> End | None:
         if self._kept.too_large:

@@ -173,7 +173,9 @@ class _Replayed:
         _pass_on(stderr, lambda line: self._relay(stderr_filter(line)))
         if self.command.shown:
             _pass_on(stdout, self.replayer.shown, keep_colour=True)
-        return Outcome("exited", self.recorded.exit_code, stdout, text)
+        if self.command.watch is not None:
+            _pass_on(stdout, self.command.watch)
+        return Outcome("exited", self.recorded.exit_code, stdout, text, replayed=True)
 
     def _relay(self, line: str | None) -> None:
         if line is not None:

@@ -214,7 +214,7 @@ def _apply(job: Job, stack: Stack, private: Path, previewed: Previewed, options:
     notes = tuple(dict.fromkeys((*row.notes, *result.notes)))
     if isinstance(result, Deployed):
         return replace(row, outcome="deployed", done=result.done, notes=notes)
-    outcome: Outcome = "moved" if result.moved else "failed"
+    outcome: Outcome = "moved" if result.moved else "refused" if result.refused else "failed"
     return replace(row, outcome=outcome, done=result.done, notes=notes, reason=result.reason)
 
 

@@ -40,7 +40,7 @@ class Job:
     clock: Callable[[], float] = time.monotonic
     interrupted: Callable[[], bool] = lambda: False
     set_up: Callable[[Stack], Failure | None] = lambda _stack: None
-    """Called once for each stack before its first command; returns why it can't go on."""
+    """Called for each stack before its first command; returns why it can't go on."""
     report_bug: Callable[[Stack, Exception], None] = lambda _stack, _error: None
     """Told of an exception that an adapter let through, for which ``explain`` gives the reason."""
     explain: Callable[[Exception], Reason] = internal_error
@@ -51,6 +51,7 @@ class Job:
     spare: Callable[[Iterable[str]], None] = lambda _names: None
     warn: Callable[[str], None] = lambda _text: None
     environment: Callable[[Stack], Mapping[str, str]] = lambda _stack: {}
+    relay: Callable[[Stack, str], None] = lambda _stack, _text: None
 
     _lock: Lock = field(default_factory=Lock, repr=False)
     _unfit_tools: dict[str, Reason | None] = field(default_factory=dict, repr=False)
@@ -87,9 +88,17 @@ class Job:
                 spare=self.spare,
                 warn=self.warn,
                 environment=self.environment(stack),
+                environment_of=self._environment_of,
+                relay=lambda text: self.relay(stack, text),
                 next_second=lambda: time.sleep(1 - time.time() % 1),
                 built=self._built.get(stack.id),
             )
+
+    def _environment_of(self, stack: Stack) -> Mapping[str, str]:
+        """Return the environment of any stack, also of one that this job does not work on."""
+        if stack.env_file is not None and stack.id not in self._failures:
+            self.set_up(stack)
+        return self.environment(stack)
 
     def make_ready(self, stacks: Sequence[Stack]) -> None:
         """Check the version of each tool once, and prepare the stacks that weren't yet, those of one tool together.

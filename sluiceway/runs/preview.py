@@ -103,6 +103,9 @@ def preview_row(job: Job, stack: Stack, private: Path, *, keep: bool = False, dr
     row = _fresh_row(stack, preview)
     if drift:
         found = _drift(job, stack, preview)
+        if isinstance(found, DriftFound) and found.preview is not None:
+            with preview.plan or nullcontext():  # left here: the caller gets the one that takes its place
+                row, preview = _in_its_place(stack, row, found), found.preview
         if isinstance(found, DriftFound) and found.seals is not None:
             preview = replace(preview, seals=found.seals)
         row = _with_drift(row, stack, preview, found)
@@ -168,6 +171,12 @@ def _fresh_row(stack: Stack, preview: Preview) -> Row:
     )
 
 
+def _in_its_place(stack: Stack, first: Row, found: DriftFound) -> Row:
+    """Return the row of the preview that a drift check brought. Changes that only drift calls for are not pending."""
+    row = _fresh_row(stack, found.preview)
+    return replace(row, state="in-sync") if found.drift and not first.changes else row
+
+
 def _hash(stack: Stack, preview: Preview, changes: tuple[Change, ...], drift: tuple[Change, ...] = ()) -> str:
     seal = preview.seals.over((*changes, *drift)) if preview.seals else ""
     return diff_hash(Diff(stack.id, changes, drift, seal))
@@ -191,7 +200,7 @@ def _with_drift(row: Row, stack: Stack, preview: Preview, found: DriftFound | Ca
     drift, changes = sort_changes(found.drift), sort_changes((*row.changes, *found.changes))
     return replace(
         row,
-        state="pending" if row.changes else "drift" if drift else "in-sync",
+        state="pending" if row.state == "pending" else "drift" if drift else "in-sync",
         hash=_hash(stack, preview, changes, drift) if found.repairable else None,
         changes=changes,
         drift=drift,
@@ -209,6 +218,8 @@ def _drift(job: Job, stack: Stack, preview: Preview) -> DriftFound | CannotCheck
         return job.failure_of(stack, error)
     if isinstance(found, DriftFound) and (address := repeated_address(found.drift)) is not None:
         return Failure(unreadable(address, "one drifted object at each address"))
+    if isinstance(found, DriftFound) and found.preview and isinstance(checked := _checked(found.preview), Failure):
+        return checked
     return found
 
 
