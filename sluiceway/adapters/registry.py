@@ -14,7 +14,12 @@ if TYPE_CHECKING:
 GROUP = "sluiceway.adapters"
 
 # Reading the installed packages' entry points takes about 45 ms, so the tools that come with the package are listed.
-BUILT_IN = {"helm": "sluiceway.adapters.helm:adapter", "kubectl": "sluiceway.adapters.kubectl:adapter"}
+BUILT_IN = {
+    "helm": "sluiceway.adapters.helm:adapter",
+    "kubectl": "sluiceway.adapters.kubectl:adapter",
+    "opentofu": "sluiceway.adapters.opentofu:opentofu",
+    "terraform": "sluiceway.adapters.opentofu:terraform",
+}
 
 
 def find_adapter(tool: str) -> "Adapter | None":

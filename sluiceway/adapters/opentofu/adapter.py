@@ -1,0 +1,103 @@
+"""The adapter for root modules, with OpenTofu or Terraform."""
+
+from collections.abc import Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from sluiceway.adapters.base import FileProblem, Plan, Preview, Proposal, Workplace
+from sluiceway.adapters.opentofu.tools import TOOLS
+from sluiceway.model.reasons import Reason
+from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
+from sluiceway.model.stacks import Stack
+from sluiceway.processes import Runner
+
+if TYPE_CHECKING:
+    from sluiceway.adapters.recording import RecordingRules
+
+# Each step loads what it needs when it is called: start-up is part of every preview.
+# ruff: noqa: PLC0415
+
+
+class OpenTofuAdapter:
+    """``tool: opentofu`` or ``tool: terraform``. The two differ in little more than the program's name."""
+
+    def __init__(self, tool: str) -> None:
+        self.tool = tool
+
+    def options(self) -> Any:
+        """Return the model of the options."""
+        from sluiceway.adapters.opentofu.options import RootModuleOptions
+
+        return RootModuleOptions
+
+    def check_files(self, stack: Stack, root: Path) -> list[FileProblem]:
+        """Return what is wrong with the root module's directory, and with the files that the options name."""
+        from sluiceway.adapters.opentofu.code.files import check
+
+        return check(stack, root)
+
+    def check_version(self, runner: Runner, root: Path) -> Reason | None:
+        """Return why the tool can't be used, or None: it can't be started, prints no version, or is too old."""
+        tool = TOOLS[self.tool]
+        running = runner.start(tool.version_command(root))
+        import sluiceway.adapters.opentofu.preview  # noqa: F401 - loaded while the tool starts, needed right after
+
+        return tool.version_problem(running.wait())
+
+    def prepare(self, stacks: Sequence[Stack], root: Path, runner: Runner) -> dict[str, Failure]:  # noqa: ARG002
+        """Prepare nothing here: ``init`` needs each stack's own environment and time limit, and holds up no other."""
+        return {}
+
+    def build(self, stacks: Sequence[Stack], root: Path, runner: Runner, private: Path) -> dict[str, Path | Failure]:  # noqa: ARG002
+        """Give the stacks the directory in which ``init`` keeps its results for as long as the job lasts."""
+        lasting = private / self.tool
+        (lasting / "plugins").mkdir(parents=True, exist_ok=True)
+        return {stack.id: lasting for stack in stacks}
+
+    def preview(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:
+        """Return what a deploy would change, by the code and the state alone."""
+        from sluiceway.adapters.opentofu.preview import preview
+
+        return preview(place, keep=keep)
+
+    def drift(self, place: Workplace, preview: Preview) -> DriftFound | CannotCheck | Failure:
+        """Return what a refreshing plan would put back, and that plan's preview in the place of ``preview``."""
+        from sluiceway.adapters.opentofu.drift import drift
+
+        return drift(place, preview)
+
+    def tool_diff(self, place: Workplace) -> ToolDiff | Failure:
+        """Show the plan as the tool writes it for a person."""
+        from sluiceway.adapters.opentofu.preview import tool_diff
+
+        return tool_diff(place)
+
+    def deploy(self, place: Workplace, plan: Plan, *, repair_drift: bool = False) -> Deployed | Failure:  # noqa: ARG002
+        """Apply exactly ``plan``. After a drift check that is the refreshing plan, which is the repair."""
+        from sluiceway.adapters.opentofu.deploy import deploy
+
+        return deploy(place, plan)
+
+    def chance(self, place: Workplace, plan: Plan) -> Failure | None:
+        """Plan once more, and name an object that the code states otherwise each time."""
+        from sluiceway.adapters.opentofu.deploy import chance
+
+        return chance(place, plan)
+
+    def propose(self, root: Path) -> list[Proposal]:
+        """Return the root modules that are for this tool."""
+        from sluiceway.adapters.opentofu.code.proposals import propose
+
+        return propose(root, self.tool)
+
+    def reads(self, stack: Stack, root: Path) -> tuple[str, ...]:
+        """Return the local modules, var files and other files that the stack reads outside of its directory."""
+        from sluiceway.adapters.opentofu.code.files import reads
+
+        return reads(stack, root)
+
+    def recording_rules(self) -> "RecordingRules":
+        """Return how the tool is recorded."""
+        from sluiceway.adapters.opentofu.recording import rules
+
+        return rules(TOOLS[self.tool])

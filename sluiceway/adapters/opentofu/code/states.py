@@ -1,0 +1,137 @@
+"""Where a stack's state is, told from its files: two stacks that share one turn each other's objects into their own.
+
+The files are asked, not ``init``, because the other stack may be one that this job does not work on.
+"""
+
+import hashlib
+import os
+import re
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+
+from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.opentofu.code.hcl import Expression, Quoted
+from sluiceway.adapters.opentofu.code.modules import Module, settings_in
+from sluiceway.adapters.opentofu.code.variables import flags_in, given
+from sluiceway.adapters.opentofu.tools import TOOLS
+from sluiceway.model.reasons import Reason
+from sluiceway.model.stacks import Stack
+
+_PLACES = {
+    "s3": "bucket key workspace_key_prefix endpoint endpoints $AWS_ENDPOINT_URL $AWS_ENDPOINT_URL_S3 $AWS_S3_ENDPOINT",
+    "gcs": "bucket prefix storage_custom_endpoint",
+    "azurerm": "storage_account_name container_name key environment",
+    "http": "address $TF_HTTP_ADDRESS",
+    "consul": "address datacenter path $CONSUL_HTTP_ADDR",
+    "pg": "conn_str schema_name table_name $PG_CONN_STR $PG_SCHEMA_NAME $PG_TABLE_NAME $PGHOST $PGPORT $PGDATABASE",
+    "cloud": "hostname organization name $TF_CLOUD_HOSTNAME $TF_CLOUD_ORGANIZATION",
+}
+"""The settings and variables that say where a backend keeps a state. Of any other backend all of them count."""
+
+_REFERENCE = re.compile(r"\b(?:var|local)\.[\w-]+")
+_INTERPOLATED = re.compile(r"\$\{\s*+((?:var|local)\.[\w-]++)\s*+\}")
+_DEEPEST = 8
+_LONGEST = 4096
+"""How many references are followed one behind the other, and how long a text may get by that."""
+
+
+def workspace_of(stack: Stack, environment: Mapping[str, str]) -> str:
+    """Return the workspace in which a stack's commands run."""
+    return stack.options.get("workspace") or environment.get("TF_WORKSPACE") or "default"
+
+
+def clash(place: Workplace) -> Reason | None:
+    """Return why the stack must not be planned beside one of its neighbours, or None."""
+    stack, others = place.stack, [other for other in place.neighbours if other.tool in TOOLS]
+    own = _state(place, stack) if others else ""
+    if sharing := [other.id for other in others if _state(place, other) == own]:
+        named = ", ".join(sharing[:3]) + (f" and {len(sharing) - 3} more" if sharing[3:] else "")
+        return Reason(
+            "preparation-failed",
+            f"{stack.id} has the same backend and workspace as {named}, so a deploy of one would take over the "
+            "other's objects",
+            "Give each its own workspace, or its own backendConfigFiles.",
+            detail="state-shared",
+            names={"stack": sharing[0]},
+        )
+    if other := next((it for it in others if it.path == stack.path and it.tool != stack.tool), None):
+        return Reason(
+            "preparation-failed",
+            f"{stack.id} has tool: {stack.tool}, and {other.id} in the same directory has tool: {other.tool}",
+            "Give both the same tool: each rewrites the lock file of the other.",
+            names={"stack": other.id},
+        )
+    return None
+
+
+def _state(place: Workplace, stack: Stack) -> str:
+    """Return a digest that is the same for two stacks with one state."""
+    if ("state", stack.id) not in place.shared:
+        described = ascii(_described(stack, place.root, place.environment_of(stack)))
+        place.shared["state", stack.id] = hashlib.sha256(described.encode()).hexdigest()
+    return place.shared["state", stack.id]
+
+
+def _described(stack: Stack, root: Path, environment: Mapping[str, str]) -> object:
+    module = Module(root / stack.path, TOOLS[stack.tool].suffixes)
+    kind = (*module.backend.labels, module.backend.type)[0] if module.backend else "local"
+    values = _Values(stack, module, environment)
+    settings = {name: values.settled(value) for name, value in _settings(stack, module, environment)}
+    workspace = workspace_of(stack, environment)
+    if kind == "local":
+        path = settings.get("path") or "terraform.tfstate"
+        if workspace != "default":
+            path = f"{settings.get('workspace_dir') or 'terraform.tfstate.d'}/{workspace}/terraform.tfstate"
+        return os.path.realpath(module.directory / ascii(path)[1:-1])
+    settings |= {f"${name}": value for name, value in environment.items()}
+    counted = _PLACES[kind].split() if kind in _PLACES else sorted(settings)
+    return kind, workspace, [(name, settings[name]) for name in counted if name in settings]
+
+
+def _settings(stack: Stack, module: Module, environment: Mapping[str, str]) -> Iterator[tuple[str, Expression]]:
+    """Yield the backend's settings; of two with one name the later one counts."""
+    if module.backend is None:
+        return
+    for name, value in module.backend.all_attributes():
+        yield name, value
+        if name == "workspaces":  # a block, which JSON writes as an attribute
+            yield "name", value
+    flags = [value for flag, value in flags_in(environment, "TF_CLI_ARGS_init") if flag == "-backend-config" and value]
+    for text in (*flags, *stack.options.get("backendConfigFiles", ())):
+        name, equals, setting = text.partition("=")
+        yield from [(name, (Quoted(setting),))] if equals else settings_in(module.directory / text).items()
+
+
+class _Values:
+    """The variables and locals from which OpenTofu may take a backend's settings. They are read when first needed."""
+
+    def __init__(self, stack: Stack, module: Module, environment: Mapping[str, str]) -> None:
+        self._stack, self._module, self._environment = stack, module, environment
+        self._known: dict[str, Expression] = {}
+        self._settled: dict[str, str] = {}
+
+    def settled(self, value: Expression, depth: int = 0) -> str:
+        """Return the text that an expression gives. Of one that we can't work out: all that it depends on."""
+        text = "".join(value)
+        is_text = len(value) == 1 and isinstance(value[0], Quoted)
+        if not is_text and _REFERENCE.fullmatch(text):
+            return self._named(text, depth)
+        if is_text and "{" not in _INTERPOLATED.sub("", text):
+            return _short(_INTERPOLATED.sub(lambda found: self._named(found[1], depth), text))
+        inputs = [self._named(name, depth) for name in _REFERENCE.findall(" ".join(value).replace(" . ", "."))]
+        return _short(repr([text, self._stack.path if "(" in text or "path." in text else "", *inputs]))
+
+    def _named(self, name: str, depth: int) -> str:
+        if not self._known:
+            self._known = {f"var.{key}": it for key, it in given(self._stack, self._module, self._environment)}
+            for block in self._module.blocks("locals"):
+                self._known |= {f"local.{key}": it for key, it in block.attributes.items()}
+            self._known[""] = ()
+        if name not in self._settled:
+            known = name in self._known and depth < _DEEPEST
+            self._settled[name] = self.settled(self._known[name], depth + 1) if known else f"{name} of {self._stack.id}"
+        return self._settled[name]
+
+
+def _short(text: str) -> str:
+    return text if len(text) <= _LONGEST else hashlib.sha256(ascii(text).encode()).hexdigest()

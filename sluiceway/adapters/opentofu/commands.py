@@ -1,0 +1,147 @@
+"""Every command line of a stack, and the environment that it runs in."""
+
+import hashlib
+import os
+import re
+import shlex
+from collections.abc import Callable
+from dataclasses import replace
+from functools import cached_property
+from pathlib import Path
+
+from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.opentofu.code.modules import Module, is_local, text_of
+from sluiceway.adapters.opentofu.code.variables import flags_in
+from sluiceway.adapters.opentofu.tools import ALWAYS, LOGGING, TOOLS, release
+from sluiceway.model.reasons import Reason
+from sluiceway.model.stacks import Stack
+from sluiceway.processes import Command
+from sluiceway.processes.protocol import Sieve
+
+_QUIET = ("-input=false", "-no-color")
+_ADDED = ("TF_CLI_ARGS", "TF_CLI_ARGS_plan", "TF_CLI_ARGS_apply", "TF_CLI_ARGS_show")
+_HARMLESS = ("-parallelism", "-var", "-var-file", "-compact-warnings")
+_SHOW_TAKES_VARIABLES = (1, 15, 0)
+"""The first Terraform that does. Every OpenTofu that is served does, and needs them to decrypt a plan."""
+
+_LONGEST_TMPDIR = 80
+"""Bytes. A provider listens on a socket in there, and the path of a socket has 104 at most."""
+
+
+class Commands:
+    """The commands of one stack."""
+
+    def __init__(self, place: Workplace, sieve: Callable[[], Sieve] | None = None) -> None:
+        if place.built is None:
+            raise TypeError("the stack was not prepared")
+        self.place, self.tool, self._lasting, self._sieve = place, TOOLS[place.stack.tool], place.built, sieve
+        self.modules = Module(place.directory, self.tool.suffixes).with_local_modules()
+        self._variables = tuple(f"-var-file={name}" for name in place.stack.options.get("varFiles", ()))
+
+    def forbidden_flags(self) -> Reason | None:
+        """Return why no command may run: the environment adds flags behind our back, ``-destroy`` for example."""
+        for variable in _ADDED:
+            if any(flag not in _HARMLESS for flag, _ in flags_in(self.place.environment, variable)):
+                return Reason(
+                    "preparation-failed",
+                    f"{variable} holds a flag that could change what {self.tool.program} plans or applies",
+                    f"Unset it, or keep only {', '.join(_HARMLESS[:-1])} and {_HARMLESS[-1]} in it.",
+                    names={"variable": variable},
+                )
+        return None
+
+    @cached_property
+    def home(self) -> Path:
+        """A private directory for all stacks that one ``init`` serves, inside one for all of their directory."""
+        return self._lasting / _digest(self.place.stack.path) / _init_key(self.place.stack)
+
+    @cached_property
+    def data(self) -> Path:
+        """The data directory: private, unless the tool fetches modules into it.
+
+        ``path.module`` of such a module lies in there, and gets into values. It has to be the same in each job, and
+        where it can be, what it is for a person who runs the tool.
+        """
+        if all(is_local(source) for module in self.modules for source in module.sources):
+            return self.home / "data"
+        stack = self.place.stack
+        keys = {_init_key(other) for other in self.place.neighbours if other.path == stack.path and other.tool in TOOLS}
+        return Path(".terraform") if keys <= {_init_key(stack)} else Path(".terraform", "sluiceway", _init_key(stack))
+
+    def init(self, *, cached: bool = True) -> Command:
+        """Return ``init``. It knows no workspace: one that does not exist yet would fail it."""
+        backend = (f"-backend-config={name}" for name in self.place.stack.options.get("backendConfigFiles", ()))
+        command = self._only_variables(self._command("init", *_QUIET, *backend, *self._variables))
+        # Providers are linked to the cache, which goes with the job: those that a person installed stay as they are.
+        if cached and not os.path.exists(self.place.directory / self.data / "providers"):  # noqa: PTH110 - no raise
+            command = replace(command, tuning={**command.tuning, "TF_PLUGIN_CACHE_DIR": str(self._lasting / "plugins")})
+        env = {name: value for name, value in command.env.items() if name != "TF_WORKSPACE"}
+        return replace(command, env=env, without=(*command.without, "TF_WORKSPACE"))
+
+    def plan(self, file: Path, watch: Callable[[str], None], *, refresh: bool) -> Command:
+        """Return the ``plan`` that is saved in ``file``."""
+        flags = ("-json", *(() if refresh else ("-refresh=false",)), "-lock-timeout=60s", f"-out={file}")
+        return replace(self._command("plan", *_QUIET, *flags, *self._variables, file=file), watch=watch)
+
+    def show(self, file: Path, version: object) -> Command:
+        """Return the ``show`` of a saved plan, for the ``version`` of the tool that made it."""
+        takes = self.tool.program == "tofu" or (release(version) or ()) >= _SHOW_TAKES_VARIABLES
+        command = self._command("show", "-json", *(self._variables if takes else ()), str(file), file=file)
+        return self._only_variables(command, takes=takes)
+
+    def state(self) -> Command:
+        """Return the command that prints the state, for a plan file that we can't look into."""
+        takes = self.tool.program == "tofu"
+        command = self._only_variables(self._command("state", "pull", *(self._variables if takes else ())), takes=takes)
+        return replace(command, without=(*command.without, "TF_CLI_ARGS_state*"))
+
+    def apply(self, file: Path, watch: Callable[[str], None]) -> Command:
+        """Return the ``apply`` of a saved plan. That holds neither its workspace nor ephemeral variables."""
+        command = self._command("apply", *_QUIET, "-json", "-lock-timeout=5m", *self._variables, str(file), file=file)
+        return replace(command, watch=watch, writes=True, patient=True)
+
+    def plan_for_a_person(self) -> Command:
+        """Return the ``plan`` whose text is shown."""
+        flags = ("-refresh=false", "-lock-timeout=60s")
+        return self._command("plan", *_QUIET, *flags, *self._variables)
+
+    def _command(self, *words: str, file: Path | None = None) -> Command:
+        place = self.place
+        env = {**ALWAYS, "TF_DATA_DIR": str(self.data)}
+        if workspace := place.stack.options.get("workspace") or self._instead_of_selected():
+            env["TF_WORKSPACE"] = workspace
+        placeholders = {"<data>": str(self.home / "data"), **({f"<{file.name}>": str(file)} if file else {})}
+        # As tuning, because no recording may hold what depends on the length of a path.
+        tuning = {"TMPDIR": str(place.private)} if len(bytes(place.private)) <= _LONGEST_TMPDIR else {}
+        return Command(
+            (self.tool.program, *words),
+            place.directory,
+            env,
+            without=(LOGGING, *tuning),
+            placeholders=placeholders,
+            sieve=self._sieve,
+            tuning=tuning,
+        )
+
+    def _instead_of_selected(self) -> str:
+        """Return ``default`` where somebody's ``workspace select`` in this checkout would decide otherwise."""
+        selected = text_of(self.place.directory / self.data / "environment").strip()
+        is_bound = self.modules[0].backend is not None and self.modules[0].backend.type == "cloud"
+        return "default" if selected and not is_bound and not self.place.environment.get("TF_WORKSPACE") else ""
+
+    def _only_variables(self, command: Command, *, takes: bool = True) -> Command:
+        """Return a command with only those flags of ``TF_CLI_ARGS`` that it knows: the tool adds them to each."""
+        flags = flags_in(self.place.environment, "TF_CLI_ARGS") if takes else []
+        kept = [f"{flag}={value}" for flag, value in flags if re.fullmatch("-var(?:-file)?", flag)]
+        tuning = {**command.tuning, **({"TF_CLI_ARGS": shlex.join(kept)} if kept else {})}
+        return replace(command, without=(*command.without, "TF_CLI_ARGS"), tuning=tuning)
+
+
+def _init_key(stack: Stack) -> str:
+    """Return a name that is the same for the stacks of a directory that one ``init`` serves."""
+    files = [list(stack.options.get(name, ())) for name in ("varFiles", "backendConfigFiles")]
+    return _digest([stack.env_file, *files])
+
+
+def _digest(value: object) -> str:
+    return hashlib.sha256(ascii(value).encode()).hexdigest()[:12]

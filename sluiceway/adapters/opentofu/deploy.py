@@ -1,0 +1,111 @@
+"""Applies a saved plan, and says exactly what was done."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from sluiceway.adapters.base import Plan, Workplace
+from sluiceway.adapters.exits import succeeded
+from sluiceway.adapters.opentofu.errors import failure
+from sluiceway.adapters.opentofu.messages import Heard
+from sluiceway.adapters.opentofu.preview import read_plan
+from sluiceway.adapters.opentofu.saved_plan import SavedPlan, digest_of, new_file
+from sluiceway.adapters.opentofu.session import open_session
+from sluiceway.model.changes import Change
+from sluiceway.model.order import by_code_unit
+from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Deployed, Failure
+
+_AGAIN = "Preview again, and approve what it shows."
+_MOST = 5
+
+
+def deploy(place: Workplace, plan: Plan) -> Deployed | Failure:
+    """Apply exactly ``plan``, in the workspace and with the var files that it was made with."""
+    saved, session = _own(plan), open_session(place)
+    if isinstance(session, Failure):
+        return session
+    if session.loses_state and place.environment.get("CI", "").lower() not in ("", "0", "false"):
+        what = "Nothing was deployed: there is no backend and CI is set, so the state would be gone with this machine"
+        remedy = "Add a backend. If this machine keeps the checkout, set localState: true in the stack's options."
+        return Failure(Reason("preparation-failed", what, remedy), refused=True)
+    if digest_of(saved.file) != saved.digest:
+        what = "The plan file changed after it was made, so nothing was applied"
+        return Failure(Reason("tool-error", what, _AGAIN, detail="set-changed"), moved=True)
+    heard = Heard(session.log, "5 minutes")
+    command = session.commands.apply(saved.file, heard.take)
+    outcome = place.runner.run(command)
+    session.log.tell(heard.diagnostics)
+    done = tuple(_done(heard.finished, saved.changes))
+    # A tool that was asked to end during its last step finishes it, and has then done all.
+    if succeeded(outcome) or (outcome.exit_code == 0 and heard.complete):
+        return Deployed(done)
+    failed = failure(command, outcome, heard.diagnostics)
+    return replace(
+        failed,
+        reason=_with_hint(failed.reason, saved),
+        notes=(*failed.notes, *_unfinished(list(heard.begun))),
+        done=done,
+        moved=failed.moved and not (done or heard.begun),
+    )
+
+
+def _own(plan: Plan) -> SavedPlan:
+    if not isinstance(plan, SavedPlan):
+        raise TypeError("a plan of another adapter")
+    return plan
+
+
+def _done(finished: Sequence[tuple[str, str]], changes: Sequence[Change]) -> Iterator[str]:
+    """Yield what the tool reported, by address. A planned update may have turned out to be none."""
+    # The tool reports a deposed object, and each invocation of an action, without what tells it from the others.
+    rows: dict[tuple[str, str], list[str]] = {}
+    for change in reversed(changes):
+        if change.type.startswith("action "):
+            rows.setdefault(("invoke", change.address.rstrip("0123456789 ")), []).append(change.address)
+        elif change.op in ("delete", "replace"):
+            address = change.address if change.address.endswith("]") else change.address.rsplit(" deposed ", 1)[0]
+            rows.setdefault(("delete", address), []).append(change.address)
+    for action, address in by_code_unit(finished, key=lambda step: step[1]):
+        named = rows[action, address].pop() if rows.get((action, address)) else address
+        yield f"{'deleted' if action == 'delete' else 'applied'} {named}"
+
+
+def _unfinished(addresses: list[str]) -> Iterator[str]:
+    if addresses:
+        more = f" and {len(addresses) - _MOST} more" if addresses[_MOST:] else ""
+        yield f"begun and not finished: {', '.join(sorted(addresses)[:_MOST])}{more}. A new preview shows what is left"
+
+
+def _with_hint(reason: Reason, saved: SavedPlan) -> Reason:
+    """Point to the drift check where an update failed: a plan without a refresh updates an object that is gone."""
+    updated = {change.address for change in saved.changes if change.op == "update"}
+    if saved.refreshed or reason.detail or reason.names.get("object") not in updated:
+        return reason
+    hint = "If the object is gone or was changed by hand: check drift, and deploy with --repair-drift."
+    return replace(reason, next_step=f"{reason.next_step} {hint}")
+
+
+def chance(place: Workplace, plan: Plan) -> Failure | None:
+    """Plan once more, and return why no approval can hold if that states something else."""
+    saved, session = _own(plan), open_session(place)
+    if isinstance(session, Failure):
+        return None
+    if any("plantimestamp" in text for module in session.commands.modules for text in module.files.values()):
+        place.next_second()
+    again = read_plan(session, new_file(place.private, "plan-again"), refresh=saved.refreshed)
+    if isinstance(again, Failure):
+        return None
+    with again.saved as second:
+        unlike = [address for address, stated in saved.stated.items() if second.stated.get(address, stated) != stated]
+    if not unlike:
+        return None
+    return Failure(
+        Reason(
+            "tool-error",
+            f"Two plans in a row give {unlike[0]} other values, so no approval of it can hold",
+            "Take plantimestamp(), or the data source that answers otherwise each time, out of its arguments, or name "
+            "that argument in ignore_changes.",
+            detail="random-render",
+            names={"object": unlike[0]},
+        )
+    )

@@ -1,0 +1,84 @@
+"""Why a command failed, in our own words: the known errors of ``errors.yaml``, and how else a command can end."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from sluiceway.adapters.exits import not_exited, unexplained
+from sluiceway.adapters.opentofu.messages import Diagnostic, plain_diagnostics
+from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
+from sluiceway.processes import Command, Outcome
+
+_TAKE_THE_LOCK = ("plan", "apply")
+
+
+@cache
+def known_errors() -> list[dict[str, Any]]:
+    """Return the entries of the table, in the order in which they are tried."""
+    entries: list[dict[str, Any]] = yaml.safe_load(Path(__file__).with_name("errors.yaml").read_text("utf-8"))
+    return entries
+
+
+def failure(command: Command, outcome: Outcome, said: Sequence[Diagnostic] = ()) -> Failure:
+    """Return why ``command`` did not end well. ``said`` are the diagnostics on its stdout."""
+    program, does = command.argv[:2]
+    doing, notes = f"{program} {does}", _lock_left(program, does, outcome)
+    if reason := not_exited(outcome, doing, program):
+        return Failure(reason, notes)
+    errors = [it for it in (*said, *plain_diagnostics(outcome.stderr)) if it.severity == "error"]
+    found = _known(errors, program, does) or Failure(_unknown(errors, outcome, doing))
+    kind = "preparation-failed" if does == "init" else found.reason.kind
+    return replace(found, reason=replace(found.reason, kind=kind, exit_code=outcome.exit_code), notes=notes)
+
+
+def _lock_left(program: str, does: str, outcome: Outcome) -> tuple[str, ...]:
+    """Return a note where a tool that held the lock had no time to give it back: killed, or crashed."""
+    was_started = outcome.exit_code is not None
+    if does not in _TAKE_THE_LOCK or not was_started or outcome.exit_code in (0, 1):
+        return ()
+    lost = ", and the state may lack what was done" if does == "apply" else ""
+    note = (
+        f"{program} {does} did not end in order: the lock on the state may be left behind{lost}. The next preview "
+        f"names the lock's ID in the job log; free it with `{program} force-unlock ID`"
+    )
+    return (note,)
+
+
+def _known(errors: Sequence[Diagnostic], program: str, does: str) -> Failure | None:
+    """Return the entry that fits the first error. One of a state that was not saved goes first, wherever it stands."""
+    for entry in known_errors():
+        for error in errors if entry.get("anywhere") else errors[:1]:
+            found = re.match(entry["pattern"], f"{error.summary}\n{error.detail}", re.DOTALL)
+            if found and does in entry.get("commands", (does,)):
+                names = {**_place(error), **{key: name for key, name in found.groupdict().items() if name}}
+                words = {"tool": program, "object": "an object", "at": _at(error), **names}
+                what, step = (entry[key].format_map(words) for key in ("what", "next"))
+                reason = Reason(entry.get("kind", "tool-error"), what, step, detail=entry.get("detail"), names=names)
+                return Failure(reason, moved=entry.get("moved", False))
+    return None
+
+
+def _unknown(errors: Sequence[Diagnostic], outcome: Outcome, doing: str) -> Reason:
+    reason = unexplained(outcome, doing)
+    return replace(reason, what=f"{reason.what}{_at(errors[0])}", names=_place(errors[0])) if errors else reason
+
+
+def _place(error: Diagnostic) -> dict[str, str]:
+    names = {"object": error.address, **({"file": error.file, "line": error.line} if _is_file(error.file) else {})}
+    return {key: name for key, name in names.items() if name}
+
+
+def _at(error: Diagnostic) -> str:
+    where = [error.address, f"{error.file}:{error.line}" if _is_file(error.file) else ""]
+    return f" at {', '.join(filter(None, where))}" if any(where) else ""
+
+
+def _is_file(name: str) -> bool:
+    """Tell a file of the repo from ``<value for var.x>``, and from one in a private directory."""
+    return bool(name) and not name.startswith(("<", "/"))

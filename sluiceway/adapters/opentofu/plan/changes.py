@@ -1,0 +1,210 @@
+"""The changes of a plan: of objects, of outputs, and Terraform's actions."""
+
+import re
+from collections import Counter
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from sluiceway.adapters.opentofu.plan.attributes import Changed, Sides, changed, replace_paths
+from sluiceway.adapters.opentofu.plan.secrets import ObjectSecrets, Secrets
+from sluiceway.adapters.opentofu.plan.trees import Tree, Unreadable, canonical, child, holds_true, mapping, text
+from sluiceway.model.changes import Change, Edit, EditOp, Op, ShownValue, Tracking
+from sluiceway.model.order import naturally, sorted_unique
+from sluiceway.model.paths import Path, write_path
+from sluiceway.model.show_values import shown_value
+from sluiceway.model.trees import MISSING
+
+_STEPS: dict[tuple[str, ...], Op] = {
+    ("no-op",): "none",
+    ("create",): "create",
+    ("update",): "update",
+    ("delete",): "delete",
+    ("delete", "create"): "replace",
+    ("create", "delete"): "replace",
+    ("forget",): "none",
+    ("forget", "create"): "create",
+    ("create", "forget"): "create",
+}
+
+
+class UnknownStep(Exception):
+    """The plan does something to ``address`` that we have no word for. Never leaves the adapter."""
+
+    def __init__(self, address: str, steps: tuple[str, ...]) -> None:
+        super().__init__(address)
+        self.address = address
+        self.step = ",".join(step if re.fullmatch("[a-z-]{1,30}", step) else "?" for step in steps[:5])
+
+
+@dataclass(frozen=True, slots=True)
+class Planned:
+    """A change with what the plan has of it. ``stated`` holds its values, which an approval covers."""
+
+    change: Change
+    stated: str = field(repr=False)
+    entry: Tree = field(default_factory=dict, repr=False)
+    paths: tuple[Changed, ...] = ()
+
+
+def planned_changes(plan: Tree, secrets: Secrets, shows: Callable[[str], bool]) -> list[Planned]:
+    """Return all that applying ``plan`` does. Raises :class:`Unreadable` and :class:`UnknownStep`."""
+    found = [it for entry in managed(plan, "resource_changes") if (it := _object(entry, secrets, shows))]
+    outputs = list(_outputs(plan))
+    # Beside changes of objects, outputs follow. Alone they are what other stacks wait for.
+    return [*(found or outputs), *_actions(plan)]
+
+
+def managed(plan: Tree, key: str) -> Iterator[Tree]:
+    """Yield the entries of one of the plan's lists that are about objects: data and ephemeral values are none."""
+    for entry in _entries(plan, key):
+        if not (text(entry.get("address")) and text(entry.get("type")) and text(entry.get("mode"))):
+            raise Unreadable(key, "an address, a type and a mode in each entry")
+        if entry["mode"] == "managed":
+            yield entry
+        elif entry["mode"] not in ("data", "ephemeral"):
+            raise UnknownStep(entry["address"], steps_of(entry.get("change"), entry["address"]))
+
+
+def _entries(plan: Tree, key: str) -> list[Tree]:
+    entries = [] if plan.get(key) is None else plan[key]
+    if not isinstance(entries, list) or not all(isinstance(entry, dict) for entry in entries):
+        raise Unreadable(key, "a list of objects")
+    return entries
+
+
+def steps_of(change: Any, address: str) -> tuple[str, ...]:
+    """Return the steps of a change."""
+    steps = child(change, "actions")
+    if not isinstance(steps, list) or not all(type(step) is str for step in steps):
+        raise Unreadable(address, "a list of actions")
+    return tuple(steps)
+
+
+def named(entry: Tree, op: Op, tracking: Tracking | None = None) -> Change:
+    """Return a change with the address, type and name of an entry. Keys hold dots, so nothing is cut at one."""
+    address, kind, module = entry["address"], entry["type"], text(entry.get("module_address"))
+    address += f" deposed {text(entry['deposed'])}" if entry.get("deposed") else ""
+    above = f"{module}." if module else ""
+    name = above + address.removeprefix(f"{above}{kind}.") if address.startswith(f"{above}{kind}.") else address
+    previous = text(entry.get("previous_address")) if tracking == "move" else None
+    return Change(address, kind, name, op, tracking=tracking, previous_address=previous)
+
+
+def _object(entry: Tree, secrets: Secrets, shows: Callable[[str], bool]) -> Planned | None:
+    steps = steps_of(entry.get("change"), entry["address"])
+    if steps not in _STEPS:
+        raise UnknownStep(entry["address"], steps)
+    op, tracking = _STEPS[steps], _tracking(entry, steps)
+    if op == "none" and tracking is None:
+        return None
+    change, sides, paths = named(entry, op, tracking), Sides.of(entry["change"]), tuple[Changed, ...]()
+    if op in ("update", "replace"):
+        own = secrets.of(entry["change"])
+        paths = tuple(it for it in changed(sides, own) if it.path)
+        forcing = set(replace_paths(entry["change"], own)) if op == "replace" else set()
+        change = _with_keys(change, paths, forcing, lambda it, key: _shown(it, key, own) if shows(key) else None)
+    return Planned(change, _stated(entry, op, paths), entry, paths)
+
+
+def _tracking(entry: Tree, steps: tuple[str, ...]) -> Tracking | None:
+    if "forget" in steps:
+        return "forget"
+    if entry["change"].get("importing") is not None:
+        return "import"
+    return "move" if text(entry.get("previous_address")) not in ("", entry["address"]) else None
+
+
+def _with_keys(
+    change: Change, paths: tuple[Changed, ...], forcing: set[Path], show: Callable[[Changed, str], ShownValue | None]
+) -> Change:
+    edits = [edit(it, show(it, write_path(it.path))) for it in paths]
+    forced = {it.path: forcing.intersection(with_those_above(it.path)) for it in paths} if forcing else {}
+    # Where no changed key lies at or below a path that forces the replace, the path itself stands for it.
+    replaced = [*(path for path, by in forced.items() if by), *forcing.difference(*forced.values())]
+    replace_keys = sorted_unique(map(write_path, replaced))
+    return replace(
+        change,
+        changed_keys=sorted_unique((*(it.path for it in edits), *replace_keys)),
+        replace_keys=replace_keys,
+        values=tuple(value for it in edits for value in it.values),
+        edits=tuple(sorted(edits, key=lambda it: naturally(it.path))),
+    )
+
+
+def with_those_above(path: Path) -> Iterator[Path]:
+    """Yield a path and each that it lies below."""
+    return (path[:end] for end in range(1, len(path) + 1))
+
+
+def edit(it: Changed, value: ShownValue | None = None) -> Edit:
+    """Return the line of a row for a changed path."""
+    key, before, after = write_path(it.path), it.sides.before, it.sides.after
+    op: EditOp = "change" if not it.known else "add" if before is None else "remove" if after is None else "change"
+    return Edit(op, key, (key,), (value,) if value else ())
+
+
+def _shown(it: Changed, key: str, secrets: ObjectSecrets) -> ShownValue | None:
+    sides = it.sides.before, it.sides.after
+    if it.closed or not it.known or any(map(secrets.in_value, sides)):
+        return None
+    return shown_value(key, *(MISSING if side is None else side for side in sides))
+
+
+def _stated(entry: Tree, op: Op, paths: tuple[Changed, ...]) -> str:
+    """Return the values that an approval covers. The rest of an update is computed, and a refresh moves it."""
+    sides = Sides.of(entry["change"])
+    values: list[Any] = [child(entry["change"].get("importing"), key) for key in ("id", "identity")]
+    if op in ("create", "replace"):
+        values += [sides.after, _unknowns(sides.unknown)]
+    if op in ("delete", "replace"):
+        values += [child(sides.before, "id")]  # the approval is for this object, not for the next one of its name
+    if op == "update":
+        values += sorted(canonical([it.path, it.sides.after, _unknowns(it.sides.unknown)]) for it in paths)
+    return canonical(values)
+
+
+def _unknowns(node: Any) -> Any:
+    """Return a tree of unknowns without the empty parts, which each tool writes in its own way."""
+    if isinstance(node, dict):
+        return {key: _unknowns(it) for key, it in node.items()} if holds_true(node) else None
+    if isinstance(node, list):
+        return list(map(_unknowns, node)) if holds_true(node) else None
+    return node or None
+
+
+def _outputs(plan: Tree) -> Iterator[Planned]:
+    outputs = plan.get("output_changes")
+    if outputs is not None and not isinstance(outputs, dict):
+        raise Unreadable("output_changes", "an object")
+    for name, change in mapping(outputs).items():
+        address = f"output.{name}"
+        steps = steps_of(change, address)
+        if steps not in _STEPS or "forget" in steps:
+            raise UnknownStep(address, steps)
+        if _STEPS[steps] != "none":
+            sides = Sides.of(change)
+            stated = canonical([sides.after, _unknowns(sides.unknown), sides.is_marked is True])
+            yield Planned(Change(address, "output", name, _STEPS[steps]), stated, {"change": change})
+
+
+def _actions(plan: Tree) -> Iterator[Planned]:
+    """Yield Terraform's actions. They call other systems during a deploy, and stand in no list of changes."""
+    entries = _entries(plan, "action_invocations")
+    addresses = list(map(_invocation, entries))
+    times = Counter(addresses)
+    for entry, plain in zip(entries, addresses, strict=True):
+        trigger = entry.get("lifecycle_action_trigger")
+        indexes = (text(child(trigger, key)) or "0" for key in ("action_trigger_block_index", "actions_list_index"))
+        address = " ".join((plain, *indexes)) if times[plain] > 1 else plain
+        name = address.replace(f"action.{entry['type']}.", "", 1)
+        stated = canonical([entry.get("config_values"), _unknowns(entry.get("config_unknown"))])
+        yield Planned(Change(address, f"action {entry['type']}", name, "create"), stated)
+
+
+def _invocation(entry: Tree) -> str:
+    if not (text(entry.get("address")) and text(entry.get("type"))):
+        raise Unreadable("action_invocations", "an address and a type in each entry")
+    trigger = mapping(entry.get("lifecycle_action_trigger"))
+    cause = [text(trigger.get(key)) for key in ("triggering_resource_address", "action_trigger_event")]
+    return " ".join((entry["address"], "for", *cause)) if trigger else str(entry["address"])

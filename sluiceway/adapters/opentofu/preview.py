@@ -1,0 +1,178 @@
+"""Plans a stack, and makes a preview of the plan."""
+
+import hmac
+from collections.abc import Mapping
+from contextlib import ExitStack
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+
+from sluiceway.adapters.base import Preview, Workplace
+from sluiceway.adapters.exits import succeeded
+from sluiceway.adapters.opentofu.code.states import workspace_of
+from sluiceway.adapters.opentofu.errors import failure
+from sluiceway.adapters.opentofu.messages import Heard
+from sluiceway.adapters.opentofu.plan import notes
+from sluiceway.adapters.opentofu.plan.changes import Planned, UnknownStep, planned_changes
+from sluiceway.adapters.opentofu.plan.secrets import Secrets
+from sluiceway.adapters.opentofu.plan.trees import Tree, Unreadable, canonical, loaded, text
+from sluiceway.adapters.opentofu.saved_plan import SavedPlan, digest_of, lineage_in, lineage_of, new_file
+from sluiceway.adapters.opentofu.session import Session, open_session
+from sluiceway.model.changes import Diff
+from sluiceway.model.reasons import Reason, unreadable
+from sluiceway.model.results import Failure, ToolDiff
+from sluiceway.model.sealing import Seals
+
+_NO_STATE = "the key for that is the state's lineage, and there is no state yet. SLUICEWAY_SEAL_KEY can stand in"
+
+
+@dataclass(frozen=True, slots=True)
+class Reading:
+    """A plan that was made and read. ``replayed``: its file is empty, because a recording answered."""
+
+    saved: SavedPlan
+    tree: Tree = field(repr=False)
+    secrets: Secrets = field(repr=False)
+    changes: list[Planned]
+    replayed: bool
+
+
+def preview(place: Workplace, *, keep: bool) -> Preview | Failure:
+    """Return what a deploy would change; with ``keep`` the plan file stays for it."""
+    session = open_session(place)
+    if isinstance(session, Failure):
+        return session
+    reading = read_plan(session, new_file(place.private, "plan"), refresh=False)
+    return reading if isinstance(reading, Failure) else preview_of(session, reading, keep=keep)
+
+
+def read_plan(session: Session, file: Path, *, refresh: bool) -> Reading | Failure:
+    """Plan into ``file``, and read it. A failure leaves no file."""
+    heard = Heard(session.log, "60 seconds")
+    with ExitStack() as unless_read:
+        unless_read.callback(file.unlink, missing_ok=True)
+        try:
+            reading = _planned(session, file, heard, refresh=refresh)
+        except (Unreadable, UnknownStep) as error:
+            reading = Failure(reason_of(error))
+        # Not before: only the plan tells all that is secret.
+        session.log.tell(heard.diagnostics)
+        if isinstance(reading, Reading):
+            unless_read.pop_all()
+        return reading
+
+
+def reason_of(error: Unreadable | UnknownStep) -> Reason:
+    """Return the reason of a plan that we can't make sense of."""
+    if isinstance(error, Unreadable):
+        return unreadable(error.place, error.expected)
+    return Reason(
+        "unknown-step",
+        f"The plan has a step for {error.address} that Sluiceway does not know: {error.step or 'none at all'}",
+        "Nothing was concluded from it. Update Sluiceway, or report it with the tool's version.",
+        names={"object": error.address, "step": error.step},
+    )
+
+
+def _planned(session: Session, file: Path, heard: Heard, *, refresh: bool) -> Reading | Failure:
+    place, commands = session.place, session.commands
+    command = commands.plan(file, heard.take, refresh=refresh)
+    outcome = place.runner.run(command)
+    if heard.version is not None and (reason := commands.tool.unfit(heard.version)):
+        return Failure(reason)
+    if not succeeded(outcome):  # it may have written half a plan, which `show` would print without a word
+        return failure(command, outcome, heard.diagnostics)
+    digest = digest_of(file)
+    command = commands.show(file, heard.version)
+    outcome = place.runner.run(command)
+    if not succeeded(outcome):
+        return failure(command, outcome)
+    tree = loaded(outcome.stdout, f"stdout of {commands.tool.program} show")
+    secrets = Secrets(tree)
+    place.conceal(secrets.texts)
+    _check_whole(tree)
+    if reason := commands.tool.unfit(tree.get("terraform_version")):
+        return Failure(reason)
+    changes = planned_changes(tree, secrets, place.shows)
+    running = notes.provisioners(tree)
+    stated = {it.change.address: it.stated + canonical(notes.provisioners_of(it, running)) for it in changes}
+    saved = SavedPlan(file, digest, refresh, tuple(it.change for it in changes), stated)
+    return Reading(saved, tree, secrets, changes, outcome.replayed)
+
+
+def _check_whole(plan: Tree) -> None:
+    """Raise :class:`Unreadable` unless this is a whole plan in a format that we know."""
+    if not text(plan.get("format_version")).startswith("1."):
+        raise Unreadable("format_version of the plan", "1.x")
+    if plan.get("errored") is not False:
+        raise Unreadable("errored of the plan", "false")
+    if plan.get("complete", True) is not True:
+        raise Unreadable("complete of the plan", "true")
+    for key in ("deferred_changes", "deferred_action_invocations"):
+        if plan.get(key):
+            raise Unreadable(f"{key} of the plan", "none: a part of the plan is put off")
+
+
+def preview_of(session: Session, reading: Reading, *, keep: bool) -> Preview | Failure:
+    """Return the preview of a plan. Its file goes, unless the preview is to ``keep`` it."""
+    place, saved = session.place, reading.saved
+    with ExitStack() as unless_kept:
+        unless_kept.enter_context(saved)
+        key = (place.seal_key or _lineage(session, reading)) if saved.changes else ""
+        if isinstance(key, Failure):
+            return key
+        if keep:
+            unless_kept.pop_all()
+    told = notes.notes(reading.tree, reading.changes, workspace_of(place.stack, _without_secret(session)))
+    return Preview(
+        Diff(place.stack.id, saved.changes),
+        notes=(*session.notes, *told),
+        plan=saved if keep else None,
+        shape=tuple(f"{it.op} {it.address}" for it in saved.changes),
+        seals=_seals(key, saved.stated),
+    )
+
+
+def _without_secret(session: Session) -> Mapping[str, str]:
+    """Return the environment as a note may name it: what an env file sets is never shown."""
+    place = session.place
+    hidden = place.stack.env_file and place.environment.get("TF_WORKSPACE")
+    return {"TF_WORKSPACE": "$TF_WORKSPACE"} if hidden else place.environment
+
+
+def _seals(key: str, stated: Mapping[str, str]) -> Seals:
+    if stated and not key:
+        return Seals(None, _NO_STATE)
+    secret = key.encode("utf-8", "surrogatepass")
+    return Seals({it: hmac.digest(secret, f"{it!a}{stated[it]}".encode(), "sha256").hex() for it in stated})
+
+
+def _lineage(session: Session, reading: Reading) -> str | Failure:
+    """Return the key of the seals: random, known to whoever can read the state, and to no reader of a row."""
+    place, commands = session.place, session.commands
+    lineage = lineage_in(reading.saved.file)
+    # Asked of the code as well, so that a replay, which has no plan file, runs the commands that were recorded.
+    if lineage is None or commands.modules[0].settings("encryption"):
+        command = commands.state()
+        outcome = place.runner.run(command)
+        if not succeeded(outcome):
+            return failure(command, outcome)
+        lineage = lineage_of(outcome.stdout)
+    elif reading.replayed:
+        # A recording holds every value in the clear, so there is nothing to guess.
+        return "" if notes.is_first(reading.tree) else "replayed"
+    if lineage is None:
+        return Failure(unreadable(f"stdout of {commands.tool.program} state pull", "a state with a lineage"))
+    place.conceal([lineage])
+    return lineage
+
+
+def tool_diff(place: Workplace) -> ToolDiff | Failure:
+    """Show the plan as the tool writes it. It hides what is marked; we add what we know to be secret."""
+    session = open_session(place)
+    if isinstance(session, Failure):
+        return session
+    command = replace(session.commands.plan_for_a_person(), shown=True)
+    outcome = place.runner.run(command)
+    if not succeeded(outcome):
+        return failure(command, outcome)
+    return ToolDiff(differs=b"\nNo changes. " not in b"\n" + outcome.stdout)

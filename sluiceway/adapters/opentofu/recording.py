@@ -1,0 +1,26 @@
+"""What differs between two runs of OpenTofu or Terraform. Only the recorder loads this."""
+
+from sluiceway.adapters.opentofu.tools import Tool
+from sluiceway.adapters.recording import AnyOrder, Fixed, Numbered, RecordingRules
+
+
+def rules(tool: Tool) -> RecordingRules:
+    """Return the rules by which ``tool`` is recorded."""
+    return RecordingRules(
+        program=tool.program,
+        stand_ins=[
+            Fixed("time", r'"@?timestamp":"([^"]+)"'),
+            Fixed("time", r"Created: +(\d{4}-[^\\\n]+)"),
+            Fixed("who", r"Who: +([^\\\n]+)"),
+            Fixed("seconds", r'"elapsed_seconds":(\d+)', text="0"),
+            Fixed("took", r"(?:after|\[) ?((?:\d+m)?\d+s)\b"),
+            Numbered("id", r"\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b"),
+            Numbered("deposed", r'(?:"deposed":"|deposed object )([0-9a-f]{8})\b'),
+        ],
+        order=[
+            AnyOrder(stream="stdout", lines=r'"type":"(?:planned_change|resource_drift)"'),
+            AnyOrder(stream="stdout", lines=r'"hook":', group=r'"addr":"((?:[^"\\]|\\.)*)"'),
+            AnyOrder(command=r"^\w+ show", items=r'"relevant_attributes":'),
+        ],
+        state_files=["**/*.tfstate", "**/terraform.tfstate.d"],
+    )

@@ -1,0 +1,83 @@
+"""Makes a stack ready for its tool: checks what must not be, conceals what is known, and runs ``init`` once."""
+
+import threading
+from dataclasses import dataclass, replace
+
+from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.exits import succeeded
+from sluiceway.adapters.opentofu.code import states
+from sluiceway.adapters.opentofu.code.variables import known_values
+from sluiceway.adapters.opentofu.commands import Commands
+from sluiceway.adapters.opentofu.errors import failure
+from sluiceway.adapters.opentofu.messages import Log
+from sluiceway.adapters.opentofu.tools import LOCK_FILE
+from sluiceway.model.results import Failure
+from sluiceway.processes import Outcome
+
+_ONE_INIT = threading.Lock()
+"""Two at a time break the plugin cache that they share."""
+
+_WROTE_LOCK_FILE = (b"has created a lock file", b"has made some changes to the provider dependency selections")
+_NOT_FIXED = f"provider versions are not fixed: commit the lock file, {LOCK_FILE}"
+_NO_BACKEND = (
+    "there is no backend, so the state is a file on this machine: in a fresh checkout everything is created again. "
+    "Add a backend, or set localState: true"
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Session:
+    """A stack whose tool can be asked. ``notes`` are for its row."""
+
+    place: Workplace
+    commands: Commands
+    log: Log
+    notes: tuple[str, ...] = ()
+
+    @property
+    def loses_state(self) -> bool:
+        """Whether the state lies in the checkout, and nobody said that it is meant to."""
+        return self.commands.modules[0].backend is None and not self.place.stack.options.get("localState")
+
+
+def open_session(place: Workplace) -> Session | Failure:
+    """Return the stack ready to be planned, or why it can't be."""
+    commands = Commands(place, lambda: log.sieve)
+    secret, plain = known_values(place.stack, commands.modules, place.environment)
+    place.conceal(secret)
+    log = Log(place.relay, plain | secret)
+    if reason := commands.forbidden_flags() or states.clash(place):
+        return Failure(reason)
+    notes = _initialised(place, commands)
+    if isinstance(notes, Failure):
+        return notes
+    session = Session(place, commands, log)
+    if session.loses_state:
+        notes += (_NO_BACKEND,)
+    if "workspace" not in place.stack.options and states.workspace_of(place.stack, place.environment) != "default":
+        notes += ("the workspace comes from TF_WORKSPACE in the environment, not from the stack's options",)
+    return replace(session, notes=notes)
+
+
+def _initialised(place: Workplace, commands: Commands) -> tuple[str, ...] | Failure:
+    """Run ``init`` unless this job has, and return its notes. Empty files in the job's directory keep account."""
+    done, unfixed = commands.home / "initialised", commands.home.parent / "lock file written"
+    if not done.exists():
+        with _ONE_INIT:
+            if not done.exists():
+                commands.home.mkdir(parents=True, exist_ok=True)
+                outcome = _init(place, commands)
+                if not succeeded(outcome):
+                    return failure(commands.init(), outcome)
+                if any(words in b" ".join(outcome.stdout.split()) for words in _WROTE_LOCK_FILE):
+                    unfixed.touch()
+                done.touch()
+    return (_NOT_FIXED,) if unfixed.exists() else ()
+
+
+def _init(place: Workplace, commands: Commands) -> Outcome:
+    outcome = place.runner.run(commands.init())
+    if not succeeded(outcome) and "text file busy" in outcome.stderr:
+        # The tool writes a provider into the cache anew, and the plan of another stack is running it.
+        return place.runner.run(commands.init(cached=False))
+    return outcome
