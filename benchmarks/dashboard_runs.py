@@ -18,7 +18,6 @@ from tempfile import TemporaryDirectory
 ROOT = Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(ROOT))
 
-from tests.dashboard.github.standin import conforming  # noqa: E402 - the same
 from tests.dashboard.random_runs import Game  # noqa: E402 - the root has to be known first
 
 
@@ -36,10 +35,7 @@ def main() -> int:
     asked.add_argument("--first", type=int, default=1, help="the first seed")
     asked.add_argument("--steps", type=int, default=40, help="what happens in one run")
     asked.add_argument("--seed", type=int, help="only this one, telling what happens")
-    asked.add_argument("--judged", action="store_true", help="hold every exchange to GitHub's descriptions too: slow")
     given = asked.parse_args()
-    if not given.judged:
-        _trust()
     if given.seed is not None:
         found, game = played(given.seed, given.steps)
         print("\n".join([*game.told, "", *(found or ["Nothing is wrong."])]))
@@ -63,14 +59,6 @@ def _many(seeds: range, steps: int) -> int:
     print("\n".join(f"  {count:5} {fault}" for fault, count in faults.most_common()))
     print(f"{len(seeds)} runs, seeds {seeds[0]} to {seeds[-1]}, failed: {failed or 'none'}")
     return bool(failed)
-
-
-def _trust() -> None:
-    """Leave the judgement of each exchange to the tests of the port: here it would take most of the time."""
-    conforming.request_problems = lambda _sent: []  # type: ignore[assignment]
-    conforming.answer_problems = lambda *_given, **_more: []  # type: ignore[assignment]
-    conforming.graphql_problems = lambda _query: []  # type: ignore[assignment]
-    conforming.graphql_answer_problems = lambda *_given: []  # type: ignore[assignment]
 
 
 if __name__ == "__main__":

@@ -190,16 +190,24 @@ def test_the_jobs_seal_key_reaches_sluiceway(runner: Runner) -> None:
     assert "SLUICEWAY_SEAL_KEY needs 32 characters" in used.log
 
 
-@pytest.mark.parametrize(
-    "command", ["scan; touch pwned", "$(touch pwned)", "*", "scan --drift && touch pwned", "scan --shard 1/1 --rows"]
-)
-def test_words_of_a_command_are_words_and_a_failure_is_red(runner: Runner, command: str) -> None:
-    runner.kubectl("exit 0")
+@pytest.mark.parametrize("command", ["scan; touch pwned", "$(touch pwned)", "*", "scan --drift && touch pwned"])
+def test_words_of_a_command_are_words(runner: Runner, command: str) -> None:
+    python = runner.notes.with_name("python")
+    python.write_text('#!/bin/sh\nprintf "%s\\n" "$@"\nexit 2\n')
+    python.chmod(0o755)
+    runner.job.steps["install"] = {"python": str(python)}
     (runner.root.parent / "scan").touch()
     used = runner.job.uses(TOKEN, INSTALLED, root="all stacks", command=command)
 
     assert (used.well, used.outputs["result-file"]) == (False, "")
+    assert [word for word in used.log.splitlines()[3:] if not word.startswith("--r")] == command.split()
     assert not list(runner.root.parents[1].rglob("pwned"))
+
+
+def test_a_command_that_is_refused_is_red_and_swallows_no_option_of_the_action(runner: Runner) -> None:
+    used = runner.job.uses(TOKEN, INSTALLED, root="all stacks", command="scan --shard 1/1 --rows")
+
+    assert (used.well, used.outputs["result-file"]) == (False, "")
     assert runner.server.exchanges == []
 
 

@@ -18,8 +18,7 @@ def bob(world: World, server: GitHubServer) -> Person:
     world.declare(web="tickers: [bob]")
     world.cluster.stacks["web"].code = 1
     world.cluster.stacks["web"].gone = True
-    world.push("db")
-    world.job("schedule")
+    world.first_scan("db")
     assert WARNS in world.row("web").text()
     return server.person("bob", "admin")
 
@@ -120,8 +119,7 @@ def test_a_forged_row_that_a_full_body_shortens_does_not_become_ours(
 
 
 def test_why_a_deploy_failed_is_told_by_its_record(world: World, ada: Person) -> None:
-    world.push("db", "web")
-    world.job("schedule")
+    world.first_scan("db", "web")
     world.cluster.stacks["db"].fails = True
     ada.tick(1, "**`db`**")
     assert world.woken().code == 1
@@ -144,8 +142,7 @@ def test_a_tick_that_was_dealt_with_is_not_set_again_by_another_workflow(
     world: World, server: GitHubServer, ada: Person, answer: str
 ) -> None:
     web = world.cluster.stacks["web"]
-    world.push("web")
-    world.job("schedule")
+    world.first_scan("web")
     ada.tick(1, "**`web`**")
     if answer == "a note":
         world.push("web")
@@ -165,8 +162,7 @@ def test_a_tick_that_was_dealt_with_is_not_set_again_by_another_workflow(
 
 
 def test_a_tick_whose_record_was_opened_by_a_run_that_died_gets_no_other_one(world: World, ada: Person) -> None:
-    world.push("web")
-    world.job("schedule")
+    world.first_scan("web")
     ada.tick(1, "**`web`**")
     world.server.faults.before("repos/create-deployment-status", die)
     with pytest.raises(Died), world.workflow("issues", "cancelled"):
@@ -187,8 +183,7 @@ def test_a_tick_that_was_refused_twice_in_the_same_words_does_not_come_back(
 ) -> None:
     """The notes of one run are the same; each is an answer all the same, whatever `tickers` says days later."""
     world.declare(web="tickers: [bob]", net="dependsOn: [db]")
-    world.push("db", "net", "web")
-    world.job("schedule")
+    world.first_scan("db", "net", "web")
     run = world.server.state.start_run("issues")
     for _ in range(2):
         ada.tick(1, "**`web`**")
@@ -205,8 +200,7 @@ def test_a_tick_that_was_refused_twice_in_the_same_words_does_not_come_back(
 
 
 def test_an_edit_history_that_lags_is_waited_for(world: World, ada: Person) -> None:
-    world.push("web")
-    world.job("schedule")
+    world.first_scan("web")
     world.server.state.lag = 2.5
     ada.tick(1, "**`web`**")
     assert world.woken().code == 0
@@ -214,7 +208,7 @@ def test_an_edit_history_that_lags_is_waited_for(world: World, ada: Person) -> N
 
 
 def test_while_it_lags_no_older_edit_with_the_same_text_is_taken_for_ours(world: World, ada: Person) -> None:
-    world.job("schedule")
+    world.first_scan()
     world.push("web")
     world.job("schedule")
     drawn = world.dashboard.body

@@ -15,8 +15,7 @@ FIRST, OTHER = "environment: first", "environment: other"
 def record(world: World, ada: Person) -> int:
     """The open record of ``web``, whose run goes on."""
     world.declare(web=FIRST)
-    world.push("web")
-    world.job("schedule")
+    world.first_scan("web")
     ada.tick(1, "**`web`**")
     world.run = world.server.state.start_run("issues")
     came = world.command("resolve")

@@ -8,8 +8,7 @@ ROOT = '<!-- sluiceway:dashboard v="1"'
 
 @pytest.fixture(autouse=True)
 def pending(world: World) -> None:
-    world.push("web")
-    world.job("schedule")
+    world.first_scan("web")
 
 
 def rooted(world: World, version: str) -> str:
@@ -30,6 +29,12 @@ def test_a_version_that_a_person_wrote_is_a_damaged_first_line(world: World, ada
     assert (came.code, world.cluster.puts, len(world.server.state.issues)) == (0, [], 1)
     assert world.dashboard.body.startswith(ROOT)
     assert (world.row("web").ticked, "look at it again" in world.row("web").text()) == (False, True)
+
+
+def test_once_a_damaged_first_line_is_drawn_anew_a_tick_deploys(world: World, ada: Person) -> None:
+    ada.tick(1, "**`web`**")
+    ada.edit(1, rooted(world, ' v="2"'))
+    world.job("schedule")
     ada.tick(1, "**`web`**")
     assert world.woken().code == 0
     assert [put.stack for put in world.cluster.puts] == ["web"]

@@ -7,7 +7,6 @@ import pytest
 
 from tests.dashboard.github.standin import Person
 from tests.dashboard.github.standin.state import Run
-from tests.dashboard.test_scan import previewed
 from tests.dashboard.world import World
 
 LATER = "A later commit, which touches this stack, was scanned"
@@ -16,8 +15,7 @@ LATER = "A later commit, which touches this stack, was scanned"
 @pytest.fixture(autouse=True)
 def scanned(world: World) -> None:
     """Two stacks are behind their code, as the dashboard says."""
-    world.push("db", "web")
-    world.job("schedule")
+    world.first_scan("db", "web")
 
 
 @contextmanager
@@ -44,7 +42,7 @@ def test_a_scan_of_an_older_commit_leaves_what_later_ones_touch(world: World) ->
     world.cluster.adapter.asked.clear()
     with at(world, old):
         came = world.command("scan", "schedule")
-    assert (came.code, previewed(world)) == (0, {"db", "net"})
+    assert (came.code, world.previewed()) == (0, {"db", "net"})
     assert "2 of 3 stacks are scanned: a later commit" in came.log
     assert (world.row("web"), world.states["db"]) == (web, "in-sync")
     assert root is not None

@@ -47,7 +47,7 @@ def overtaken(world: World, by: Callable[[], None]) -> None:
 
 
 def test_a_stack_that_came_since_keeps_its_row_and_its_tick(world: World, ada: Person) -> None:
-    world.job("schedule")
+    world.first_scan()
 
     def by() -> None:
         add(world, "fresh")
@@ -60,7 +60,7 @@ def test_a_stack_that_came_since_keeps_its_row_and_its_tick(world: World, ada: P
 
 
 def test_a_stack_that_went_since_does_not_come_back(world: World) -> None:
-    world.job("schedule")
+    world.first_scan()
 
     def by() -> None:
         (world.root / "sluiceway.yaml").write_text("stacks:\n  - {path: db, tool: fake}\n  - {path: web, tool: fake}\n")
@@ -72,7 +72,7 @@ def test_a_stack_that_went_since_does_not_come_back(world: World) -> None:
 
 
 def test_the_tick_of_a_stack_that_came_since_is_left_to_its_own_run(world: World, ada: Person) -> None:
-    world.job("schedule")
+    world.first_scan()
     old = began(world, "schedule")
     add(world, "fresh")
     ada.tick(1, "**`fresh`**")
@@ -87,8 +87,7 @@ def test_an_older_run_leaves_records_that_wait_for_what_it_cannot_tell_of(
     world: World, ada: Person, *, is_new: bool
 ) -> None:
     world.declare(web="dependsOn: [db]")
-    world.push("db", "web")
-    world.job("schedule")
+    world.first_scan("db", "web")
     old, last = began(world, "schedule"), "fresh" if is_new else "web"
     if is_new:
         add(world, "fresh", fresh="dependsOn: [db]")
@@ -112,8 +111,7 @@ def test_an_older_run_leaves_records_that_wait_for_what_it_cannot_tell_of(
 
 def test_after_a_force_push_a_commit_of_the_branch_is_scanned_though_it_is_not_the_tip(world: World) -> None:
     base = world.tip
-    world.push("db")
-    world.job("schedule")
+    world.first_scan("db")
     world.cluster.stacks["db"].code = 0
     world.server.state.force_push(base, ["web/all.yaml"])
     world.cluster.stacks["web"].code += 1
@@ -126,8 +124,7 @@ def test_after_a_force_push_a_commit_of_the_branch_is_scanned_though_it_is_not_t
 
 def test_an_open_record_that_no_row_names_is_found_by_the_next_tick(world: World, ada: Person) -> None:
     world.declare(web="environment: first")
-    world.push("web")
-    world.job("schedule")
+    world.first_scan("web")
     ada.tick(1, "**`web`**")
     world.server.faults.before("issues/update", die)
     with pytest.raises(Died), world.workflow("issues", "cancelled"):
@@ -147,8 +144,7 @@ def test_an_open_record_that_no_row_names_is_found_by_the_next_tick(world: World
 def test_a_deploy_that_ends_after_its_record_was_read_does_not_go_on_by_its_row(
     world: World, ada: Person, command: str, event: str
 ) -> None:
-    world.push("web")
-    world.job("schedule")
+    world.first_scan("web")
     ada.tick(1, "**`web`**")
     own = world.run = world.server.state.start_run("issues")
     (go,) = world.command("resolve").result["matrix"]
@@ -175,8 +171,7 @@ def rows(tmp_path: Path) -> Path:
 def test_a_success_that_turned_inactive_during_the_shards_is_an_old_one(
     world: World, ada: Person, rows: Path, *, is_pushed: bool
 ) -> None:
-    world.push("web")
-    world.job("schedule")
+    world.first_scan("web")
     ada.tick(1, "**`web`**")
     world.woken()
     world.server.state.clock.advance(hours=1)
@@ -197,8 +192,7 @@ def test_a_success_that_turned_inactive_during_the_shards_is_an_old_one(
 def test_what_a_run_that_died_deployed_during_the_shards_is_not_as_they_saw_it(
     world: World, ada: Person, rows: Path
 ) -> None:
-    world.push("web")
-    world.job("schedule")
+    world.first_scan("web")
     ada.tick(1, "**`web`**")
     dead = world.run = world.server.state.start_run("issues")
     (go,) = world.command("resolve").result["matrix"]

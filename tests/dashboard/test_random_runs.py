@@ -1,4 +1,4 @@
-"""A few random runs; ``benchmarks/dashboard_runs.py`` plays a thousand."""
+"""Two random runs, and forty with the marker ``slow``; ``benchmarks/dashboard_runs.py`` plays a thousand."""
 
 from pathlib import Path
 
@@ -7,7 +7,7 @@ import pytest
 from tests.dashboard.random_runs import Game
 
 
-@pytest.mark.parametrize("seed", range(9001, 9009))
+@pytest.mark.parametrize("seed", [9001, 9002, *(pytest.param(n, marks=pytest.mark.slow) for n in range(9003, 9041))])
 def test_a_random_run(seed: int, tmp_path: Path) -> None:
     game = Game(seed, tmp_path)
     assert game.play(12) == [], "\n".join(game.told)

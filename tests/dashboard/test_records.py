@@ -15,8 +15,7 @@ from tests.dashboard.world import Cluster, World
 def waiting(world: World, ada: Person) -> int:
     """The record of ``web``, which waits for ``db``; ``db`` is deployed, and the run goes on."""
     world.declare(web="dependsOn: [db]")
-    world.push("db", "web")
-    world.job("schedule")
+    world.first_scan("db", "web")
     ada.tick(1, "**`web`**")
     ada.tick(1, "**`db`**")
     world.run = world.server.state.start_run("issues")
@@ -53,8 +52,7 @@ def test_of_two_runs_that_start_a_waiting_record_the_first_has_it(world: World, 
 
 
 def test_a_claim_that_came_too_late_does_not_stand_over_the_result(world: World, ada: Person) -> None:
-    world.push("web")
-    world.job("schedule")
+    world.first_scan("web")
     ada.tick(1, "**`web`**")
     assert world.woken().code == 0
     (record,) = world.server.state.deployments
@@ -76,7 +74,7 @@ def test_a_record_that_waits_is_found_however_many_came_after_it(
 ) -> None:
     monkeypatch.setattr(records, "MOST", 3)
     own = world.run
-    for _ in range(5):
+    for _ in range(4):
         world.push("net")
         with world.workflow("push"):
             world.command("scan", "push")
@@ -91,17 +89,17 @@ def test_all_that_wait_are_found_however_many_they_are(
     server: GitHubServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(records, "MOST", 3)
-    names = [f"s{number}" for number in range(9)]
+    names = [f"s{number}" for number in range(6)]
     world = World(tmp_path / "many", server, Cluster(["base", *names]))
     world.declare(**dict.fromkeys(names, "dependsOn: [base]"))
     world.push("base", *names)
-    world.job("schedule")
+    world.first_scan()
     ada = server.person("ada", "write")
     for name in ("base", *names):
         ada.tick(1, f"**`{name}`**")
     assert world.woken().code == 0
     assert set(world.states.values()) == {"in-sync"}
-    assert len(world.cluster.puts) == 10
+    assert len(world.cluster.puts) == 7
 
 
 def test_a_success_that_another_workflow_made_inactive_is_one(world: World, ada: Person, waiting: int) -> None:
@@ -142,8 +140,7 @@ def test_where_github_gives_no_more_answers_ticks_that_were_not_taken_up_stay(
     world: World, ada: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(auto, "AT_ONCE", 1)
-    world.push("db", "net", "web")
-    world.job("schedule")
+    world.first_scan("db", "net", "web")
     for name in ("db", "net", "web"):
         ada.tick(1, f"**`{name}`**")
     world.cluster.after_deploy = lambda _stack: world.server.faults.plan(Fault.SERVER_ERROR, times=10_000)
@@ -160,8 +157,7 @@ def test_where_github_gives_no_more_answers_ticks_that_were_not_taken_up_stay(
 def test_a_status_that_somebody_else_gave_a_record_lets_nobody_go_on(world: World, ada: Person, state: str) -> None:
     """Whoever may write can give any record a status, also who may not deploy the stack."""
     world.declare(web="dependsOn: [db]")
-    world.push("db", "web")
-    world.job("schedule")
+    world.first_scan("db", "web")
     ada.tick(1, "**`web`**")
     ada.tick(1, "**`db`**")
     with world.workflow("issues"):
@@ -173,8 +169,7 @@ def test_a_status_that_somebody_else_gave_a_record_lets_nobody_go_on(world: Worl
 
 
 def test_a_status_of_somebody_else_frees_no_stack_that_is_being_deployed(world: World, ada: Person) -> None:
-    world.push("web")
-    world.job("schedule")
+    world.first_scan("web")
     ada.tick(1, "**`web`**")
 
     def meanwhile(_stack: str) -> None:

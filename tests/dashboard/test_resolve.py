@@ -14,8 +14,7 @@ from tests.dashboard.world import World
 
 @pytest.fixture(autouse=True)
 def pending(world: World) -> None:
-    world.push("db", "web")
-    world.job("schedule")
+    world.first_scan("db", "web")
 
 
 def refused(world: World, stack: str = "web") -> str:

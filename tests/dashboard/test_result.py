@@ -40,7 +40,7 @@ def test_every_command_keeps_to_it(world: World, server: GitHubServer, ada: Pers
 
 
 def test_nothing_to_deploy_gives_an_empty_matrix(world: World) -> None:
-    world.job("schedule")
+    world.first_scan()
     with world.workflow("issues"):
         assert world.command("resolve").outputs["matrix"] == ""
 
@@ -72,8 +72,7 @@ def test_a_shard_has_a_result(world: World, tmp_path: Path) -> None:
 
 
 def test_a_deploy_that_moved_and_a_shard_that_lacks_are_said(world: World, ada: Person, tmp_path: Path) -> None:
-    world.push("web")
-    world.job("schedule")
+    world.first_scan("web")
     ada.tick(1, "**`web`**")
     world.cluster.stacks["web"].code += 1
     moved = world.woken()

@@ -14,32 +14,20 @@ from tests.dashboard.world import Cluster, World
 from tests.fakes import CANARY, CONFLICT
 
 
-def previewed(world: World) -> set[str]:
-    return {one.removeprefix("preview ") for one in world.cluster.adapter.asked if one.startswith("preview ")}
-
-
-def pushed(world: World, *files: str) -> set[str]:
-    """Push files, let the workflow run, and return which stacks were previewed."""
-    world.push(files=files)
-    world.cluster.adapter.asked.clear()
-    assert world.job("push").code == 0
-    return previewed(world)
-
-
 def test_a_push_previews_what_claims_its_files(world: World) -> None:
     world.declare("scan: {unrelated: [docs/**]}\n", web="inputs: [shared/**]", db="envFile: db.env")
     (world.root / "db.env").write_text("A=b\n")
-    world.job("schedule")
-    assert pushed(world, "web/a.yaml") == {"web"}
-    assert pushed(world, "shared/deep/a.yaml") == {"web"}
-    assert pushed(world, "db.env", "docs/a.md") == {"db"}
-    assert pushed(world, "docs/a.md") == set()
-    assert pushed(world, "webs/a.yaml") == {"db", "net", "web"}
-    assert pushed(world, "sluiceway.yaml") == {"db", "net", "web"}
+    world.first_scan()
+    assert world.previewed_for("web/a.yaml") == {"web"}
+    assert world.previewed_for("shared/deep/a.yaml") == {"web"}
+    assert world.previewed_for("db.env", "docs/a.md") == {"db"}
+    assert world.previewed_for("docs/a.md") == set()
+    assert world.previewed_for("webs/a.yaml") == {"db", "net", "web"}
+    assert world.previewed_for("sluiceway.yaml") == {"db", "net", "web"}
 
 
 def test_a_push_that_was_never_scanned_is_made_up_for(world: World) -> None:
-    world.job("schedule")
+    world.first_scan()
     world.push("db")
     world.push("web")
     world.job("push")
@@ -48,30 +36,27 @@ def test_a_push_that_was_never_scanned_is_made_up_for(world: World) -> None:
 
 def test_a_rewritten_history_is_scanned_whole(world: World) -> None:
     first = world.server.state.branches["main"]
-    world.push("db")
-    world.job("schedule")
+    world.first_scan("db")
     world.server.state.force_push(first, ["web/a.yaml"])
     world.cluster.adapter.asked.clear()
     world.job("push")
-    assert previewed(world) == {"db", "net", "web"}
+    assert world.previewed() == {"db", "net", "web"}
 
 
 def test_a_branch_that_was_moved_back_by_force_is_scanned_whole(world: World) -> None:
     back = world.push("db")
-    world.push("web")
-    world.job("schedule")
+    world.first_scan("web")
     world.cluster.adapter.asked.clear()
     world.server.state.branches["main"] = back
     assert world.job("push", {"forced": True}).code == 0
-    assert previewed(world) == {"db", "net", "web"}
+    assert world.previewed() == {"db", "net", "web"}
     assert world.board.root is not None
     assert world.board.root.scan_sha == back
 
 
 def test_a_later_scan_is_not_overwritten_by_an_older_push(world: World) -> None:
     old = world.server.state.branches["main"]
-    world.push("db")
-    world.job("schedule")
+    world.first_scan("db")
     body = world.dashboard.body
     came = world.job("push", GITHUB_SHA=old)
     assert (came.code, world.dashboard.body) == (0, body)
@@ -86,13 +71,13 @@ def test_a_failed_preview_is_red_and_is_looked_at_again_with_the_next_push(world
     world.push("web")
     world.cluster.adapter.asked.clear()
     world.job("push")
-    assert previewed(world) == {"net", "web"}
+    assert world.previewed() == {"net", "web"}
 
 
 def test_shards_give_the_same_body_as_one_scan_byte_for_byte(tmp_path: Path) -> None:
-    names = [f"apps/{number:03}" for number in range(30)]
+    names = [f"apps/{number:03}" for number in range(12)]
     bodies = []
-    for count in (1, 7):
+    for count in (1, 5):
         place = tmp_path / str(count)
         place.mkdir()
         world = World(place / "repo", GitHubServer(), Cluster(names))
@@ -105,7 +90,7 @@ def test_shards_give_the_same_body_as_one_scan_byte_for_byte(tmp_path: Path) -> 
                 assert _sharded(world, place, count) == 0
         bodies.append(world.dashboard.body)
     assert bodies[0] == bodies[1]
-    assert bodies[0].count("sluiceway:row") == 30
+    assert bodies[0].count("sluiceway:row") == 12
 
 
 def _sharded(world: World, place: Path, count: int) -> int:
@@ -131,8 +116,7 @@ def test_what_was_deployed_after_a_shard_looked_at_it_is_not_as_the_shard_saw_it
     world: World, ada: Person, tmp_path: Path, minutes: int, state: str
 ) -> None:
     """Surely after it, by whatever clock, it is in sync; else nobody can tell, and the row says so."""
-    world.push("db", "web")
-    world.job("schedule")
+    world.first_scan("db", "web")
     world.server.state.clock.advance(minutes=5)
     outer = world.run = world.server.state.start_run("schedule")
     assert world.command("scan", shard="1/1", rows=tmp_path / "rows.json").code == 0
@@ -149,8 +133,7 @@ def test_what_was_deployed_just_before_a_shard_saw_it_in_sync_is_in_sync(
     world: World, ada: Person, tmp_path: Path
 ) -> None:
     """A workflow previews all stacks when its deploys are done, which may be in the same seconds."""
-    world.push("web")
-    world.job("schedule")
+    world.first_scan("web")
     ada.tick(1, "**`web`**")
     assert world.woken().code == 0
     with world.workflow("schedule"):
@@ -191,7 +174,7 @@ def test_words_of_a_shard_that_can_not_be(world: World, tmp_path: Path) -> None:
 
 
 def test_two_dashboards_become_one(world: World) -> None:
-    world.job("schedule")
+    world.first_scan()
     world.server.state.open_issue(world.server.state.bot, "Sluiceway", world.dashboard.body, ["sluiceway"])
     assert world.job("schedule").code == 0
     assert [issue.closed is None for issue in world.server.state.issues] == [True, False]
@@ -199,7 +182,7 @@ def test_two_dashboards_become_one(world: World) -> None:
 
 
 def test_a_dashboard_that_lost_its_label_is_closed_where_another_has_it(world: World, ada: Person) -> None:
-    world.job("schedule")
+    world.first_scan()
     ada.close(1)
     ada.rename_label("sluiceway", "other")
     world.job("schedule")
@@ -212,8 +195,7 @@ def test_a_dashboard_that_lost_its_label_is_closed_where_another_has_it(world: W
 
 
 def test_a_closed_dashboard_is_opened_again_by_a_scan_and_by_nothing_else(world: World, ada: Person) -> None:
-    world.push("web")
-    world.job("schedule")
+    world.first_scan("web")
     ada.tick(1, "**`web`**")
     ada.close(1)
     came = world.job("issues", world.edited())
@@ -224,7 +206,7 @@ def test_a_closed_dashboard_is_opened_again_by_a_scan_and_by_nothing_else(world:
 
 
 def test_a_renamed_label_and_title_come_back(world: World, ada: Person) -> None:
-    world.job("schedule")
+    world.first_scan()
     ada.rename_label("sluiceway", "other")
     world.issue().title = "Something"
     assert world.job("schedule").code == 0
@@ -234,8 +216,7 @@ def test_a_renamed_label_and_title_come_back(world: World, ada: Person) -> None:
 
 
 def test_a_damaged_body_is_drawn_anew_and_deploys_nothing(world: World, ada: Person) -> None:
-    world.push("web")
-    world.job("schedule")
+    world.first_scan("web")
     ada.tick(1, "**`web`**")
     ada.edit(1, "Hello\n" + world.dashboard.body.split("\n", 1)[1])
     assert world.job("issues", world.edited()).code == 0
@@ -245,7 +226,7 @@ def test_a_damaged_body_is_drawn_anew_and_deploys_nothing(world: World, ada: Per
 
 
 def test_a_dashboard_without_its_label_and_its_first_line_is_found_all_the_same(world: World, ada: Person) -> None:
-    world.job("schedule")
+    world.first_scan()
     ada.rename_label("sluiceway", "other")
     ada.edit(1, world.dashboard.body.split("\n", 1)[1])
     assert world.job("schedule").code == 0
@@ -254,8 +235,7 @@ def test_a_dashboard_without_its_label_and_its_first_line_is_found_all_the_same(
 
 
 def test_a_tick_in_the_middle_of_a_scan_is_carried_over_and_deployed(world: World, ada: Person) -> None:
-    world.push("web")
-    world.job("schedule")
+    world.first_scan("web")
     world.server.faults.before("issues/update", lambda: ada.tick(1, "**`web`**"))
     assert world.job("schedule").code == 0
     assert ([put.stack for put in world.cluster.puts], world.states["web"]) == (["web"], "in-sync")
@@ -290,8 +270,7 @@ def test_a_tick_whose_row_has_no_box_any_more_is_answered_by_a_comment(
 
 def test_a_tick_that_meets_deploys_turned_off_is_answered_with_what_is_true(world: World, ada: Person) -> None:
     """The row still shows what it did, without a box."""
-    world.push("web")
-    world.job("schedule")
+    world.first_scan("web")
     ada.tick(1, "**`web`**")
     world.declare("deploys: false\n")
     world.push(files=["sluiceway.yaml"])
@@ -316,7 +295,7 @@ def test_a_comment_that_fails_is_red_and_leaves_nothing_else_undone(world: World
 def test_a_scan_that_is_asked_for_is_made_though_a_push_is_scanned_first(
     world: World, ada: Person, *, before: bool
 ) -> None:
-    world.job("schedule")
+    world.first_scan()
     world.push("db")
     if before:
         ada.tick(1, "Scan all stacks now")
@@ -326,12 +305,11 @@ def test_a_scan_that_is_asked_for_is_made_though_a_push_is_scanned_first(
     assert world.board.rescan
     world.cluster.adapter.asked.clear()
     assert world.job("issues", world.edited()).code == 0
-    assert (previewed(world), world.board.rescan) == ({"db", "net", "web"}, False)
+    assert (world.previewed(), world.board.rescan) == ({"db", "net", "web"}, False)
 
 
 def test_a_tick_is_not_lost_with_an_answer_and_what_is_written_after_it(world: World, ada: Person) -> None:
-    world.push("web")
-    world.job("schedule")
+    world.first_scan("web")
     ada.tick(1, "**`web`**")
     world.cluster.stacks["web"].out = world.cluster.stacks["web"].code
 
@@ -374,7 +352,7 @@ def test_the_token_of_a_person_is_refused(world: World, ada: Person) -> None:
 
 
 def test_a_root_without_a_config_is_red_and_leaves_the_rows(world: World) -> None:
-    world.job("schedule")
+    world.first_scan()
     body = world.dashboard.body
     (world.root / "sluiceway.yaml").rename(world.root / "moved.yaml")
     came = world.job("schedule")

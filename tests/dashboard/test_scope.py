@@ -5,14 +5,6 @@ import pytest
 from tests.dashboard.world import World
 
 
-def previewed(world: World, *files: str) -> set[str]:
-    """Push files, scan, and return which stacks were previewed."""
-    world.push(files=files)
-    world.cluster.adapter.asked.clear()
-    assert world.job("push").code == 0
-    return {one.removeprefix("preview ") for one in world.cluster.adapter.asked if one.startswith("preview ")}
-
-
 def test_what_a_link_leads_to_is_the_stacks_too(world: World) -> None:
     (world.root / "db" / "parts").mkdir()
     (world.root / "db" / "shared.yaml").write_text("a: 1\n")
@@ -22,9 +14,9 @@ def test_what_a_link_leads_to_is_the_stacks_too(world: World) -> None:
     (world.root / "net" / "out.yaml").symlink_to("/etc/hostname")
     (world.root / "net" / "own.yaml").symlink_to("out.yaml")
     world.job("schedule")
-    assert previewed(world, "db/shared.yaml") == {"db", "web"}
-    assert previewed(world, "db/parts/a.yaml") == {"db", "web"}
-    assert previewed(world, "db/other.yaml") == {"db"}
+    assert world.previewed_for("db/shared.yaml") == {"db", "web"}
+    assert world.previewed_for("db/parts/a.yaml") == {"db", "web"}
+    assert world.previewed_for("db/other.yaml") == {"db"}
 
 
 def test_what_lies_outside_of_the_project_belongs_to_who_reads_it(world: World) -> None:
@@ -34,10 +26,10 @@ def test_what_lies_outside_of_the_project_belongs_to_who_reads_it(world: World) 
     world.declare(net="inputs: ['**/*.py']")
     (world.root / "web" / "link.yaml").symlink_to(world.root.parent / "common" / "all.yaml")
     world.job("schedule")
-    assert previewed(world, "services/api/main.py", "sluiceway.yaml") == set()
-    assert previewed(world, "services/api/main.py", f"{here}/db/all.yaml") == {"db"}
-    assert previewed(world, f"{here}/other.yaml") == {"db", "net", "web"}
-    assert previewed(world, "common/all.yaml", "common/other.yaml") == {"web"}
+    assert world.previewed_for("services/api/main.py", "sluiceway.yaml") == set()
+    assert world.previewed_for("services/api/main.py", f"{here}/db/all.yaml") == {"db"}
+    assert world.previewed_for(f"{here}/other.yaml") == {"db", "net", "web"}
+    assert world.previewed_for("common/all.yaml", "common/other.yaml") == {"web"}
 
 
 def test_a_stack_that_is_a_file_has_that_file_also_when_it_is_gone_or_a_link(
@@ -50,6 +42,6 @@ def test_a_stack_that_is_a_file_has_that_file_also_when_it_is_gone_or_a_link(
     entries = "".join(f"  - {{id: {name}, path: {path}, tool: fake}}\n" for name, path in paths.items())
     (world.root / "sluiceway.yaml").write_text(f"stacks:\n{entries}")
     world.job("schedule")
-    assert previewed(world, "db/all.yaml") == {"db", "web"}
-    assert previewed(world, "db/gone.yaml") == {"net"}
-    assert previewed(world, "web/link.yaml") == {"web"}
+    assert world.previewed_for("db/all.yaml") == {"db", "web"}
+    assert world.previewed_for("db/gone.yaml") == {"net"}
+    assert world.previewed_for("web/link.yaml") == {"web"}

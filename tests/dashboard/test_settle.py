@@ -6,8 +6,7 @@ from tests.dashboard.world import World
 
 @pytest.fixture(autouse=True)
 def ticked(world: World, ada: Person) -> None:
-    world.push("web")
-    world.job("schedule")
+    world.first_scan("web")
     ada.tick(1, "**`web`**")
 
 

@@ -66,8 +66,7 @@ def test_from_the_first_scan_to_the_last_deploy(world: World, ada: Person) -> No
 
 def test_stacks_that_depend_on_others_wait(world: World, ada: Person) -> None:
     world.declare(db="dependsOn: [net]", web="dependsOn: [db]")
-    world.push("db", "net", "web")
-    world.job("schedule")
+    world.first_scan("db", "net", "web")
 
     # Ticked alone, a stack stays ticked until the others are deployed.
     ada.tick(1, "**`db`**")
@@ -86,8 +85,7 @@ def test_stacks_that_depend_on_others_wait(world: World, ada: Person) -> None:
 
 def test_a_failed_deploy_ends_those_behind_it(world: World, ada: Person) -> None:
     world.declare(web="dependsOn: [db]")
-    world.push("db", "web")
-    world.job("schedule")
+    world.first_scan("db", "web")
     world.cluster.stacks["db"].fails = True
     ada.tick(1, "**`db`**")
     ada.tick(1, "**`web`**")
@@ -99,8 +97,7 @@ def test_a_failed_deploy_ends_those_behind_it(world: World, ada: Person) -> None
 
 
 def test_a_run_that_died_is_settled_and_running_a_job_again_deploys_nothing(world: World, ada: Person) -> None:
-    world.push("db", "web")
-    world.job("schedule")
+    world.first_scan("db", "web")
     ada.tick(1, "**`db`**")
     ada.tick(1, "**`web`**")
     with world.workflow("issues", "cancelled"):

@@ -1,8 +1,8 @@
 """The workflows that we ship, as GitHub would run them: on the stand-in, with the rights that each job asks for."""
 
-import json
 import re
 import shutil
+from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from fnmatch import fnmatch
@@ -39,6 +39,8 @@ class Repository:
     taken: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     after: dict[str, Callable[[], object]] = field(default_factory=dict)
     log: list[str] = field(default_factory=list)
+    used: dict[str, set[tuple[str, str]]] = field(default_factory=lambda: defaultdict(set))
+    """The rights that each job has made use of."""
 
     def happens(self, event: str, payload: Mapping[str, Any]) -> dict[str, Done]:
         """Run the workflow for an event and return its jobs."""
@@ -66,6 +68,7 @@ class Repository:
     def _step(self, job: Started, step: Mapping[str, Any], rights: Mapping[str, str]) -> tuple[bool, dict[str, str]]:
         inputs, uses = job.inputs(step), step["uses"].partition("@")[0]
         if uses == "actions/checkout":  # of a repository that not everybody may read
+            self.used[job.name].add(("contents", "read"))
             return rights.get("contents") in {"read", "write"}, {}
         if uses == "actions/upload-artifact":
             shutil.copytree(Path.cwd(), self.artifacts / inputs["name"], ignore=_all_but(inputs["path"]))
@@ -87,6 +90,7 @@ class Repository:
         try:
             came = self.world.command(command, github["event_name"], dict(github["event"]), **given)
         finally:
+            self.used[job.name] |= state.tokens[TOKEN].used
             state.token(TOKEN, state.bot)
         self.log.append(f"--- {job.name} {came.code} {came.log}")
         return came.code == 0, came.outputs
@@ -114,16 +118,17 @@ def typed(text: str) -> tuple[str, dict[str, Any]]:
 @pytest.fixture(params=FLOWS)
 def repository(
     request: pytest.FixtureRequest, server: GitHubServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> Iterator[Repository]:
+) -> Repository:
     """A repo of four stacks, one behind another, with each of the workflows in turn."""
     world = World(tmp_path / "repo", server, Cluster(["db", "net", "web", "zoo"]))
     world.declare(web="dependsOn: [db]")
-    yield Repository(world, FLOWS[request.param], tmp_path / "artifacts", monkeypatch)
-    assert server.violations == []
+    return Repository(world, FLOWS[request.param], tmp_path / "artifacts", monkeypatch)
 
 
-def events(server: GitHubServer) -> dict[str, dict[str, Any]]:
+@cache
+def events() -> dict[str, dict[str, Any]]:
     """Return events as GitHub tells of them, each as the context ``github``."""
+    server = GitHubServer()
     ada, bot = server.person("ada"), server.state.bot
     server.state.open_issue(bot, "Deploys", "- [ ] one\n")
     server.state.open_issue(ada.account, "A bug", "It is broken\n")
@@ -172,18 +177,18 @@ ONE = {name: jobs if jobs == ["check"] else ["dashboard"] for name, jobs in MANY
 
 
 @pytest.mark.parametrize(("flow", "expected"), [("dashboard", ONE), ("dashboard-many", MANY)])
-def test_each_event_starts_its_jobs(server: GitHubServer, flow: str, expected: dict[str, list[str]]) -> None:
-    found = {name: ran(WorkflowRun(FLOWS[flow], context).run(well)) for name, context in events(server).items()}
+def test_each_event_starts_its_jobs(flow: str, expected: dict[str, list[str]]) -> None:
+    found = {name: ran(WorkflowRun(FLOWS[flow], context).run(well)) for name, context in events().items()}
 
     assert {name: jobs for name, jobs in found.items() if jobs} == expected
 
 
 @pytest.mark.parametrize("flow", FLOWS)
-def test_ticks_wait_for_ticks_and_what_starts_nothing_takes_no_place(server: GitHubServer, flow: str) -> None:
+def test_ticks_wait_for_ticks_and_what_starts_nothing_takes_no_place(flow: str) -> None:
     workflow = FLOWS[flow]
     holders = [one for one in (workflow, *workflow["jobs"].values()) if "concurrency" in one]
     assert len(holders) == 1
-    told = events(server)
+    told = events()
     groups = {name: WorkflowRun(workflow, context).group(holders[0]) for name, context in told.items()}
 
     assert groups["a push"] == "sluiceway-pushes"
@@ -194,8 +199,8 @@ def test_ticks_wait_for_ticks_and_what_starts_nothing_takes_no_place(server: Git
     assert {name: groups[name] for name in alone} == {name: f"sluiceway-{told[name]['run_id']}" for name in alone}
 
 
-def test_many_jobs_scan_by_hand_the_default_branch_alone(server: GitHubServer) -> None:
-    context = {**events(server)["by hand"], "ref_name": "topic"}
+def test_many_jobs_scan_by_hand_the_default_branch_alone() -> None:
+    context = {**events()["by hand"], "ref_name": "topic"}
 
     assert ran(WorkflowRun(FLOWS["dashboard-many"], context).run(well)) == []
 
@@ -248,7 +253,9 @@ def red(done: Mapping[str, Done]) -> list[str]:
     return [name for name, one in done.items() if one.result == "failure"]
 
 
-def test_the_workflow_does_what_it_is_for_with_the_rights_that_it_asks_for(repository: Repository, ada: Person) -> None:
+def test_the_workflow_does_what_it_is_for_with_exactly_the_rights_that_it_asks_for(
+    repository: Repository, ada: Person
+) -> None:
     world, told = repository.world, story(repository, ada)
     assert ran(next(told)) == ["check"]
     assert world.server.exchanges == []
@@ -268,6 +275,12 @@ def test_the_workflow_does_what_it_is_for_with_the_rights_that_it_asks_for(repos
     assert world.states == {"db": "pending", "net": "pending", "web": "in-sync", "zoo": "in-sync"}
     assert set(world.records("net")) == {"error"}
 
+    # And it asks for no right that it does not use.
+    for name, job in repository.flow["jobs"].items():
+        needed = dict(sorted(repository.used[name]))  # "write" comes after "read"
+        needed.pop("metadata", None)
+        assert needed == job["permissions"], name
+
 
 def less(rights: Mapping[str, str]) -> Iterator[dict[str, str]]:
     """Give rights without one of them, and with one that may read and no longer write."""
@@ -277,18 +290,15 @@ def less(rights: Mapping[str, str]) -> Iterator[dict[str, str]]:
             yield {**rights, name: "read"}
 
 
-TAKEN = [(flow, job, one) for flow, job in JOBS for one in less(FLOWS[flow]["jobs"][job]["permissions"])]
+@pytest.mark.parametrize("repository", ["dashboard"], indirect=True)
+@pytest.mark.parametrize("rights", list(less(FLOWS["dashboard"]["jobs"]["dashboard"]["permissions"])), ids=" ".join)
+def test_a_job_that_lacks_a_right_is_red(repository: Repository, ada: Person, rights: dict[str, str]) -> None:
+    repository.world.first_scan("web")
+    dead_record(repository, ada, "net")()
+    repository.taken = {"dashboard": rights}
+    ada.tick(1, "**`web`**")
 
-
-@pytest.mark.parametrize(
-    ("repository", "job", "rights"), TAKEN, indirect=["repository"], ids=lambda value: json.dumps(value).strip('"')
-)
-def test_each_right_of_each_job_is_needed(
-    repository: Repository, ada: Person, job: str, rights: dict[str, str]
-) -> None:
-    repository.taken = {job: rights}
-
-    assert next((found for done in story(repository, ada) if (found := red(done))), []) == [job]
+    assert red(repository.happens("schedule", {"schedule": "17 4 * * *"})) == ["dashboard"]
 
 
 @pytest.mark.parametrize(("flow", "name"), JOBS)

@@ -4,6 +4,7 @@ import io
 import json
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, redirect_stderr, redirect_stdout
+from copy import copy, deepcopy
 from dataclasses import dataclass, field
 from datetime import datetime
 from pathlib import Path
@@ -23,6 +24,8 @@ from tests import fakes
 from tests.dashboard.github.standin import GitHubServer, InProcess
 from tests.dashboard.github.standin.state import Issue, Run
 from tests.fakes import CONFLICT, FakeAdapter
+
+_FIRST_SCANS: dict[str, Issue] = {}
 
 
 @dataclass
@@ -161,6 +164,28 @@ class World:
     def _tips_code(self) -> dict[str, int]:
         return {stack: live.code for stack, live in self.cluster.stacks.items()}
 
+    def first_scan(self, *stacks: str) -> None:
+        """Push changes of ``stacks``, and have the dashboard that a first scan makes then.
+
+        Most tests begin so, and in few ways: each way is scanned once, on a copy of GitHub.
+        """
+        if stacks:
+            self.push(*stacks)
+        state = self.server.state
+        key = repr(
+            ((self.root / "sluiceway.yaml").read_text(), self.cluster.stacks, self.tip, self.now(), [*state.accounts])
+        )
+        if key not in _FIRST_SCANS:
+            other = copy(self)
+            other.server = GitHubServer(deepcopy(state))
+            other.github = InProcess(other.server).client()
+            assert (other.job("schedule").code, other.server.violations) == (0, [])
+            _FIRST_SCANS[key] = other.dashboard
+        made = _FIRST_SCANS[key]
+        with self.workflow("schedule"):
+            state.open_issue(state.bot, made.title, made.body, [label.name for label in made.labels])
+        self.cluster.adapter.asked.clear()
+
     # What GitHub's runner does.
 
     def job(self, event: str, payload: dict[str, Any] | None = None, **more: str) -> Outcome:
@@ -249,6 +274,20 @@ class World:
     def woken(self) -> Outcome:
         """Run ``auto`` as an edit of the issue does."""
         return self.job("issues", self.edited(self.dashboard.number))
+
+    def previewed(self) -> set[str]:
+        """The stacks that were previewed since this was last asked."""
+        asked = self.cluster.adapter.asked
+        found = {one.removeprefix("preview ") for one in asked if one.startswith("preview ")}
+        asked.clear()
+        return found
+
+    def previewed_for(self, *files: str) -> set[str]:
+        """Push files, let the workflow run, and return which stacks were previewed."""
+        self.push(files=files)
+        self.previewed()
+        assert self.job("push").code == 0
+        return self.previewed()
 
     # What a person sees.
 

@@ -64,8 +64,12 @@ def test_every_query_is_of_the_schema() -> None:
     assert graphql_problems("query { viewer { password } }") != []
 
 
-def test_the_extracts_are_valid_and_say_what_they_were_cut_from() -> None:
+@pytest.mark.slow
+def test_the_generated_extract_is_valid_openapi() -> None:
     validate_description(rest())
+
+
+def test_the_extracts_say_what_they_were_cut_from() -> None:
     assert rest()["info"]["version"] == extract.PACKAGES["@octokit/openapi"]
     assert events()["info"]["version"] == extract.PACKAGES["@octokit/openapi-webhooks"]
     assert events()["webhooks"].keys() == extract.EVENTS

@@ -55,23 +55,30 @@ def test_the_open_ones_come_by_number_and_the_closed_ones_last_closed_first(
     assert [issue.number for issue in closed] == [1, 4, 2]
 
 
+@pytest.fixture
+def pages_of_ten(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("sluiceway.dashboard.github.api.PAGE", 10)
+
+
+@pytest.mark.usefixtures("pages_of_ten")
 def test_more_than_a_page_is_read_whole(server: GitHubServer, github: GitHub) -> None:
-    for number in range(1, 251):
+    for number in range(1, 26):
         server.state.open_issue(server.state.bot, f"Issue {number}", "", ["sluiceway"])
 
     found = github.open_issues(BOT.login)
 
-    assert [issue.number for issue in found] == list(range(1, 251))
+    assert [issue.number for issue in found] == list(range(1, 26))
     assert [exchange.operation for exchange in server.exchanges] == ["issues/list-for-repo"] * 3
 
 
+@pytest.mark.usefixtures("pages_of_ten")
 def test_an_issue_that_moves_between_pages_is_given_once(server: GitHubServer, github: GitHub) -> None:
-    for number in range(1, 151):
+    for number in range(1, 16):
         server.state.open_issue(server.state.bot, f"Issue {number}", "", ["sluiceway"])
         server.person("ada").close(number)
 
     def on_the_second_page() -> None:
-        server.faults.before("issues/list-for-repo", lambda: server.person("ada").comment(150, "and") or touch())
+        server.faults.before("issues/list-for-repo", lambda: server.person("ada").comment(15, "and") or touch())
 
     def touch() -> None:
         for number in (1, 2, 3):  # they were on the second page, and push three of the first onto it
@@ -81,7 +88,7 @@ def test_an_issue_that_moves_between_pages_is_given_once(server: GitHubServer, g
     found = github.closed_issues(BOT.login, "sluiceway")
 
     numbers = [issue.number for issue in found]
-    assert len(numbers) == len(set(numbers)) == 147
+    assert len(numbers) == len(set(numbers)) == 12
 
 
 def test_a_history_names_who_wrote_each_version_newest_first(

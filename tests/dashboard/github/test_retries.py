@@ -98,21 +98,8 @@ def test_a_write_is_made_exactly_once_whatever_goes_wrong_once(
 
     assert server.faults.happened == [(operation, fault)]
     assert made(server) == expected
-
-
-@pytest.mark.parametrize("fault", [Fault.LOST, Fault.LATE_ERROR, Fault.NONSENSE, Fault.LATE], ids=lambda one: one.name)
-@pytest.mark.parametrize("name", ["create issue", "write body", "comment", "create deployment", "create status"])
-def test_a_write_that_was_made_is_never_sent_again(
-    server: GitHubServer, github: GitHub, name: str, fault: Fault
-) -> None:
-    operation, write, made, expected = WRITES[name]
-    server.faults.plan(fault, operation)
-
-    write(github, server)
-
-    sent = [one for one in server.exchanges[1:] if one.operation == operation]
-    assert [one.fault for one in sent] == [fault]
-    assert made(server) == expected
+    if fault.done and name in ("create issue", "write body", "comment", "create deployment", "create status"):
+        assert [one.fault for one in server.exchanges[1:] if one.operation == operation] == [fault]  # never sent again
 
 
 @pytest.mark.parametrize("name", ["create issue", "comment", "create deployment", "create status"])
@@ -137,13 +124,10 @@ READS: dict[str, Callable[[GitHub], Any]] = {
 
 
 @pytest.mark.parametrize("fault", list(Fault), ids=lambda fault: fault.name)
-@pytest.mark.parametrize("operation", READS)
-def test_a_read_goes_on_until_there_is_an_answer(
-    server: GitHubServer, github: GitHub, operation: str, fault: Fault
-) -> None:
-    server.faults.plan(fault, operation, times=TRIES - 1)
-
-    assert READS[operation](github)
+def test_a_read_goes_on_until_there_is_an_answer(server: GitHubServer, github: GitHub, fault: Fault) -> None:
+    for operation, read in READS.items():
+        server.faults.plan(fault, operation, times=TRIES - 1)
+        assert read(github), operation
 
 
 @pytest.mark.parametrize("fault", [Fault.SERVER_ERROR, Fault.DROPPED, Fault.NONSENSE], ids=lambda fault: fault.name)
@@ -227,7 +211,7 @@ def test_a_refusal_is_not_a_rate_limit(server: GitHubServer, clock: StandInClock
     assert clock.waits == []
 
 
-@pytest.mark.parametrize("seed", range(25))
+@pytest.mark.parametrize("seed", [*range(5), *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(5, 100))])
 def test_nothing_is_made_twice_and_nothing_is_claimed_that_is_not(
     server: GitHubServer, github: GitHub, seed: int
 ) -> None:

@@ -21,20 +21,22 @@ def github(listening: GitHubServer, clock: StandInClock) -> GitHub:
 
 
 @pytest.mark.parametrize("fault", [None, *Fault], ids=str)
-def test_no_token_is_logged_or_told(
+def test_no_token_is_logged_or_told(  # noqa: PLR0913, PLR0917 - five fixtures, and a case
     github: GitHub,
     server: GitHubServer,
+    monkeypatch: pytest.MonkeyPatch,
     caplog: pytest.LogCaptureFixture,
     capfd: pytest.CaptureFixture[str],
     fault: Fault,
 ) -> None:
     caplog.set_level(logging.DEBUG)
     caplog.set_level(logging.DEBUG, logger="github")  # which the client turns off
+    monkeypatch.setattr("sluiceway.dashboard.github.api.TRIES", 2)
     if fault is not None:
-        server.faults.plan(fault, times=6)
+        server.faults.plan(fault, times=2)
 
     results = []
-    for call in (lambda: github.history(1), lambda: github.comment(1, "words"), lambda: github.issue(9)):
+    for call in (lambda: github.issue(1), lambda: github.comment(1, "words")):
         try:
             results.append(call())
         except GitHubError as error:

@@ -1,13 +1,13 @@
-"""GraphQL: the extract of GitHub's schema, executed on the state."""
+"""GraphQL queries, answered from the state. That an answer is what GitHub's schema gives, ``conforming`` judges."""
 
 import json
 from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
 
-from graphql import ExecutionResult, GraphQLError, execute_sync
+from graphql import FieldNode, Undefined, value_from_ast_untyped
 
-from tests.dashboard.github.standin.conforming import graphql, read_query
+from tests.dashboard.github.standin.conforming import read_query
 from tests.dashboard.github.standin.filling import Tree
 from tests.dashboard.github.standin.shapes import moment
 from tests.dashboard.github.standin.state import (
@@ -36,23 +36,29 @@ def execute(state: State, token: Token, body: Tree) -> Tree:
     """Execute a query or mutation and return GitHub's answer to it."""
     document, errors = read_query(body["query"])
     if errors:
-        return _answer(ExecutionResult(None, list(errors)))
-    root, variables = _Root(state, token), body.get("variables")
-    return _answer(execute_sync(graphql(), document, root_value=root, variable_values=variables))
+        return {"errors": [{**error.formatted, "extensions": {"code": "undefinedField"}} for error in errors]}
+    root = _Root(state, token)
+    fields = {"viewer": root.viewer, "repository": root.repository, "pinIssue": root.pin_issue}
+    try:
+        return {"data": _selected(fields, document.definitions[0], body.get("variables") or {})}
+    except Refusal as refusal:
+        return {"data": None, "errors": [{"type": refusal.kind, "message": str(refusal)}]}
 
 
-def _answer(result: ExecutionResult) -> Tree:
-    if not result.errors:
-        return {"data": result.data}
-    return {"data": result.data, "errors": [_error(error) for error in result.errors]}
-
-
-def _error(error: GraphQLError) -> Tree:
-    given = error.formatted
-    original = error.original_error
-    if isinstance(original, Refusal):
-        return {"type": original.kind, "path": given.get("path"), "message": str(original)}
-    return {**given, "extensions": {"code": "undefinedField"}}
+def _selected(value: Any, node: FieldNode, variables: Tree) -> Any:
+    """Return the fields of ``value`` that a query selects. A field that is a function is called with its arguments."""
+    if value is None or node.selection_set is None:
+        return value
+    if isinstance(value, list):
+        return [_selected(item, node, variables) for item in value]
+    found = {}
+    for field in node.selection_set.selections:
+        inner = value[field.name.value]
+        if callable(inner):
+            given = {one.name.value: value_from_ast_untyped(one.value, variables) for one in field.arguments or ()}
+            inner = inner(**{name: argument for name, argument in given.items() if argument is not Undefined})
+        found[(field.alias or field.name).value] = _selected(inner, field, variables)
+    return found
 
 
 class _Root:
@@ -62,16 +68,16 @@ class _Root:
         self._state = state
         self._token = token
 
-    def viewer(self, _: Any) -> Tree:
+    def viewer(self) -> Tree:
         account = self._token.account
         return {"login": account.login + ("[bot]" if account.kind == "Bot" else "")}
 
-    def repository(self, _: Any, owner: str, name: str) -> Tree:
+    def repository(self, owner: str, name: str) -> Tree:
         if f"{owner}/{name}".lower() != self._state.name.lower():
             raise Refusal("NOT_FOUND", f"Could not resolve to a Repository with the name '{owner}/{name}'.")
         return {"issue": self._issue, "deployments": self._deployments}
 
-    def pinIssue(self, _: Any, input: dict[str, str]) -> Tree:  # noqa: A002, N802  # GitHub's own words
+    def pin_issue(self, input: dict[str, str]) -> Tree:  # noqa: A002  # GitHub's own word
         self._needs("issues", "write")
         issue = next((one for one in self._state.issues if f"I_{one.id}" == input["issueId"]), None)
         if issue is None:
@@ -85,7 +91,7 @@ class _Root:
         if not self._token.may(scope, level):
             raise Refusal("FORBIDDEN", "Resource not accessible by integration")
 
-    def _issue(self, _: Any, number: int) -> Tree:
+    def _issue(self, number: int) -> Tree:
         self._needs("issues", "read")
         issue = self._state.issue(number)
         if issue is None:
@@ -97,10 +103,10 @@ class _Root:
             "number": issue.number,
             "body": issue.body,
             "isPinned": issue.pinned,
-            "userContentEdits": lambda _, first, after=None: _connection(
+            "userContentEdits": lambda first, after=None: _connection(
                 self._edits(issue), first, after, _edit, gone=max(0, len(issue.versions) - VERSIONS_KEPT)
             ),
-            "comments": lambda _, last: {"nodes": [self._comment(one) for one in issue.comments[-last:]]},
+            "comments": lambda last: {"nodes": [self._comment(one) for one in issue.comments[-last:]]},
         }
 
     def _edits(self, issue: Issue) -> list[Version]:
@@ -113,7 +119,7 @@ class _Root:
         return {"fullDatabaseId": str(comment.id), "body": comment.body, "viewerDidAuthor": own}
 
     def _deployments(
-        self, _: Any, first: int, after: str | None = None, environments: list[str] | None = None, **__: Any
+        self, first: int, after: str | None = None, environments: list[str] | None = None, **__: Any
     ) -> Tree:
         self._needs("deployments", "read")
         newest = reversed(self._state.deployments)

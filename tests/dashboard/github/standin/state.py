@@ -48,9 +48,12 @@ class Token:
 
     account: Account
     grants: dict[str, str] | None = None
+    used: set[tuple[str, str]] = field(default_factory=set)
+    """The rights that its requests needed."""
 
     def may(self, scope: str, level: str) -> bool:
         """Tell whether it may read or write something."""
+        self.used.add((scope, level))
         if self.grants is None or scope == "metadata":
             return True
         return self.grants.get(scope) in ({"read", "write"} if level == "read" else {"write"})
