@@ -31,56 +31,38 @@ app = typer.Typer(
     context_settings={"help_option_names": ["--help", "-h"]},
 )
 
-_SHARED: Final[dict[str, tuple[Any, Any]]] = {
-    "root": (
-        Annotated[
-            Path | None,
-            typer.Option(metavar="DIR", help="The root of the repo. [default: the current directory]"),
-        ],
-        None,
-    ),
-    "repository": (
-        Annotated[
-            str | None,
-            typer.Option(metavar="OWNER/NAME", help="The name of the repo. [default: $GITHUB_REPOSITORY]"),
-        ],
-        None,
-    ),
-    "format": (Annotated[Format, typer.Option(help="The form of the report on stdout.")], Format.TEXT),
-    "output": (
-        Annotated[
-            list[str] | None,
-            typer.Option(metavar="FORMAT=FILE", help="Write the report into a file too, in this form. Repeatable."),
-        ],
-        None,
-    ),
-    "no_summary": (
-        Annotated[bool, typer.Option("--no-summary", help="In a GitHub job: leave the step's summary alone.")],
-        False,
-    ),
-    "concurrency": (
-        Annotated[
-            int | None,
-            typer.Option(min=1, metavar="N", help="Stacks previewed side by side. [default: CPU cores, at most 8]"),
-        ],
-        None,
-    ),
-    "replay": (
-        Annotated[
-            str | None,
-            typer.Option(
-                metavar="FILE[:STEP]", help="Answer every tool command from a recording: no tool, no cluster."
-            ),
-        ],
-        None,
-    ),
-    "quiet": (Annotated[bool, typer.Option("--quiet", "-q", help="No progress and no warnings on stderr.")], False),
-    "verbose": (
-        Annotated[bool, typer.Option("--verbose", "-v", help="More on stderr, should something break.")],
-        False,
-    ),
-    "no_color": (Annotated[bool, typer.Option("--no-color", help="No colours. The same as NO_COLOR=1.")], False),
-}
+
+def _shared_options(  # noqa: PLR0913 - only its signature is used: each parameter is an option, and a field of Arguments
+    *,
+    root: Annotated[
+        Path | None, typer.Option(metavar="DIR", help="The root of the repo. [default: the current directory]")
+    ] = None,
+    repository: Annotated[
+        str | None, typer.Option(metavar="OWNER/NAME", help="The name of the repo. [default: $GITHUB_REPOSITORY]")
+    ] = None,
+    format: Annotated[Format, typer.Option(help="The form of the report on stdout.")] = Format.TEXT,  # noqa: A002
+    output: Annotated[
+        list[str] | None,
+        typer.Option(metavar="FORMAT=FILE", help="Write the report into a file too, in this form. Repeatable."),
+    ] = None,
+    no_summary: Annotated[
+        bool, typer.Option("--no-summary", help="In a GitHub job: leave the step's summary alone.")
+    ] = False,
+    concurrency: Annotated[
+        int | None,
+        typer.Option(min=1, metavar="N", help="Stacks previewed side by side. [default: CPU cores, at most 8]"),
+    ] = None,
+    replay: Annotated[
+        str | None,
+        typer.Option(metavar="FILE[:STEP]", help="Answer every tool command from a recording: no tool, no cluster."),
+    ] = None,
+    quiet: Annotated[bool, typer.Option("--quiet", "-q", help="No progress and no warnings on stderr.")] = False,
+    verbose: Annotated[bool, typer.Option("--verbose", "-v", help="More on stderr, should something break.")] = False,
+    no_color: Annotated[bool, typer.Option("--no-color", help="No colours. The same as NO_COLOR=1.")] = False,
+) -> None: ...
+
+
+_SHARED: Final = inspect.signature(_shared_options).parameters
 
 
 class _Command(TyperCommand):
@@ -97,6 +79,7 @@ def command(*examples: str, without: Sequence[str] = ()) -> Callable[[Callable[.
     """Make a function a command, which gets the shared options and stdout first, with ``examples`` in its help."""
 
     def made(function: Callable[..., int]) -> Callable[..., None]:
+        _args, _output, *own = inspect.signature(function).parameters.values()
         shared = {name: option for name, option in _SHARED.items() if name not in without}
 
         @wraps(function)
@@ -106,24 +89,15 @@ def command(*examples: str, without: Sequence[str] = ()) -> Callable[[Callable[.
             args = Arguments(**{name: given.pop(name) for name in shared}, environ=os.environ)
             raise typer.Exit(exit_code_of(args, lambda output: function(args, output, **given)))
 
-        _describe(called, function, shared)
+        # typer reads the options from the signature.
+        parameters = [*own, *shared.values()]
+        called.__signature__ = inspect.Signature(parameters)  # type: ignore[attr-defined]  # a function takes any
+        called.__annotations__ = {parameter.name: parameter.annotation for parameter in parameters}
         text = "\n\n".join([inspect.getdoc(function) or "", "\b\nExamples:\n  " + "\n  ".join(examples)])
         app.command(help=text, cls=_Command)(called)
         return called
 
     return made
-
-
-def _describe(called: Callable[..., None], function: Callable[..., int], shared: dict[str, tuple[Any, Any]]) -> None:
-    """Let typer read the function's own parameters and the shared ones from the signature of ``called``."""
-    _args, _output, *own = inspect.signature(function).parameters.values()
-    more = [
-        inspect.Parameter(name, inspect.Parameter.KEYWORD_ONLY, annotation=annotation, default=default)
-        for name, (annotation, default) in shared.items()
-    ]
-    parameters = [*(parameter.replace(kind=inspect.Parameter.KEYWORD_ONLY) for parameter in own), *more]
-    called.__signature__ = inspect.Signature(parameters)  # type: ignore[attr-defined]  # a function takes any
-    called.__annotations__ = {parameter.name: parameter.annotation for parameter in parameters}
 
 
 def _stack_ids(context: typer.Context, incomplete: str) -> list[str]:

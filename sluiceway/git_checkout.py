@@ -1,4 +1,4 @@
-"""The git checkout that a project lies in, read from its files: no git is started."""
+"""Reads facts about a git checkout from its files, without starting git."""
 
 import re
 from collections.abc import Iterator

@@ -1,6 +1,6 @@
-"""Why a text is not YAML, in words for whoever saved it: the same for ``sluiceway.yaml``, workflows and manifests.
+"""Explains why a text is not YAML, the same way for ``sluiceway.yaml``, workflows and manifests.
 
-All words are fixed ones, ours or the parser's. Nothing of the text is in them.
+All words are fixed ones, ours or the parser's: nothing of the text is in them.
 """
 
 import re

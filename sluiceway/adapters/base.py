@@ -1,4 +1,4 @@
-"""What an adapter is, and what it is handed."""
+"""The protocol that the adapter of a tool implements, and what it is handed."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -32,35 +32,35 @@ __all__ = [
 
 @dataclass(frozen=True, slots=True)
 class Workplace:
-    """All that an adapter knows of the world while it works on one stack.
-
-    ``private`` is a directory of mode 0700 that exists and is removed on every way out. ``repository`` is
-    ``owner/name`` or empty. ``shows`` tells whether ``dashboard.showValues`` lets the value at a written path out.
-    ``neighbours`` are the other stacks of the same ``sluiceway.yaml``. ``conceal`` takes values that must never be
-    relayed; it is called before the command that could print them. ``seal_key`` is the key for :class:`Seals` that
-    somebody chose; empty: the adapter finds one that whoever deploys can read too, and a reader of a row can't.
-    ``shared`` keeps what was read for the other stacks of the job whose tools run in the same environment.
-    ``built`` is what an adapter that :class:`Builds` made for this stack. ``spare`` takes the kinds and names of
-    objects, in which no ``Setting`` is concealed. ``warn`` writes a line to the job log,
-    the same one once a job. ``next_second`` waits until the clock shows another second. ``environment`` is that of
-    the stack's tools.
-    """
+    """All that an adapter knows of the world while it works on one stack."""
 
     stack: Stack
     root: Path
     runner: Runner
     private: Path
+    """A directory of mode 0700 that exists, and is removed on every way out."""
     repository: str = ""
+    """``owner/name``, or empty."""
     shows: Callable[[str], bool] = lambda _path: False
+    """Tells whether ``dashboard.showValues`` lets the value at a written path be shown."""
     neighbours: tuple[Stack, ...] = ()
+    """The other stacks of the same ``sluiceway.yaml``."""
     conceal: Callable[[Iterable[str]], None] = lambda _values: None
+    """Takes values that must never reach the job log; call it before the command that could print them."""
     seal_key: str = field(default="", repr=False)
+    """The user's key for :class:`Seals`. If empty, the adapter finds one that readers of a row don't have."""
     shared: dict[object, str] = field(default_factory=dict, repr=False, compare=False)
+    """A cache for all stacks of the job whose tools run in the same environment."""
     built: Path | None = None
+    """What an adapter that :class:`Builds` made for this stack."""
     spare: Callable[[Iterable[str]], None] = lambda _names: None
+    """Takes the kinds and names of objects, within which a ``Setting`` is not concealed."""
     warn: Callable[[str], None] = lambda _text: None
+    """Writes a line to the job log, the same one only once in a job."""
     next_second: Callable[[], None] = lambda: None
+    """Waits until the clock shows another second."""
     environment: Mapping[str, str] = field(default_factory=dict, repr=False, compare=False)
+    """That of the stack's tools."""
 
     @property
     def directory(self) -> Path:
@@ -75,7 +75,7 @@ def working_directory(stack: Stack, root: Path) -> Path:
 
 
 class Plan(Protocol):
-    """What a preview keeps so that a deploy puts out exactly that. Leaving it removes what it has on disk."""
+    """What a preview keeps so that a deploy applies exactly that. Leaving it removes what it has on disk."""
 
     def __enter__(self) -> Self: ...
 
@@ -146,7 +146,7 @@ class Proposal:
 
 @runtime_checkable
 class Proposes(Protocol):
-    """An adapter that finds stacks: what ``sluiceway init`` writes. It is no part of what every adapter must have."""
+    """An adapter that finds stacks: what ``sluiceway init`` writes. Optional."""
 
     def propose(self, root: Path) -> list[Proposal]:
         """Return the stacks that the files below ``root`` look like. Starts no tool."""
@@ -176,7 +176,7 @@ class ChecksPath(Protocol):
 
 @runtime_checkable
 class Builds(Protocol):
-    """An adapter whose stacks need files that the checkout lacks, and must not get."""
+    """An adapter whose stacks need generated files, which must stay out of the checkout."""
 
     def build(self, stacks: Sequence[Stack], root: Path, runner: Runner, private: Path) -> dict[str, Path | Failure]:
         """Make them in ``private``, which lasts as long as the job; called after ``prepare``.
@@ -188,10 +188,10 @@ class Builds(Protocol):
 
 @runtime_checkable
 class LooksAgain(Protocol):
-    """An adapter whose code can state something else each time it is looked at: by chance, or by the clock."""
+    """An adapter whose code can render something else each time: random values, or the time."""
 
     def chance(self, place: Workplace, plan: Plan) -> Failure | None:
-        """Look at the code once more, and return what is not as ``plan`` has it, or None.
+        """Render the code once more, and return what is not as ``plan`` has it, or None.
 
         Asked where a fresh preview is not what was approved, before that is said to have moved.
         """
@@ -205,7 +205,7 @@ class Adapter(Protocol):
     """The value of ``stacks[].tool``, and the name of the entry point (group ``sluiceway.adapters``)."""
 
     def options(self) -> Any:
-        """Return the pydantic model of ``stacks[].options``: strict, its aliases spelled as the records do."""
+        """Return the pydantic model of ``stacks[].options``: strict, with keys spelled ``likeThis``."""
         ...
 
     def check_files(self, stack: Stack, root: Path) -> list[FileProblem]:
@@ -237,5 +237,5 @@ class Adapter(Protocol):
         ...
 
     def deploy(self, place: Workplace, plan: Plan, *, repair_drift: bool = False) -> Deployed | Failure:
-        """Put out exactly ``plan``; ``repair_drift`` when the preview's drift check found drift to be put right."""
+        """Apply exactly ``plan``; ``repair_drift`` when the preview's drift check found drift to be repaired."""
         ...

@@ -1,4 +1,4 @@
-"""What the names of directories say about their content: an environment, or something that nobody deploys."""
+"""Tells from the names of a repo's directories which are environments and which are samples, for ``init``."""
 
 import re
 from pathlib import Path, PurePosixPath

@@ -1,4 +1,4 @@
-"""What the options of every tool are made of: strict models whose keys an editor completes and checks.
+"""The building blocks of a tool's options: strict pydantic models.
 
 One declaration gives three things: the check of ``sluiceway.yaml``, the words of a problem, and the JSON Schema.
 """
@@ -68,13 +68,13 @@ class Fitting:
 
     def __call__(self, data: Any, handler: core_schema.ValidatorFunctionWrapHandler) -> Any:
         """Return the model of ``data``; raise ``ValidationError`` for all that is wrong with it."""
-        told = [_misfit(key, problem) for key, problem in self.misfits(data)] if isinstance(data, Mapping) else []
+        errors = [_misfit(key, problem) for key, problem in self.misfits(data)] if isinstance(data, Mapping) else []
         try:
             model = handler(data)
         except ValidationError as error:
-            told = [*map(_again, error.errors(include_url=False)), *told]
-        if told:
-            raise ValidationError.from_exception_data("Options", told, hide_input=True)
+            errors = [*map(_as_details, error.errors(include_url=False)), *errors]
+        if errors:
+            raise ValidationError.from_exception_data("Options", errors, hide_input=True)
         return model
 
 
@@ -84,8 +84,8 @@ def _misfit(key: str, problem: str) -> InitErrorDetails:
     )
 
 
-def _again(told: Any) -> InitErrorDetails:
-    return InitErrorDetails(type=told["type"], loc=told["loc"], input=told["input"], ctx=told.get("ctx", {}))
+def _as_details(error: Any) -> InitErrorDetails:
+    return InitErrorDetails(type=error["type"], loc=error["loc"], input=error["input"], ctx=error.get("ctx", {}))
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,4 +1,4 @@
-"""Finding the adapter of a tool, without loading any other."""
+"""Finds the adapter of a tool, without loading any other."""
 
 from functools import cache
 from importlib import import_module

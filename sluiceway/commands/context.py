@@ -47,7 +47,7 @@ class CommandContext:
     signals: SignalHandler
     private: Path
     concealed: Concealed = field(default_factory=Concealed)
-    _env_files: dict[str, Mapping[str, str]] = field(default_factory=dict, repr=False)
+    _environments: dict[str, Mapping[str, str]] = field(default_factory=dict, repr=False)
     _warned: set[str] = field(default_factory=set, repr=False)
     _warning: Lock = field(default_factory=Lock, repr=False)
     _caches: dict[object, dict[object, str]] = field(default_factory=dict, repr=False)
@@ -67,7 +67,7 @@ class CommandContext:
             conceal=self.concealed.add,
             concurrency=self.args.concurrency or cores(),
             interrupted=lambda: interrupted_by() is not None,
-            set_up=self._read_env_file,
+            set_up=self._set_up,
             report_bug=self._report_bug,
             explain=self._explain,
             holds_secret=self.concealed.holds_secret,
@@ -95,10 +95,8 @@ class CommandContext:
         else:
             self.output.text(f"{clean}\n")
 
-    def _environment(self, stack: Stack) -> dict[str, str]:
-        root = self.project.root
-        added = self._env_files.get(stack.id, {})
-        return tool_environment(self.args.environ, added, root=root, directory=working_directory(stack, root))
+    def _environment(self, stack: Stack) -> Mapping[str, str]:
+        return self._environments[stack.id]
 
     def _shared(self, stack: Stack) -> dict[object, str]:
         """Return the cache of the stacks that surely reach the same cluster as the same user. A replay has none."""
@@ -108,20 +106,21 @@ class CommandContext:
             return {}
         return self._caches.setdefault(frozenset(environment.items()), {})
 
-    def _read_env_file(self, stack: Stack) -> Failure | None:
-        """Read the stack's env file. A recording needs none: it answers for an environment that is not here."""
-        if self.project.replay is not None:
-            return None
-        if stack.env_file is not None:
-            found = read_env_file(self.project.root / stack.env_file)
+    def _set_up(self, stack: Stack) -> Failure | None:
+        """Make the environment of the stack's tools. A replay reads no env file: it was recorded elsewhere."""
+        root, added = self.project.root, dict[str, str]()
+        if stack.env_file is not None and self.project.replay is None:
+            found = read_env_file(root / stack.env_file)
             if isinstance(found, EnvFileProblem):
                 what = f"envFile {stack.env_file}: {found.problem}"
                 remedy = "Each line is NAME=value, a comment, or blank."
                 return Failure(Reason("preparation-failed", what, remedy, names={"file": stack.env_file}))
             self.concealed.add(found.values())
-            self._env_files[stack.id] = found
+            added = found
+        environment = tool_environment(self.args.environ, added, root=root, directory=working_directory(stack, root))
+        self._environments[stack.id] = environment
         # kubectl and helm go elsewhere without a word.
-        if missing := missing_kubeconfig(self._environment(stack)):
+        if self.project.replay is None and (missing := missing_kubeconfig(environment)):
             self._warn(
                 f"KUBECONFIG names no file that is there: {self.concealed.clean(visible(missing))}. "
                 "The tools then ask the cluster whose pod they run in, or localhost."

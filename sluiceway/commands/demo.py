@@ -26,12 +26,12 @@ IN_REPO: Final = _PACKAGE.parent / "recordings"
 
 @dataclass(frozen=True, slots=True)
 class Stop:
-    """One stop of the tour: ``act`` on ``stack``, answered from step ``step`` of ``scenario``, and why it is shown.
+    """One stop of the tour: ``command`` on ``stack``, answered from step ``step`` of ``scenario``, and why it is shown.
 
     ``code`` is the exit code that a person would get.
     """
 
-    act: DemoCommand
+    command: DemoCommand
     scenario: str
     step: str
     words: str
@@ -69,10 +69,10 @@ TOUR: Final = (
 )  # fmt: skip
 
 
-def run(args: Arguments, output: Output, act: DemoCommand | None) -> int:
-    """Show the tour, or only the stops of ``act``. Fails where one does not end as it should."""
+def run(args: Arguments, output: Output, command: DemoCommand | None) -> int:
+    """Show the tour, or only the stops of ``command``. Fails where one does not end as it should."""
     codes = []
-    stops = [stop for stop in TOUR if act in (None, stop.act)]
+    stops = [stop for stop in TOUR if command in (None, stop.command)]
     for number, stop in enumerate(stops):
         output.lines(_opening(stop, first=not number))
         place = _newest(stop) / stop.scenario
@@ -90,13 +90,13 @@ def _newest(stop: Stop) -> Path:
 
 
 def _run_stop(args: Arguments, output: Output, stop: Stop) -> int:
-    if stop.act is DemoCommand.DIFF:
+    if stop.command is DemoCommand.DIFF:
         return diff.run(args, output, stop.stack)
-    if stop.act is DemoCommand.DEPLOY:
-        with open_context(args, output, stop.act) as context:
+    if stop.command is DemoCommand.DEPLOY:
+        with open_context(args, output, stop.command) as context:
             request = deploy.Request((stop.stack,), repair_drift=stop.repair_drift)
             return deploy.deploy_approved(context, request, _ShowAndApprove(context, {}))
-    drift = stop.act is DemoCommand.DRIFT
+    drift = stop.command is DemoCommand.DRIFT
     return preview.run(args, output, [stop.stack], drift=drift, exit_code=False)
 
 
@@ -115,8 +115,8 @@ def _opening(stop: Stop, *, first: bool) -> Iterator[Line]:
         yield line("")
     yield line(f"# {stop.words}", hang=2)
     before = DemoCommand.DRIFT if stop.repair_drift else DemoCommand.PREVIEW
-    act = before if stop.act is DemoCommand.DEPLOY else stop.act
-    yield _typed(f"sluiceway {act} {stop.stack}")
+    command = before if stop.command is DemoCommand.DEPLOY else stop.command
+    yield _typed(f"sluiceway {command} {stop.stack}")
     yield line("")
 
 

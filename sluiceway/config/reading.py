@@ -23,7 +23,7 @@ from sluiceway.config.document import (
     problems_of,
 )
 from sluiceway.config.entries import Draft, check_dependencies, check_unique, drafts_of
-from sluiceway.config.file import NAMES, Refused, read_source
+from sluiceway.config.file import NAMES, read_source
 from sluiceway.config.keys import FileKeys, StackKeys
 from sluiceway.config.model import Config, config_from, entry_from
 from sluiceway.config.validation_errors import findings_of, keys_of
@@ -83,10 +83,11 @@ def read(root: FilePath, find: Find = find_adapter) -> Reading:
     source = read_source(root)
     if source is None:
         return Reading(NAMES[0], Config())
-    if isinstance(source, Refused):
-        return Reading(source.file, Config(), [source.finding])
-    node, findings = parse(source.text)
-    reading = Reading(source.file, Config(file=source.file), findings, node)
+    name, text = source
+    if isinstance(text, Finding):
+        return Reading(name, Config(), [text])
+    node, findings = parse(text)
+    reading = Reading(name, Config(file=name), findings, node)
     if node is not None and isinstance(node.data, dict):
         _validate(reading, node, cache(find))
     elif node is not None:

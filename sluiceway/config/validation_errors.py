@@ -12,20 +12,20 @@ from sluiceway.config.keys import LIST, MAPPING, TEXT
 from sluiceway.model.paths import Path, Segment
 
 MOST = 1000
-"""Problems of one mapping that are told one by one; a file with more of them is no config file."""
+"""Problems of one mapping that are reported one by one; a file with more of them is no config file."""
 
 _LONGEST_QUOTED = 40
 
 
 def findings_of(error: ValidationError, model: type[BaseModel], root: Node, at: Path = ()) -> list[Finding]:
     """Return a finding for each thing that ``model`` refused of the node at ``at``, with the place in the file."""
-    told = [_finding(dict(refused), model, root, at) for refused in error.errors(include_url=False)[:MOST]]
+    findings = [_finding(dict(detail), model, root, at) for detail in error.errors(include_url=False)[:MOST]]
     if (more := error.error_count() - MOST) > 0:
-        told.append(told[-1]._replace(path=at, problem=f"and {more} problems more"))
-    return told
+        findings.append(findings[-1]._replace(path=at, problem=f"and {more} problems more"))
+    return findings
 
 
-def unknown(name: Segment, known: list[str]) -> str:
+def _unknown_key(name: Segment, known: list[str]) -> str:
     """Say that ``name`` is no key here, what it may have meant, and all keys that are known here."""
     near = nearest(str(name), known)
     meant = f"; did you mean `{near}`?" if near else "."
@@ -37,10 +37,10 @@ def keys_of(model: type[BaseModel]) -> list[str]:
     return [field.alias or name for name, field in model.model_fields.items()]
 
 
-def _finding(refused: dict[str, Any], model: type[BaseModel], root: Node, at: Path) -> Finding:
-    below = _without_tags(refused["loc"], key=refused["type"] == "extra_forbidden")
+def _finding(detail: dict[str, Any], model: type[BaseModel], root: Node, at: Path) -> Finding:
+    below = _without_tags(detail["loc"], key=detail["type"] == "extra_forbidden")
     path = (*at, *below)
-    return Finding(position_of(root, path), path, _words(refused, model, below, node_at(root, path)))
+    return Finding(position_of(root, path), path, _words(detail, model, below, node_at(root, path)))
 
 
 def _without_tags(loc: tuple[Segment, ...], *, key: bool) -> Path:
@@ -49,20 +49,20 @@ def _without_tags(loc: tuple[Segment, ...], *, key: bool) -> Path:
     return (*(part for part in loc[: len(loc) - len(last)] if part not in (TEXT, LIST, MAPPING, "[key]")), *last)
 
 
-def _words(refused: dict[str, Any], model: type[BaseModel], path: Path, node: Node | None) -> str:
-    kind, value, facts = refused["type"], refused["input"], refused.get("ctx", {})
+def _words(detail: dict[str, Any], model: type[BaseModel], path: Path, node: Node | None) -> str:
+    kind, value, facts = detail["type"], detail["input"], detail.get("ctx", {})
     if kind == "missing":
         return f"is required: {_lower(_description(model, path))}"
     if kind == "extra_forbidden":
         inside = _model_at(model, path[:-1])
-        return unknown(path[-1], keys_of(inside) if inside else [])
+        return _unknown_key(path[-1], keys_of(inside) if inside else [])
     if kind == "value_error":
         return str(facts["error"])
     if kind in ("model_type", "dict_type"):
         return _mapping(value, path, _model_at(model, path))
     expected = _EXPECTED.get(kind)
     if expected is None:
-        return _lower(str(refused["msg"]))
+        return _lower(str(detail["msg"]))
     return f"expected {expected}, found {found(value)}{_hint(kind, value, node)}"
 
 

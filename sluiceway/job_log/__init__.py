@@ -1,1 +1,1 @@
-"""What a tool may say in a job's log: no known value, no terminal escape, no workflow command."""
+"""The job log: a tool's output without secret values, terminal escapes or workflow commands."""

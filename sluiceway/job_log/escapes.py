@@ -1,4 +1,4 @@
-"""What a log must not hold, or its stream can't: terminal escapes, and characters of another encoding."""
+"""Removes terminal escapes from text, and fits text to the encoding of a stream."""
 
 import re
 

@@ -18,42 +18,40 @@ STDOUT_LIMIT_MIB = 128
 
 @dataclass(frozen=True, slots=True)
 class Command:
-    """One tool command, as an adapter asks for it. There is no shell, and stdin is empty.
-
-    ``env`` holds what the adapter adds to the environment, ``without`` the variables it takes out (a name, or a
-    prefix that ends in ``*``). ``placeholders`` name private paths (``{"<set>": "/…/manifests.yaml"}``), so that a
-    recording holds the placeholder instead. ``shown`` lets stdout go to the person, live, as well as to the outcome.
-    ``writes`` marks a command that changes the cluster: it gets a longer grace when it has to be ended.
-    ``answers`` are lines of stderr that answer what was asked (``not found``) and tell of no trouble, or how they begin
-    (ending in ``*``): the outcome holds them, the job log does not. Behind one of ``cut`` a line of stderr may hold a
-    value that nobody can know beforehand: the rest of the line is not relayed. Behind a line with one of ``cut_all``
-    nothing more is. ``tried`` says that another command stands in where this one fails: none of its stderr is relayed.
-    ``newer`` are the last words of ``argv`` that older recordings of the command lack: a replay of one goes without.
-    Where it is all of them those lack the command, which then ends well and says nothing.
-    ``formerly`` is the ``argv`` by which older recordings have the command, where a word of it was another.
-    ``sieve`` makes, for each run, what finds the values that no fixed text announces.
-    ``tuning`` are variables that change only the speed: those of the person go first, and no recording holds them.
-    ``originals`` say, by the path of a private copy, what it is a copy of: the job log and recordings name that.
-    A line of stderr with one of ``chatter`` in it is not relayed.
-    """
+    """One tool command, as an adapter asks for it. There is no shell, and stdin is empty."""
 
     argv: tuple[str, ...]
     cwd: Path
     env: Mapping[str, str] = field(default_factory=dict)
+    """Variables that are added to the environment."""
     without: tuple[str, ...] = ()
+    """Variables that are taken out of it: names, or prefixes that end in ``*``."""
     placeholders: Mapping[str, str] = field(default_factory=dict)
+    """What a recording holds in the place of private paths: ``{"<set>": "/…/manifests.yaml"}``."""
     shown: bool = False
+    """Whether stdout goes to the person too, live."""
     writes: bool = False
+    """Whether it changes the cluster: it then gets a longer grace when it has to be ended."""
     answers: frozenset[str] = frozenset()
+    """Lines of stderr (or prefixes that end in ``*``) that are answers, such as ``not found``: never relayed."""
     cut: tuple[str, ...] = ()
+    """Texts behind which a line of stderr may hold a value: the rest of the line is not relayed."""
     cut_all: tuple[str, ...] = ()
+    """Texts behind which nothing more of stderr is relayed."""
     tried: bool = False
+    """Whether another command stands in where this one fails: none of its stderr is relayed."""
     newer: tuple[str, ...] = ()
+    """The last words of ``argv`` that older recordings lack. If all, their replay succeeds with no output."""
     sieve: Callable[[], Sieve] | None = None
+    """Makes, for each run, what finds the values in stderr that no fixed text announces."""
     tuning: Mapping[str, str] = field(default_factory=dict)
+    """Variables that change only the speed: the person's own go first, and no recording holds them."""
     originals: Mapping[str, str] = field(default_factory=dict)
+    """By the path of a private copy, what it is a copy of: the job log and recordings name that."""
     chatter: tuple[str, ...] = ()
+    """A line of stderr that holds one of these is not relayed."""
     formerly: tuple[str, ...] = ()
+    """The ``argv`` that older recordings have for this command."""
 
 
 def with_originals(text: str, originals: Mapping[str, str]) -> str:

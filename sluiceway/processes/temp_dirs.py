@@ -1,9 +1,9 @@
-"""Private directories: where values are on disk while a run needs them.
+"""Private temporary directories, for files that hold values while a run needs them.
 
 Each is ``$TMPDIR/sluiceway-<uid>/<random>``, mode 0700, with a file in it that stays locked while its process lives.
 It is removed on every way out. What a SIGKILL leaves behind has a free lock, and the next :func:`sweep` removes it.
 
-A directory is born and removed without a lock over all of them. The rules that make it safe: nothing but the lock is
+A directory is made and removed without a lock over all of them. The rules that make it safe: nothing but the lock is
 ever in a directory whose lock was not held; the lock goes last; and whoever took a lock looks whether the file is
 still the one at its path, since a sweep may have been quicker.
 """

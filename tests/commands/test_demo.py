@@ -59,11 +59,11 @@ def test_each_stop_shows_the_command_and_what_it_gives(tour: Tour) -> None:
     assert "No tool ran, and nothing changed." in typed[-2]
 
 
-@pytest.mark.parametrize("act", list(DemoCommand))
-def test_one_command_of_it(tour: Tour, act: DemoCommand) -> None:
-    ended = tour(act)
+@pytest.mark.parametrize("command", list(DemoCommand))
+def test_one_command_of_it(tour: Tour, command: DemoCommand) -> None:
+    ended = tour(command)
     assert ended.code == 0
-    first, *_ = (stop for stop in STOPS if stop.act is act)
+    first, *_ = (stop for stop in STOPS if stop.command is command)
     assert ended.out.startswith(f"# {first.words}\n")
     assert sum(line.startswith("# ") for line in ended.out.splitlines()) == 3
 

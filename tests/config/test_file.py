@@ -4,14 +4,13 @@ from pathlib import Path
 import pytest
 
 from sluiceway.config.document import Finding
-from sluiceway.config.file import LARGEST, Refused, Source, decode, read_source
+from sluiceway.config.file import LARGEST, decode, read_source
 
 
 def refusal(root: Path) -> str:
-    refused = read_source(root)
-    assert isinstance(refused, Refused), refused
-    assert refused.finding.position.line == 0
-    return f"{refused.file} {refused.finding.problem}"
+    name, finding = read_source(root)
+    assert finding.position.line == 0
+    return f"{name} {finding.problem}"
 
 
 def wrong(data: bytes) -> str:
@@ -23,7 +22,7 @@ def wrong(data: bytes) -> str:
 @pytest.mark.parametrize("name", ["sluiceway.yaml", "sluiceway.yml"])
 def test_both_spellings_are_read(tmp_path: Path, name: str) -> None:
     (tmp_path / name).write_text("stacks: []\n")
-    assert read_source(tmp_path) == Source(name, "stacks: []\n")
+    assert read_source(tmp_path) == (name, "stacks: []\n")
 
 
 def test_no_file_is_none(tmp_path: Path) -> None:
@@ -74,14 +73,14 @@ def test_a_link_inside_the_repo_is_followed(tmp_path: Path) -> None:
     (tmp_path / "ci").mkdir()
     (tmp_path / "ci/stacks.yaml").write_text("a")
     (tmp_path / "sluiceway.yaml").symlink_to("ci/stacks.yaml")
-    assert read_source(tmp_path) == Source("sluiceway.yaml", "a")
+    assert read_source(tmp_path) == ("sluiceway.yaml", "a")
 
 
 def test_a_repo_reached_through_a_link_is_read(tmp_path: Path) -> None:
     (tmp_path / "repo").mkdir()
     (tmp_path / "repo/sluiceway.yaml").write_text("a")
     (tmp_path / "link").symlink_to("repo")
-    assert read_source(tmp_path / "link") == Source("sluiceway.yaml", "a")
+    assert read_source(tmp_path / "link") == ("sluiceway.yaml", "a")
 
 
 @pytest.mark.parametrize(

@@ -59,8 +59,8 @@ def run(args: Arguments, output: Output, *, force: bool, action: str | None) -> 
     _write(
         {config: config_text(proposals, repository), workflow: workflow_text(action, branch or BRANCH, below)},
     )
-    _tell(output, [config, workflow], proposals, repository)
-    _tell_of_dashboard(output, workflow.shown, root, named=action is not None, branch=branch)
+    _say_what_was_written(output, [config, workflow], proposals, repository)
+    _say_dashboard_steps(output, workflow.shown, root, named=action is not None, branch=branch)
     return Exit.DONE
 
 
@@ -152,7 +152,7 @@ def _root_option(root: Path) -> str:
     return "" if way == "." else f" --root {shlex.quote(visible(way))}"
 
 
-def _tell(output: Output, targets: Sequence[Target], proposals: Proposed, repository: str) -> None:
+def _say_what_was_written(output: Output, targets: Sequence[Target], proposals: Proposed, repository: str) -> None:
     for target in targets:
         output.text(f"Wrote {target.shown}\n")
     shown, at = targets[0].shown, _root_option(targets[0].base)
@@ -165,7 +165,7 @@ def _tell(output: Output, targets: Sequence[Target], proposals: Proposed, reposi
         output.text(f"Before you deploy, set `repository: OWNER/NAME` in {shown}: prune tells repos apart by it.\n")
 
 
-def _tell_of_dashboard(output: Output, workflow: str, root: Path, *, named: bool, branch: str | None) -> None:
+def _say_dashboard_steps(output: Output, workflow: str, root: Path, *, named: bool, branch: str | None) -> None:
     unsure = f"Which branch is the default one can't be told here: if it isn't {BRANCH}, put its name in {workflow}."
     at = _root_option(root)
     output.text("\nFor the dashboard on GitHub:\n")

@@ -1,4 +1,4 @@
-"""The text of the ``sluiceway.yaml`` that ``init`` writes."""
+"""Composes the ``sluiceway.yaml`` that ``init`` writes."""
 
 import re
 import sys

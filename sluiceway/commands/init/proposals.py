@@ -1,4 +1,4 @@
-"""The proposals of all tools, held against each other and against what ``check`` would say."""
+"""Collects the stacks that the adapters propose, and leaves out those that ``check`` would refuse."""
 
 from dataclasses import replace
 from pathlib import Path
