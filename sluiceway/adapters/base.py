@@ -54,7 +54,7 @@ class Workplace:
     built: Path | None = None
     """What an adapter that :class:`Builds` made for this stack."""
     spare: Callable[[Iterable[str]], None] = lambda _names: None
-    """Takes the kinds and names of objects, within which a ``Setting`` is not concealed."""
+    """Takes the kinds and names of objects, within which a ``MaybeSecret`` is not concealed."""
     warn: Callable[[str], None] = lambda _text: None
     """Writes a line to the job log, the same one only once in a job."""
     next_second: Callable[[], None] = lambda: None

@@ -75,8 +75,8 @@ class Gapped(str):
         return line
 
 
-class Setting(str):
-    """A value that is left out only because it may be secret: not where it is part of an object's kind or name."""
+class MaybeSecret(str):
+    """A value that only may be secret, as in a values file: masked, except within an object's kind or name."""
 
     __slots__ = ()
 
@@ -89,22 +89,22 @@ class Concealed:
     """
 
     def __init__(self) -> None:
-        self._secrets, self._settings, self._names = _Texts(), _Texts(), _Texts()
+        self._secrets, self._maybes, self._names = _Texts(), _Texts(), _Texts()
 
     def add(self, values: Iterable[str]) -> None:
         """Conceal ``values`` from now on."""
-        secrets, settings = set[str](), set[str]()
+        secrets, maybes = set[str](), set[str]()
         for value in values:
-            (settings if isinstance(value, Setting) else secrets).update(_forms(value))
+            (maybes if isinstance(value, MaybeSecret) else secrets).update(_forms(value))
         self._secrets.add(secrets)
-        self._settings.add(settings)
+        self._maybes.add(maybes)
 
     def spare(self, names: Iterable[str]) -> None:
-        """Let a :class:`Setting` stand where it lies within one of ``names``. Other values go there too."""
+        """Don't mask a :class:`MaybeSecret` within one of ``names``. Real secrets are masked there too."""
         self._names.add(set(names))
 
     def holds_secret(self, text: str) -> bool:
-        """Tell whether a known value that is no mere :class:`Setting` stands in ``text``."""
+        """Tell whether a known value other than a :class:`MaybeSecret` stands in ``text``."""
         return any(self._secrets.spans(text))
 
     def clean(self, text: str) -> str:
@@ -128,7 +128,7 @@ class Concealed:
         yield from self._secrets.spans(text)
         names = self._names.spans(text)
         name, named_to = next(names, None), 0
-        for start, end in self._settings.spans(text):
+        for start, end in self._maybes.spans(text):
             while name is not None and name[0] <= start:
                 named_to = max(named_to, name[1])
                 name = next(names, None)

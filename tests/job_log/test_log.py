@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from sluiceway.job_log.log import JobLog
-from sluiceway.job_log.masking import Concealed, Setting, without_logins
+from sluiceway.job_log.masking import Concealed, MaybeSecret, without_logins
 from sluiceway.processes import Command, ProcessRunner
 from tests.strategies import for_all, for_each, some, text_of
 
@@ -373,7 +373,7 @@ def test_a_tools_canary_never_reaches_the_log(tmp_path: Path) -> None:
 
 def test_a_setting_stands_within_a_name_and_a_secret_does_not() -> None:
     concealed = Concealed()
-    concealed.add([*map(Setting, ("nginx", "admission", "postgres", "ingress-nginx!42")), "postgres"])
+    concealed.add([*map(MaybeSecret, ("nginx", "admission", "postgres", "ingress-nginx!42")), "postgres"])
     concealed.spare(["ingress-nginx", "ingress-nginx-admission", "postgres"])
     line = "Job/ingress-nginx/ingress-nginx-admission not ready"
     assert concealed.clean(line) == line

@@ -11,7 +11,7 @@ from sluiceway.adapters.helm.chart.charts import Chart, Unread, mapping_in, text
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.secrets import as_go_prints
-from sluiceway.job_log.masking import Setting
+from sluiceway.job_log.masking import MaybeSecret
 from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import Float
 
@@ -34,7 +34,7 @@ def values_of(place: Workplace, tree: Mapping[str, Chart]) -> list[str]:
     own = {target.release, target.namespace, target.chart, target.chart.rpartition("/")[2]}
     own |= {chart.name for chart in list(tree.values())[-1:]}
     found = dict.fromkeys(value for file in files for value in _scalars(documents_of(file, place.root)))
-    return [Setting(value) for value in found if value not in own]
+    return [MaybeSecret(value) for value in found if value not in own]
 
 
 def with_cause(reason: Reason, place: Workplace) -> Reason:
