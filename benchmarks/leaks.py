@@ -348,7 +348,7 @@ BUGS = {
     "kubectl": {
         "preview": (
             *_SHARED, f"{_K}.manifests.rendering:secret_values", f"{_K}.cluster.readings:read_diff",
-            f"{_K}.cluster.live_objects:read_objects", f"{_K}.preview.row:pair", f"{_K}.preview.row:_change",
+            f"{_K}.cluster.live_objects:read_objects", f"{_K}.preview.row:pair", f"{_K}.preview.changes:_change",
             f"{_K}.cluster.client:Kubectl.conceal_live",
         ),
         "drift": (f"{_K}.ownership.drift:claims_on", f"{_K}.ownership.drift:changed"),

@@ -7,7 +7,7 @@ from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.json_output import applied_words
 from sluiceway.adapters.kubectl.errors import ERRORS, failed
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.manifests.locating import locate, with_place
+from sluiceway.adapters.kubectl.manifests.locating import locate
 from sluiceway.adapters.kubectl.ownership.former_deployers import is_former, unshared
 from sluiceway.adapters.kubernetes.field_managers import is_client_side
 from sluiceway.adapters.kubernetes.managed_fields import Held, UnreadableFields, entries_of
@@ -39,7 +39,7 @@ def explain_diff(kubectl: Kubectl, reason: Reason, live: Sequence[LiveObject] = 
 
 def explain_apply(kubectl: Kubectl, outcome: Outcome) -> Reason:
     """Return why an apply of the set failed."""
-    return with_place(_with_object(kubectl, outcome, "kubectl apply"), kubectl.manifests)
+    return locate(_with_object(kubectl, outcome, "kubectl apply"), kubectl.manifests)
 
 
 def _nameless(reason: Reason) -> bool:

@@ -91,9 +91,7 @@ def read_diff(output: bytes) -> list[ObjectDiff]:
 
 def read_hunks(content: str) -> Iterator[Hunk]:
     """Yield one hunk an object. The hunk's line counts decide where it ends, never the look of a line."""
-    lines = content.split("\n")
-    if lines and lines[-1] == "":
-        lines.pop()
+    lines = content.removesuffix("\n").split("\n") if content else []
     position = number = 0
     while position < len(lines):
         number += 1
@@ -150,20 +148,16 @@ def _place(at: int, number: int) -> str:
 
 
 def _object(hunk: Hunk) -> ObjectDiff:
-    live, merged = _sides(hunk)
+    try:
+        before, after = load_sides(hunk.live, hunk.merged)
+    except goyaml.UnreadableYAML as error:
+        raise _unreadable(hunk, error) from None
+    live, merged = _side(before, hunk.number, "live"), _side(after, hunk.number, "merged")
     if live is None and merged is None:
         raise UnreadableDiff(f"object {hunk.number} of the diff", "an object on one side at least")
     if live is not None and merged is not None and live.address != merged.address:
         raise UnreadableDiff(f"object {hunk.number} of the diff", "the same object on both sides")
     return ObjectDiff(live, merged, hunk)
-
-
-def _sides(hunk: Hunk) -> tuple[LiveObject | None, LiveObject | None]:
-    try:
-        before, after = load_sides(hunk.live, hunk.merged)
-    except goyaml.UnreadableYAML as error:
-        raise _unreadable(hunk, error) from None
-    return _side(before, hunk.number, "live"), _side(after, hunk.number, "merged")
 
 
 def _unreadable(hunk: Hunk, error: goyaml.UnreadableYAML) -> UnreadableDiff:

@@ -13,14 +13,9 @@ from sluiceway.model.reasons import Reason
 
 
 def locate(reason: Reason, manifests: Sequence[Manifest]) -> Reason:
-    """Return the reason of a failed read or dry run with the place of its manifest, where that is clear."""
+    """Return the reason with the place of its manifest, where there is only one that it can be about."""
     if reason.detail is None and reason.names.keys() == {"object"}:
         return _exported(reason, manifests)
-    return with_place(reason, manifests)
-
-
-def with_place(reason: Reason, manifests: Sequence[Manifest]) -> Reason:
-    """Say where the object stands that a reason is about, where there is only one."""
     meant = _meant(reason, manifests)
     if len(meant) != 1:
         return reason

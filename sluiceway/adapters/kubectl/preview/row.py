@@ -2,14 +2,13 @@
 
 import shlex
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import ExitStack
 from dataclasses import replace
 
 from sluiceway.adapters.base import Preview, Workplace
-from sluiceway.adapters.kubectl.client_side.removals import Removals, find_removals
+from sluiceway.adapters.kubectl.client_side.removals import find_removals
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.cluster.readings import Pairing, Readings, pair
 from sluiceway.adapters.kubectl.commands import PRUNE, digest
 from sluiceway.adapters.kubectl.manifests.documents import stands_twice
@@ -18,19 +17,15 @@ from sluiceway.adapters.kubectl.ownership.drift import Ownership, ownership_of
 from sluiceway.adapters.kubectl.ownership.former_deployers import unshared
 from sluiceway.adapters.kubectl.ownership.leftovers import find_leftovers, grouped_notes
 from sluiceway.adapters.kubectl.plan import KubectlPlan
+from sluiceway.adapters.kubectl.preview.changes import changes_of
 from sluiceway.adapters.kubectl.preview.survey import Survey, disagreement_on_names, survey
 from sluiceway.adapters.kubectl.pruning.candidates import delete_file
 from sluiceway.adapters.kubectl.pruning.planning import settle_deletes
 from sluiceway.adapters.kubectl.saved_set import SavedSet, save_set
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.digests import Stated, cluster_of, seal
-from sluiceway.adapters.kubernetes.managed_fields import with_entries
-from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, differing
-from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change, Diff, repeated_address
-from sluiceway.model.order import sorted_unique
-from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import Footprint
@@ -64,18 +59,16 @@ def _preview(saved: SavedSet, *, keep: bool) -> Preview | Failure:
     removals = find_removals(surveyed.kubectl, pairing)
     if isinstance(removals, Failure):
         return removals
-    changes = _changes(kubectl, readings, removals)
-    pruning = saved.pruning and settle_deletes(kubectl, saved.pruning, pairing, changes=bool(changes))
-    if isinstance(pruning, Reason):
-        return Failure(pruning)
-    saved = replace(saved, pruning=pruning)
-    if saved.deletes and (differs := disagreement_on_names(kubectl, readings)):
-        return Failure(differs)
-    changes += map(object_changes.delete, saved.deletes)
+    changes = changes_of(kubectl, readings, removals)
+    settled = _with_deletes(saved, pairing, changes=bool(changes))
+    if isinstance(settled, Reason):
+        return Failure(settled)
+    changes += map(object_changes.delete, settled.deletes)
     shown = Counter(diff.either.address for diff in readings.diffs)
     if twice := next((address for address in shown if shown[address] > 1), None) or repeated_address(changes):
         return Failure(unreadable("the diff", f"{twice} once"))
-    owners = ownership_of(kubectl, changes, pairing, removals, pruning.inventory.listed if pruning else None)
+    saved, inventory = settled, settled.pruning.inventory.listed if settled.pruning else None
+    owners = ownership_of(kubectl, changes, pairing, removals, inventory)
     owners = owners.blocked_by(surveyed.clash) if surveyed.clash else owners
     upkeep, upkeep_notes = _upkeep(saved, pairing, owners, keep=keep)
     return Preview(
@@ -102,50 +95,12 @@ def _home(saved: SavedSet, readings: Readings) -> str | None:
     return next(shown, saved.pruning.inventory.home)
 
 
-def _changes(kubectl: Kubectl, readings: Readings, removals: Removals) -> list[Change]:
-    """Return the creates and updates: the diff, what it hides, and the objects that are being deleted."""
-    diffs = {diff.either.address: diff for diff in readings.diffs}
-    objects = {live.address: live for live in readings.live}
-    changes = []
-    for address in diffs | objects:
-        diff, live = diffs.get(address), objects.get(address)
-        if kubectl.is_inventory(diff.either if diff else objects[address]):
-            continue
-        change = _change(diff, live, removals, kubectl.place.shows)
-        if live and live.deletion_time:
-            change = _being_deleted(live, change)
-        # The server's copy of what was applied follows the ignored fields.
-        if change and not (
-            live and change.changed_keys == (write_path(LAST_APPLIED_PATH),) and kubectl.target.ignored.of(live)
-        ):
-            changes.append(change)
-    return changes
-
-
-def _change(
-    diff: ObjectDiff | None, live: LiveObject | None, removals: Removals, shows: Callable[[str], bool]
-) -> Change | None:
-    unchecked = diff is not None and diff.unchecked
-    if diff and diff.live is None:
-        return replace(object_changes.create(diff.either), unchecked=unchecked)
-    if diff and diff.merged is None:
-        return object_changes.delete(diff.either)
-    known = diff.live if diff else live
-    if known is None or (diff is None and known.address not in removals.sides):
-        return None
-    before, after = removals.sides_of(known, diff)
-    tracked = with_entries(LiveObject(before), live.metadata.get("managedFields") if live else None)
-    paths = [*differing(tracked, after), *(removals.secret_paths.get(known.address, ()) if diff else ())]
-    return replace(object_changes.update(tracked, after, paths, shows), unchecked=unchecked) if paths else None
-
-
-def _being_deleted(live: LiveObject, change: Change | None) -> Change:
-    """Return the change of an object that is being deleted: never in sync, although kubectl finds nothing to do."""
-    if change is None:
-        change = Change(live.address, live.kind, live.place, "update")
-    if change.op != "update":
-        return change
-    return replace(change, changed_keys=sorted_unique([*change.changed_keys, "metadata.deletionTimestamp"]))
+def _with_deletes(saved: SavedSet, pairing: Pairing, *, changes: bool) -> SavedSet | Reason:
+    pruning = saved.pruning and settle_deletes(saved.kubectl, saved.pruning, pairing, changes=changes)
+    if isinstance(pruning, Reason):
+        return pruning
+    differs = disagreement_on_names(saved.kubectl, pairing.readings) if pruning and pruning.deletes else None
+    return differs or replace(saved, pruning=pruning)
 
 
 def _upkeep(saved: SavedSet, pairing: Pairing, owners: Ownership, *, keep: bool) -> tuple[bool, list[str]]:

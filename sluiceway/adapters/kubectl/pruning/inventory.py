@@ -96,7 +96,7 @@ def fits(objects: str) -> bool:
 
 
 def leaving_mark(listed: Iterable[ObjectRef]) -> str:
-    """Return what marks the inventory of a deploy that deletes these objects; empty where it deletes none.
+    """Return the annotation for the inventory of a deploy that deletes these objects; empty where it deletes none.
 
     A list names what goes and what stays alike: without the mark a deploy that states again what another one is about
     to delete would apply the very same inventory, and leave no trace (decision 0098).
@@ -148,9 +148,7 @@ def read_inventory(live: LiveObject) -> tuple[ObjectRef, ...]:
     objects = mapping(live.tree.get("data")).get("objects")
     if not isinstance(objects, str):
         raise UnreadableInventory(0, "data.objects")
-    lines = objects.split("\n")
-    if lines[-1] == "":
-        lines.pop()
+    lines = objects.removesuffix("\n").split("\n") if objects else []
     return tuple(_listed(number, line) for number, line in enumerate(lines, start=1))
 
 

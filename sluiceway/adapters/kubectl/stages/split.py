@@ -86,7 +86,7 @@ def split_set(kubectl: Kubectl, tried: Readings | Failure) -> Split | Failure | 
 
 
 def _is_outdated(kubectl: Kubectl, readings: Readings) -> bool:
-    """Tell whether a diff that went well judged an object by a schema that the same deploy changes for it."""
+    """Tell whether a diff that went well checked an object against a schema that the same deploy changes for it."""
     if not crd.by_kind(diff.live for diff in readings.diffs):
         return False
     home, manager = kubectl.target.namespace, kubectl.target.manager
@@ -99,7 +99,7 @@ def _is_outdated(kubectl: Kubectl, readings: Readings) -> bool:
 
 
 def _waiting(kubectl: Kubectl, missing: Missing) -> list[Pair] | Failure:
-    """Return the objects that the cluster refuses, or would judge otherwise, until it has what the set brings."""
+    """Return the objects that the cluster refuses, or would treat differently, until it has what the set brings."""
     needs, in_need = missing.needs, [each for each in kubectl.objects if missing.of(each)]
     objects = read_named(kubectl, missing.readable(in_need))
     if isinstance(objects, Failure):
