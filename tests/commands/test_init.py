@@ -19,8 +19,8 @@ from sluiceway.workflows import check_workflows
 from tests.adapters.helm.chart.test_proposals import chart
 from tests.adapters.kubectl.manifests.test_inputs import write
 from tests.adapters.kubectl.test_proposals import app
-from tests.expressions import Expressions
-from tests.workflow import read_workflow
+from tests.github_actions.expressions import Expressions
+from tests.github_actions.workflow import read_workflow
 
 ROOT = Path(__file__).parents[2]
 

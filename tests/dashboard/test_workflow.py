@@ -17,7 +17,7 @@ from sluiceway.cli import app
 from sluiceway.commands.init.command import ACTION
 from tests.dashboard.github.standin import TOKEN, GitHubServer, Person
 from tests.dashboard.world import Cluster, World
-from tests.workflow import Done, Ran, Started, WorkflowRun, read_workflow
+from tests.github_actions.workflow import Done, Ran, Started, WorkflowRun, read_workflow
 
 ROOT = Path(__file__).parents[2]
 PLACES = {

@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 
 from sluiceway.dashboard.body import parse
-from tests.action import ROOT, Answer, Job, bare
 from tests.dashboard.github.standin import GitHubServer
+from tests.github_actions.action import ROOT, Answer, Job, bare
 from tests.live.repo import Repo, config_map, documents
 from tests.recorded import VERSIONS
 

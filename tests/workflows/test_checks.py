@@ -10,8 +10,8 @@ import pytest
 from sluiceway.commands.init.command import ACTION, WORKFLOW, workflow_text
 from sluiceway.workflows import check_workflows
 from sluiceway.workflows.checks import NEEDS
+from tests.github_actions.workflow import read_workflow
 from tests.strategies import dice_itself, for_all
-from tests.workflow import read_workflow
 
 ROOT = Path(__file__).parents[2]
 SHIPPED = workflow_text("acme/sluiceway@v1")

@@ -1,7 +1,7 @@
 import pytest
 
 from sluiceway.workflows.conditions import holds
-from tests.expressions import Expressions
+from tests.github_actions.expressions import Expressions
 from tests.strategies import for_each
 
 EVENTS = ("push", "pull_request", "issues", "schedule")

@@ -8,7 +8,7 @@ from typing import Any
 
 import yaml
 
-from tests.expressions import Expressions
+from tests.github_actions.expressions import Expressions
 
 LARGEST_MATRIX = 256
 """How many jobs a matrix of GitHub's may have."""

@@ -19,11 +19,11 @@ import pytest
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-from tests.action import ACTION, Job, bare, step
 from tests.dashboard.github.standin import GitHubServer
-from tests.expressions import Expressions
+from tests.github_actions.action import ACTION, Job, bare, step
+from tests.github_actions.expressions import Expressions
 
-ROOT = Path(__file__).parents[1]
+ROOT = Path(__file__).parents[2]
 LOCK = (ROOT / "requirements-action.lock").read_text(encoding="utf-8")
 PROJECT: dict[str, Any] = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
 TOKEN = "ghs_c4n4ry-0f-the-action"  # noqa: S105 - it opens nothing but the stand-in

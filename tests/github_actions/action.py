@@ -9,9 +9,9 @@ from typing import Any
 
 import yaml
 
-from tests.expressions import Expressions
+from tests.github_actions.expressions import Expressions
 
-ROOT = Path(__file__).parents[1]
+ROOT = Path(__file__).parents[2]
 ACTION: dict[str, Any] = yaml.safe_load((ROOT / "action.yml").read_text(encoding="utf-8"))
 SHELL = ("bash", "--noprofile", "--norc", "-eo", "pipefail")
 """How GitHub starts a step of ``shell: bash``."""
