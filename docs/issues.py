@@ -20,13 +20,12 @@ from sluiceway.commands.context import CommandContext, open_context, unanswered
 from sluiceway.commands.output import Output
 from sluiceway.dashboard.body import (
     Board,
-    Built,
+    BodySettings,
     DashboardRow,
     Deployment,
     FailedDeploy,
     Recent,
     Root,
-    Settings,
     build,
     cleared,
     deploying,
@@ -45,7 +44,7 @@ from tests.recorded import recorded
 
 URL = "https://github.com/octo-org/shop"
 """The repository of the recordings."""
-SETTINGS = Settings(URL)
+SETTINGS = BodySettings(URL)
 RUN, EARLIER_RUN = "1846", "1839"
 RUN_PAGE = f"{URL}/actions/runs/{RUN}"
 AT = datetime(2026, 11, 30, 12, 30, tzinfo=UTC)
@@ -229,14 +228,14 @@ def _drawn(row: Row, failed: FailedDeploy | None = None) -> DashboardRow:
     return draw(row, SETTINGS, preview_url=RUN_PAGE, failed=failed)
 
 
-def _body(settings: Settings, *rows: DashboardRow) -> str:
+def _body(settings: BodySettings, *rows: DashboardRow) -> str:
     board = replaced(Board(root=ROOT), *rows)
     if not settings.read_only:
         board = with_recent(board, Recent("billing", EARLIER, TICKER, EARLIER_RUN))
     built = build(board, settings)
-    if not isinstance(built, Built):
+    if not isinstance(built, str):
         raise TypeError("a board of a few rows is never too large")
-    return built.body
+    return built
 
 
 def _row(recording: str, stack: str, name: str = "", *, drift: bool = False) -> Row:

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
-from sluiceway.dashboard.body import Board, DashboardRow, Edit, Ticks, parse, ticks
+from sluiceway.dashboard.body import Board, DashboardRow, IssueEdit, Ticks, parse, ticks
 from sluiceway.dashboard.body.ticks import is_answered
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.github import Kind, Revision
@@ -27,7 +27,7 @@ def read_ticks(step: Step, number: int) -> tuple[Board, Ticks]:
     return board, found
 
 
-def _read(step: Step, number: int) -> tuple[Board, list[Edit], Ticks]:
+def _read(step: Step, number: int) -> tuple[Board, list[IssueEdit], Ticks]:
     for again in range(_TRIES):
         for most, wait in ((FIRST, again), (MOST, 0)):
             history = step.github.history(number, most=most, again=wait)
@@ -42,9 +42,9 @@ def _read(step: Step, number: int) -> tuple[Board, list[Edit], Ticks]:
     )
 
 
-def _edit(step: Step, revision: Revision) -> Edit:
+def _edit(step: Step, revision: Revision) -> IssueEdit:
     editor = revision.editor
-    return Edit(
+    return IssueEdit(
         body=revision.body,
         at=revision.at,
         editor=None if editor.kind is Kind.DELETED else editor.login,
@@ -53,7 +53,7 @@ def _edit(step: Step, revision: Revision) -> Edit:
     )
 
 
-def _lost(edits: Sequence[Edit]) -> Iterator[DashboardRow]:
+def _lost(edits: Sequence[IssueEdit]) -> Iterator[DashboardRow]:
     """Yield the ticked rows that an edit of ours cleared without a note, where nobody dealt with the stack since.
 
     Only a run that died does that: one that lives looks after its write, and carries the tick over (decision 0108).

@@ -1,6 +1,7 @@
 """``scan --shard`` and ``scan --merge``: a scan spread over jobs, of which only the last talks to GitHub."""
 
 import re
+from collections import Counter
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -13,14 +14,15 @@ from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.commands.output import Output, write_whole
 from sluiceway.commands.reporting import report
 from sluiceway.dashboard import events
-from sluiceway.dashboard.body import Part, Repeated, dump, load, merged
 from sluiceway.dashboard.github import State
 from sluiceway.dashboard.issue import board_of, find_dashboard
 from sluiceway.dashboard.publish import Previews, publish
 from sluiceway.dashboard.records import Record
 from sluiceway.dashboard.scan import Scanned, preview_and_report
 from sluiceway.dashboard.scope import unknown_row
+from sluiceway.dashboard.shard_file import ShardFile, dump, load
 from sluiceway.dashboard.step import Step
+from sluiceway.model.order import by_code_unit
 from sluiceway.model.rows import Row
 from sluiceway.model.text import visible
 
@@ -56,7 +58,7 @@ class Shard:
             stacks, began = context.project.stacks[self.number - 1 :: self.of], now()
             rows = preview_and_report(context, context.job(), stacks, drift)
         try:
-            write_whole(file, dump(Part(tuple(rows), began, now(), run.sha)).encode())
+            write_whole(file, dump(ShardFile(tuple(rows), began, now(), run.sha)).encode())
         except OSError as error:
             raise UsageProblem(f"--rows {visible(str(file))} can't be written: {error.strerror}") from None
         return Exit.DONE
@@ -65,9 +67,9 @@ class Shard:
 def merge(step: Step, files: Sequence[str]) -> Scanned:
     """Write the issue from the rows of all shards. A stack that no shard has gets a row that says so."""
     parts = [_read_part(Path(file), step.run.sha) for file in files]
-    found = merged(part.rows for part in parts)
-    if isinstance(found, Repeated):
-        raise UsageProblem(f"--merge: {', '.join(map(visible, found.stacks))} stands in more than one of these files")
+    found = by_code_unit((row for part in parts for row in part.rows), key=lambda row: row.stack)
+    if twice := [stack for stack, count in Counter(row.stack for row in found).items() if count > 1]:
+        raise UsageProblem(f"--merge: {', '.join(map(visible, twice))} stands in more than one of these files")
     rows = {row.stack: row for row in found if row.stack in step.stacks}
     for stack in step.stacks.values():
         why, advice = "No shard of the scan gave a row for this stack", "See the runs of the shards."
@@ -97,7 +99,7 @@ def merge(step: Step, files: Sequence[str]) -> Scanned:
     )
 
 
-def _read_part(file: Path, sha: str) -> Part:
+def _read_part(file: Path, sha: str) -> ShardFile:
     name = f"--merge: {visible(str(file))}"
     try:
         if file.stat().st_size > LARGEST_MIB * 1024 * 1024:

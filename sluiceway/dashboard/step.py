@@ -56,10 +56,10 @@ class Step:
         return self.context.job()
 
     @cached_property
-    def settings(self) -> body.Settings:
+    def settings(self) -> body.BodySettings:
         """The settings of the issue's body."""
         config = self.config.dashboard
-        return body.Settings(
+        return body.BodySettings(
             repository_url=self.run.repository_url,
             zone=ZoneInfo(config.time_zone),
             redact=config.redact,

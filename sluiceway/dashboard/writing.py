@@ -179,7 +179,7 @@ def with_notes(step: Step, board: Board, notes: Mapping[str, str]) -> Board:
 
 def body_of(step: Step, board: Board) -> str:
     """Return the text of a board. Raises :class:`DashboardError` where it is more than GitHub takes."""
-    return _fitting(build(board, step.settings)).body
+    return _fitting(build(board, step.settings))
 
 
 def _fitting(found: T | TooLarge) -> T:

@@ -11,8 +11,8 @@ from selenium.webdriver.common.keys import Keys
 from sluiceway.dashboard.body import (
     AIM,
     Deployment,
-    Edit,
     FailedDeploy,
+    IssueEdit,
     Recent,
     cleared,
     deploying,
@@ -369,12 +369,12 @@ def test_a_click_ticks_the_row_that_it_was_made_on_and_no_other(page: Page, text
 def test_a_click_is_the_tick_of_its_row_by_whom_made_it(page: Page, text: str) -> None:
     show(page, text)
     assert page.run("return document.querySelectorAll('input').length") == len(stacks(text)) + 1
-    ours = Edit(text, AT, "bot", bot=True, ours=True)
+    ours = IssueEdit(text, AT, "bot", bot=True, ours=True)
     for number, stack in list(enumerate(stacks(text), 1))[::41]:
         if parse(text).rows[stack].ticked:
             continue
         new = flipped(text, number)
-        found = ticks(new, [Edit(new, AT, "mona"), ours], complete=True)
+        found = ticks(new, [IssueEdit(new, AT, "mona"), ours], complete=True)
         taken = [(tick.stack, tick.by and tick.by.editor) for tick in found.ticks if not tick.why]
         assert taken == [(stack, "mona")]
 

@@ -5,8 +5,7 @@ import pytest
 
 from sluiceway.commands.arguments import Arguments, UsageProblem
 from sluiceway.commands.github_run import Attempt, WorkflowRun
-from sluiceway.dashboard.body import Board, Built, build
-from sluiceway.dashboard.body import Settings as BodySettings
+from sluiceway.dashboard.body import Board, BodySettings, build
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.events import Skip, work_for
 from tests.dashboard.world import World
@@ -16,8 +15,8 @@ MAIN = "refs/heads/main"
 
 def body() -> str:
     built = build(Board(), BodySettings("https://github.example/octo/shop"))
-    assert isinstance(built, Built)
-    return built.body
+    assert isinstance(built, str)
+    return built
 
 
 def of(event: str, ref: str = MAIN, *, fork: bool = False, **payload: Any) -> Any:

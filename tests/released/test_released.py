@@ -6,7 +6,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 from sluiceway.cli import run
-from sluiceway.dashboard.body import Settings, build, parse
+from sluiceway.dashboard.body import BodySettings, build, parse
 from sluiceway.dashboard.records import Approval
 
 HERE = Path(__file__).parent
@@ -32,7 +32,7 @@ def test_an_inventory_that_lists_the_set_is_in_sync(capsys):
 def test_a_dashboard_keeps_its_rows_its_tick_and_its_history():
     board = parse((HERE / "dashboard.md").read_text(encoding="utf-8"))
 
-    for read in (board, parse(build(board, Settings("https://github.com/octo-org/shop")).body)):
+    for read in (board, parse(build(board, BodySettings("https://github.com/octo-org/shop")))):
         assert {name: (row.state, row.hash, row.ticked) for name, row in read.rows.items()} == {
             "network": ("deploying", None, None),
             "ingress": ("queued", None, None),

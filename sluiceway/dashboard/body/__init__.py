@@ -5,9 +5,9 @@ ticked a box, and ``rebasing`` merges edits that crossed. See decisions 0100 to 
 """
 
 from sluiceway.dashboard.body.board import Board, Recent, Root, Scanned, missing, replaced, scanned, with_recent
-from sluiceway.dashboard.body.building import Built, TooLarge, build
+from sluiceway.dashboard.body.building import TooLarge, build
 from sluiceway.dashboard.body.drawing import OpenReason, deploying, draw, failed_why, queued
-from sluiceway.dashboard.body.formatting import Settings
+from sluiceway.dashboard.body.formatting import BodySettings
 from sluiceway.dashboard.body.parsing import is_dashboard, parse, same
 from sluiceway.dashboard.body.rebasing import Rebased, rebased
 from sluiceway.dashboard.body.rows import (
@@ -20,8 +20,7 @@ from sluiceway.dashboard.body.rows import (
     FailedDeploy,
     cleared,
 )
-from sluiceway.dashboard.body.shards import Part, Repeated, dump, load, merged
-from sluiceway.dashboard.body.ticks import Edit, Tick, Ticks, ticks
+from sluiceway.dashboard.body.ticks import IssueEdit, Tick, Ticks, ticks
 
 __all__ = [
     "AIM",
@@ -29,19 +28,16 @@ __all__ = [
     "LIMIT",
     "WORKING",
     "Board",
-    "Built",
+    "BodySettings",
     "DashboardRow",
     "Deployment",
-    "Edit",
     "FailedDeploy",
+    "IssueEdit",
     "OpenReason",
-    "Part",
     "Rebased",
     "Recent",
-    "Repeated",
     "Root",
     "Scanned",
-    "Settings",
     "Tick",
     "Ticks",
     "TooLarge",
@@ -49,11 +45,8 @@ __all__ = [
     "cleared",
     "deploying",
     "draw",
-    "dump",
     "failed_why",
     "is_dashboard",
-    "load",
-    "merged",
     "missing",
     "parse",
     "queued",

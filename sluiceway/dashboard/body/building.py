@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from itertools import accumulate, pairwise
 
 from sluiceway.dashboard.body.board import VERSION, Board, Recent, Root
-from sluiceway.dashboard.body.formatting import Settings, code_span
+from sluiceway.dashboard.body.formatting import BodySettings, code_span
 from sluiceway.dashboard.body.markers import OPENS, Marker, stamp
 from sluiceway.dashboard.body.rows import AIM, KNOWN_STATES, LIMIT, PLAIN, TICKED, UNTICKED, DashboardRow, units
 from sluiceway.model.order import by_code_unit
@@ -30,20 +30,13 @@ _KEEP_DELETES = 10
 
 
 @dataclass(frozen=True, slots=True)
-class Built:
-    """A body that GitHub takes."""
-
-    body: str
-
-
-@dataclass(frozen=True, slots=True)
 class TooLarge:
     """There is no body: even with every row at its shortest it would have this many UTF-16 units."""
 
     units: int
 
 
-def build(board: Board, settings: Settings) -> Built | TooLarge:
+def build(board: Board, settings: BodySettings) -> str | TooLarge:
     """Return the body of ``board``, with what is biggest shortened first until it fits (decisions 0101 and 0116)."""
     draft = _Draft(board, settings)
     if units(body := draft.body()) > AIM:
@@ -51,13 +44,13 @@ def build(board: Board, settings: Settings) -> Built | TooLarge:
         draft.swap(lambda row: row.brief, units(draft.body(worst_head=True)) - ROOM)
         draft.swap(lambda row: row.least, units(draft.body()) - LAST_RESORT)
         body = draft.body()
-    return TooLarge(units(body)) if units(body) > LIMIT else Built(body)
+    return TooLarge(units(body)) if units(body) > LIMIT else body
 
 
 class _Draft:
     """A body in the making: which text each row has, and which recent deploys are still listed."""
 
-    def __init__(self, board: Board, settings: Settings) -> None:
+    def __init__(self, board: Board, settings: BodySettings) -> None:
         self._board, self._settings = board, settings
         self._rows = by_code_unit(board.rows.values(), key=lambda row: row.stack)
         self._texts = {row.stack: row.texts[0] for row in self._rows}
@@ -130,7 +123,7 @@ def _destroyed(rows: Sequence[DashboardRow]) -> Iterator[str]:
         yield f"**{objects} would be deleted or replaced**, in {stacks}."
 
 
-def _scanned(root: Root, settings: Settings) -> str:
+def _scanned(root: Root, settings: BodySettings) -> str:
     if root.scan_at is None:
         return "Not scanned yet."
     commit = f" at commit {settings.commit(root.scan_sha)}" if root.scan_sha else ""
@@ -139,7 +132,7 @@ def _scanned(root: Root, settings: Settings) -> str:
     return f"Scanned {settings.when(root.scan_at)}{commit}{run}.{full}"
 
 
-def _instructions(rows: Sequence[DashboardRow], settings: Settings) -> Iterator[str]:
+def _instructions(rows: Sequence[DashboardRow], settings: BodySettings) -> Iterator[str]:
     if settings.read_only:
         yield "This dashboard is read-only (`dashboard.readOnly`): its rows have no boxes."
     elif not settings.deploys:
@@ -148,7 +141,7 @@ def _instructions(rows: Sequence[DashboardRow], settings: Settings) -> Iterator[
         yield "Tick a box to deploy exactly what its row shows."
 
 
-def _sections(rows: Sequence[DashboardRow], settings: Settings, texts: Mapping[str, str]) -> Iterator[str]:
+def _sections(rows: Sequence[DashboardRow], settings: BodySettings, texts: Mapping[str, str]) -> Iterator[str]:
     sections = {title: [row for state in states for row in rows if row.state == state] for title, states in _SECTIONS}
     sections["In another state"] = [row for row in rows if row.state not in KNOWN_STATES]
     sections["In sync, with something to put in order"] = [row for row in rows if row.upkeep]
@@ -173,7 +166,7 @@ def _unlisted(texts: Sequence[str]) -> Iterator[str]:
         yield from ("## In sync", "\n".join(shown))
 
 
-def _recent(found: Recent, settings: Settings) -> str:
+def _recent(found: Recent, settings: BodySettings) -> str:
     facts = [code_span(found.stack), settings.when(found.at)]
     facts += [f"by {code_span(found.by)}"] if found.by else []
     facts += [settings.run(found.run)] if found.run else []

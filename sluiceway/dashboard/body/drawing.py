@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from sluiceway.dashboard.body.formatting import Settings, code_span, cut, link
+from sluiceway.dashboard.body.formatting import BodySettings, code_span, cut, link
 from sluiceway.dashboard.body.markers import Marker, stamp
 from sluiceway.dashboard.body.rows import (
     AIM,
@@ -53,7 +53,9 @@ class OpenReason(Reason):
     """A reason that names nothing but stacks, so that a redacted dashboard says it too (decision 0103)."""
 
 
-def draw(row: Row, settings: Settings, *, preview_url: str = "", failed: FailedDeploy | None = None) -> DashboardRow:
+def draw(
+    row: Row, settings: BodySettings, *, preview_url: str = "", failed: FailedDeploy | None = None
+) -> DashboardRow:
     """Return the dashboard's row of a preview or of what a deploy made of one.
 
     ``preview_url`` is where the whole preview stands; ``failed`` the last deploy if that failed. A deploy that went
@@ -66,7 +68,7 @@ def draw(row: Row, settings: Settings, *, preview_url: str = "", failed: FailedD
 
 
 def deploying(
-    stack: str, deployment: Deployment, settings: Settings, *, failed: FailedDeploy | None = None
+    stack: str, deployment: Deployment, settings: BodySettings, *, failed: FailedDeploy | None = None
 ) -> DashboardRow:
     """Return the row of a stack that is being deployed, as its record says."""
     run = f", {settings.run(deployment.run)}" if deployment.run else ""
@@ -74,7 +76,7 @@ def deploying(
 
 
 def queued(
-    stack: str, deployment: Deployment, settings: Settings, *, failed: FailedDeploy | None = None
+    stack: str, deployment: Deployment, settings: BodySettings, *, failed: FailedDeploy | None = None
 ) -> DashboardRow:
     """Return the row of a stack that waits for others to be deployed, as its record says."""
     behind = deployment.behind
@@ -82,13 +84,13 @@ def queued(
     return _open_record("queued", stack, deployment, f", waits for {awaited or 'its turn'}", settings, failed)
 
 
-def failed_why(reason: Reason, settings: Settings) -> str:
+def failed_why(reason: Reason, settings: BodySettings) -> str:
     """Return why a deploy failed, for :class:`FailedDeploy`: without names on a redacted dashboard."""
     return cut(_sentence(reason, settings))
 
 
 def _open_record(  # noqa: PLR0913, PLR0917 - those of its two callers
-    state: str, stack: str, deployment: Deployment, more: str, settings: Settings, failed: FailedDeploy | None
+    state: str, stack: str, deployment: Deployment, more: str, settings: BodySettings, failed: FailedDeploy | None
 ) -> DashboardRow:
     """Return a row whose shorter forms say no more than the state: whatever the record holds is asked from GitHub."""
     own = {"stack": stack, "state": state, "deployment": str(deployment.id)}
@@ -111,7 +113,7 @@ def _after_deploy(row: Row) -> Row:
     return replace(row, hash=None) if row.outcome == "failed" or row.reason else row
 
 
-def _sentence(reason: Reason, settings: Settings) -> str:
+def _sentence(reason: Reason, settings: BodySettings) -> str:
     if not settings.redact or isinstance(reason, OpenReason):
         return reason.text
     exit_code = "" if reason.exit_code is None else f"exit code {reason.exit_code}"
@@ -119,7 +121,7 @@ def _sentence(reason: Reason, settings: Settings) -> str:
     return f"{_REDACTED[reason.kind]}{f' ({known})' if known else ''}."
 
 
-def _redacted(failed: FailedDeploy | None, settings: Settings) -> FailedDeploy | None:
+def _redacted(failed: FailedDeploy | None, settings: BodySettings) -> FailedDeploy | None:
     """Why a deploy failed is carried from row to row, and may have been written before ``redact`` was turned on."""
     if failed and settings.redact and not _IS_REDACTED.fullmatch(failed.why):
         return replace(failed, why="The log of the run says why.")
@@ -129,7 +131,7 @@ def _redacted(failed: FailedDeploy | None, settings: Settings) -> FailedDeploy |
 class _Drawing:
     """The texts of one previewed stack. A method with ``whole`` gives the row in full, else its summary."""
 
-    def __init__(self, view: RowView, settings: Settings, preview_url: str, failed: FailedDeploy | None) -> None:
+    def __init__(self, view: RowView, settings: BodySettings, preview_url: str, failed: FailedDeploy | None) -> None:
         self._view, self._settings, self._preview_url, self._failed = view, settings, preview_url, failed
         self._row = row = view.row
         self._upkeep = row.state == "in-sync" and row.upkeep

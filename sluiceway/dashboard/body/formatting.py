@@ -17,7 +17,7 @@ _CUT = 300
 
 
 @dataclass(frozen=True, slots=True)
-class Settings:
+class BodySettings:
     """Settings of the body (``dashboard.*`` and ``deploys``).
 
     ``repository_url`` is the repository's page without a slash at its end; ``zone`` the time zone in which times are

@@ -4,7 +4,7 @@ from dataclasses import dataclass, replace
 
 from sluiceway.dashboard.body.board import Board, Root, is_ticked, newest_first
 from sluiceway.dashboard.body.building import TooLarge, build
-from sluiceway.dashboard.body.formatting import Settings
+from sluiceway.dashboard.body.formatting import BodySettings
 from sluiceway.dashboard.body.parsing import parse, same
 from sluiceway.dashboard.body.rows import WORKING, DashboardRow
 from sluiceway.model.order import sorted_unique
@@ -14,17 +14,16 @@ from sluiceway.model.order import sorted_unique
 class Rebased:
     """The body that holds our changes and those made in between; the same as ours where there were none.
 
-    ``ticked`` are stacks that a person ticked in between; ``stale`` those whose tick in
-    between was on a hash that our row no longer has; ``taken`` those whose row is another writer's.
+    ``stale`` are stacks whose tick in between was on a hash that our row no longer has; ``taken`` those whose row is
+    another writer's.
     """
 
     body: str
-    ticked: tuple[str, ...] = ()
     stale: tuple[str, ...] = ()
     taken: tuple[str, ...] = ()
 
 
-def rebased(base: str, between: str, written: str, settings: Settings) -> Rebased | TooLarge:
+def rebased(base: str, between: str, written: str, settings: BodySettings) -> Rebased | TooLarge:
     """Return ``written`` with what ``between`` has that ``base`` had not.
 
     ``base`` is the body that ours was built from, ``between`` the one just before our write. Rows that another writer
@@ -38,7 +37,7 @@ def rebased(base: str, between: str, written: str, settings: Settings) -> Rebase
     built = build(board, settings)
     if isinstance(built, TooLarge):
         return built
-    return Rebased(built.body, merge.ticked(board), merge.stale(board), merge.taken(board))
+    return Rebased(built, merge.stale(board), merge.taken(board))
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,10 +56,6 @@ class _Merge:
             rescan=self.ours.rescan if self.theirs.rescan == self.base.rescan else self.theirs.rescan,
             recent=newest_first((*self.ours.recent, *self.theirs.recent)),
         )
-
-    def ticked(self, board: Board) -> tuple[str, ...]:
-        unticked = (stack for stack, row in self.ours.rows.items() if not row.ticked)
-        return sorted_unique(stack for stack in unticked if board.rows[stack].deployable and board.rows[stack].ticked)
 
     def stale(self, board: Board) -> tuple[str, ...]:
         ticked = [row for row in self.theirs.rows.values() if is_ticked(row, row.hash)]

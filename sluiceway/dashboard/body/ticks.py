@@ -32,7 +32,7 @@ Box = Literal["ticked", "unticked", "absent"]
 
 
 @dataclass(frozen=True, slots=True)
-class Edit:
+class IssueEdit:
     """One edit of the issue's body. ``body`` is the whole text after it, None where GitHub no longer has it.
 
     ``editor`` is a login, None of a deleted account. ``bot``: no person made it. ``ours``: our own bot did.
@@ -56,7 +56,7 @@ class Tick:
     stack: str
     hash: str
     drift: bool
-    by: Edit | None = None
+    by: IssueEdit | None = None
     why: str = ""
 
 
@@ -72,7 +72,7 @@ class Ticks:
     behind: bool = False
 
 
-def ticks(body: str, edits: Sequence[Edit], *, complete: bool) -> Ticks:
+def ticks(body: str, edits: Sequence[IssueEdit], *, complete: bool) -> Ticks:
     """Return the ticks of ``body``, each with the edit that set it, from the issue's ``edits``, the newest first.
 
     Our own bot's edits are looked through: they carry ticks over. ``complete`` says that the edits reach back to the
@@ -92,7 +92,7 @@ def ticks(body: str, edits: Sequence[Edit], *, complete: bool) -> Ticks:
     return Ticks(found, tuple(row.stack for row in ticked if not row.deployable), behind and bool(found))
 
 
-def _tick(row: DashboardRow, by: Edit | None, why: str) -> Tick:
+def _tick(row: DashboardRow, by: IssueEdit | None, why: str) -> Tick:
     return Tick(row.stack, row.hash or "", row.drift > 0, by, why)
 
 
@@ -104,13 +104,13 @@ def is_answered(row: DashboardRow, before: DashboardRow | None) -> bool:
 class _History:
     """The edits of an issue, each body read once."""
 
-    def __init__(self, edits: Sequence[Edit], *, complete: bool) -> None:
+    def __init__(self, edits: Sequence[IssueEdit], *, complete: bool) -> None:
         self._edits = edits
         self._complete = complete
         self._end = _NOBODY if complete else _CUT_OFF
         self._boards: list[Board | None] = [None if edit.body is None else parse(edit.body) for edit in edits]
 
-    def ticked_by(self, stack: str, diff_hash: str) -> tuple[Edit | None, str]:
+    def ticked_by(self, stack: str, diff_hash: str) -> tuple[IssueEdit | None, str]:
         """Return the edit that ticked the row with this hash, or None and why it can't be told.
 
         It is the newest edit by anybody but our bot before which the row stood there unticked, and after which ticked.

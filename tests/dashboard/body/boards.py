@@ -7,13 +7,12 @@ from zoneinfo import ZoneInfo
 
 from sluiceway.dashboard.body import (
     Board,
-    Built,
+    BodySettings,
     DashboardRow,
     Deployment,
     FailedDeploy,
     Recent,
     Root,
-    Settings,
     build,
     deploying,
     draw,
@@ -26,7 +25,7 @@ from sluiceway.model.changes import Change
 from sluiceway.model.rows import Row
 from tests.strategies import between, builds, flags, names, one_of, rows, some
 
-SETTINGS = Settings("https://github.example/o/r", ZoneInfo("Europe/Berlin"))
+SETTINGS = BodySettings("https://github.example/o/r", ZoneInfo("Europe/Berlin"))
 AT = datetime(2026, 11, 30, 12, 30, tzinfo=UTC)
 ROOT = Root("0123abc" + "0" * 33, "4711", AT)
 HASH, OTHER_HASH = "0123456789abcdef", "fedcba9876543210"
@@ -50,10 +49,10 @@ def board(*rows: DashboardRow) -> Board:
     return replaced(Board(root=replace(ROOT, full_scan_at=AT)), *rows)
 
 
-def body(given: Board, settings: Settings = SETTINGS) -> str:
+def body(given: Board, settings: BodySettings = SETTINGS) -> str:
     built = build(given, settings)
-    assert isinstance(built, Built)
-    return built.body
+    assert isinstance(built, str)
+    return built
 
 
 def ticked(text: str, stack: str) -> str:
@@ -87,7 +86,7 @@ runs = one_of("", "1", "4711", "no run")
 failures = one_of(None, builds(FailedDeploy, times, runs, names))
 deployments = builds(Deployment, between(1, 10**12), times, names, runs, some(one_of("a", "b/c"), 5))
 zones = one_of(UTC, ZoneInfo("Europe/Berlin"), ZoneInfo("Asia/Kolkata"))
-settings = builds(Settings, one_of(SETTINGS.repository_url), zones, flags, flags, flags, between(0, 3), flags)
+settings = builds(BodySettings, one_of(SETTINGS.repository_url), zones, flags, flags, flags, between(0, 3), flags)
 
 
 def some_rows(dice) -> list[Row]:
@@ -95,7 +94,7 @@ def some_rows(dice) -> list[Row]:
     return list({row.stack: row for row in some(rows, 5)(dice)}.values())
 
 
-def boards(dice, given: Settings = SETTINGS) -> Board:
+def boards(dice, given: BodySettings = SETTINGS) -> Board:
     """Draw a board that the commands could make, with ticks."""
     fresh = [draw(row, given, preview_url=PREVIEW, failed=failures(dice)) for row in some_rows(dice)]
     working = [
@@ -107,6 +106,6 @@ def boards(dice, given: Settings = SETTINGS) -> Board:
     return with_recent(replace(after, rescan=flags(dice) and not given.read_only), *recent)
 
 
-def boards_with_settings(dice) -> tuple[Board, Settings]:
+def boards_with_settings(dice) -> tuple[Board, BodySettings]:
     given = settings(dice)
     return boards(dice, given), given

@@ -12,14 +12,13 @@ from sluiceway.dashboard.body import (
     AIM,
     LIMIT,
     Board,
-    Built,
+    BodySettings,
     DashboardRow,
     Deployment,
     FailedDeploy,
     Rebased,
     Recent,
     Root,
-    Settings,
     TooLarge,
     build,
     cleared,
@@ -134,7 +133,7 @@ def test_a_section_is_one_list() -> None:
 
 
 @for_all(boards.boards_with_settings)
-def test_what_is_built_is_read_back_and_built_the_same(given_: tuple[Board, Settings]) -> None:
+def test_what_is_built_is_read_back_and_built_the_same(given_: tuple[Board, BodySettings]) -> None:
     given_board, settings = given_
     text = body(given_board, settings)
     back = parse(text)
@@ -149,7 +148,7 @@ def test_what_is_built_is_read_back_and_built_the_same(given_: tuple[Board, Sett
 
 
 @for_all(boards.boards_with_settings, dice_itself)
-def test_the_order_of_rows_makes_no_difference(given_: tuple[Board, Settings], chance: random.Random) -> None:
+def test_the_order_of_rows_makes_no_difference(given_: tuple[Board, BodySettings], chance: random.Random) -> None:
     given_board, settings = given_
     shuffled = list(given_board.rows.items())
     chance.shuffle(shuffled)
@@ -163,27 +162,25 @@ def long_row(stack: str, length: int, *loud: Change) -> Row:
 
 def test_the_biggest_row_is_shortened_and_no_other() -> None:
     rows = [draw(pending(f"s{index}", HASH, DELETE, CREATE), SETTINGS) for index in range(20)]
-    built = build(board(*rows, draw(long_row("big", 70_000, DELETE), SETTINGS, preview_url=PREVIEW)), SETTINGS)
-    assert isinstance(built, Built)
-    assert f"1 row is shortened to fit here; the {SHORT}" in built.body
-    assert units(built.body) <= AIM
-    assert all(row.text() in built.body for row in rows)
-    big = parse(built.body).rows["big"]
+    built = body(board(*rows, draw(long_row("big", 70_000, DELETE), SETTINGS, preview_url=PREVIEW)))
+    assert f"1 row is shortened to fit here; the {SHORT}" in built
+    assert units(built) <= AIM
+    assert all(row.text() in built for row in rows)
+    big = parse(built).rows["big"]
     assert "- **Will be deleted:** `ConfigMap/shop/old`" in big.text()
     assert "70 other changes, not listed here." in big.text()
-    assert body(parse(built.body)) == built.body
+    assert body(parse(built)) == built
 
 
 def test_rows_of_70_000_characters_of_deletes() -> None:
     gone = [Change(f"{'n' * 1_200}{index}", "T", "n", "delete") for index in range(60)]
     rows = [draw(pending(stack, HASH, *gone), SETTINGS) for stack in "abc"]
     assert all(units(row.text()) > 70_000 for row in rows)
-    built = build(board(*rows), SETTINGS)
-    assert isinstance(built, Built)
-    assert ("3 rows are shortened" in built.body, units(built.body) < 2_000) == (True, True)
-    assert built.body.count("- **60 objects will be deleted or replaced**, not listed here.") == 3
-    assert built.body.count("**60 deletes**") == 3
-    assert "Will be deleted:" not in built.body
+    built = body(board(*rows))
+    assert ("3 rows are shortened" in built, units(built) < 2_000) == (True, True)
+    assert built.count("- **60 objects will be deleted or replaced**, not listed here.") == 3
+    assert built.count("**60 deletes**") == 3
+    assert "Will be deleted:" not in built
 
 
 def test_rows_without_deletes_give_way_before_a_delete_is_hidden() -> None:
@@ -195,10 +192,9 @@ def test_rows_without_deletes_give_way_before_a_delete_is_hidden() -> None:
 
 def test_one_name_of_70_000_characters() -> None:
     row = draw(pending("a", HASH, replace(DELETE, address="😀" * 35_000)), SETTINGS)
-    built = build(board(row), SETTINGS)
-    assert isinstance(built, Built)
-    assert "😀" not in built.body
-    assert parse(built.body).rows["a"].deployable
+    built = body(board(row))
+    assert "😀" not in built
+    assert parse(built).rows["a"].deployable
 
 
 @pytest.mark.parametrize("length", [15, 30, 40])
@@ -208,14 +204,13 @@ def test_300_pending_stacks_fit(length: int) -> None:
         draw(pending(stack, f"{index:016x}", CREATE, DELETE), SETTINGS, preview_url=PREVIEW)
         for index, stack in enumerate(stacks)
     ]
-    built = build(board(*rows), SETTINGS)
-    assert isinstance(built, Built)
-    assert units(built.body) <= LIMIT
-    back = parse(built.body)
+    built = body(board(*rows))
+    assert units(built) <= LIMIT
+    back = parse(built)
     assert [row.deployable for row in back.rows.values()] == [True] * 300
     assert [row.hash for row in back.rows.values()] == [row.hash for row in rows]
-    assert built.body.count("**1 delete**, 1 create") == 300
-    assert len(rendered(built.body).boxes) == 301
+    assert built.count("**1 delete**, 1 create") == 300
+    assert len(rendered(built).boxes) == 301
 
 
 def test_300_pending_stacks_fit_that_all_drifted_too() -> None:
@@ -238,30 +233,27 @@ def test_what_does_not_fit_at_its_shortest_has_no_body() -> None:
 def test_a_row_that_was_read_is_never_shortened() -> None:
     text = body(board(draw(long_row("old", 40_000), SETTINGS)))
     fresh = draw(long_row("new", 40_000), SETTINGS)
-    built = build(replaced(parse(text), fresh), SETTINGS)
-    assert isinstance(built, Built)
-    assert parse(text).rows["old"].text() in built.body
-    assert ("1 row is shortened" in built.body, parse(built.body).rows["new"].short) == (True, True)
+    built = body(replaced(parse(text), fresh))
+    assert parse(text).rows["old"].text() in built
+    assert ("1 row is shortened" in built, parse(built).rows["new"].short) == (True, True)
 
 
 def test_a_row_that_was_shortened_before_is_counted_still() -> None:
     text = body(board(draw(long_row("a", 70_000), SETTINGS), draw(pending("b"), SETTINGS)))
-    again = build(replaced(parse(text), draw(in_sync("b"), SETTINGS)), SETTINGS)
-    assert isinstance(again, Built)
-    assert "1 row is shortened" in again.body
+    again = body(replaced(parse(text), draw(in_sync("b"), SETTINGS)))
+    assert "1 row is shortened" in again
 
 
 @for_all(lambda dice: {name: dice.randint(0, 40_000) for name in some(names, 6, least=1)(dice)}, examples=10)
 def test_any_rows_fit_or_are_too_large(lengths: dict[str, int]) -> None:
     rows = [draw(long_row(stack, length, DELETE), SETTINGS) for stack, length in lengths.items()]
-    built = build(board(*rows), SETTINGS)
-    assert isinstance(built, Built)
-    assert units(built.body) <= AIM + 100
-    back = parse(built.body)
+    built = body(board(*rows))
+    assert units(built) <= AIM + 100
+    back = parse(built)
     assert back.damaged == ()
     assert sorted(back.rows) == sorted(row.stack for row in rows)
-    assert len(rendered(built.body).boxes) == len(rows) + 1
-    assert built.body.count("Will be deleted:") == len(rows)
+    assert len(rendered(built).boxes) == len(rows) + 1
+    assert built.count("Will be deleted:") == len(rows)
 
 
 STACKS = [f"{'envs/production/service-':.<28}{index:03}" for index in range(300)]
@@ -307,7 +299,7 @@ def essence(row: DashboardRow) -> object:
     return row.state, row.hash, row.ticked, row.deployment, row.destroys, row.deletes, row.drift
 
 
-def built(given_board: Board, settings: Settings = SETTINGS) -> str:
+def built(given_board: Board, settings: BodySettings = SETTINGS) -> str:
     """Return a body that can be read back with all that is acted on."""
     text = body(given_board, settings)
     assert units(text) <= LIMIT

@@ -6,10 +6,10 @@ from typing import get_args
 import pytest
 
 from sluiceway.dashboard.body import (
+    BodySettings,
     DashboardRow,
     Deployment,
     FailedDeploy,
-    Settings,
     cleared,
     deploying,
     draw,
@@ -123,7 +123,7 @@ def line(text: str) -> str:
 
 
 @for_all(rows, boards.settings, boards.failures)
-def test_what_no_shortening_takes_away(row: Row, settings: Settings, failed: FailedDeploy | None) -> None:
+def test_what_no_shortening_takes_away(row: Row, settings: BodySettings, failed: FailedDeploy | None) -> None:
     drawn = draw(row, settings, preview_url=PREVIEW, failed=failed)
     sizes = [units(text) for text in drawn.texts]
     assert sizes == sorted(set(sizes), reverse=True)
@@ -163,7 +163,7 @@ def test_changes_are_other_ones_only_beside_warnings() -> None:
 
 
 @pytest.mark.parametrize("settings", [replace(SETTINGS, deploys=False), replace(SETTINGS, read_only=True)])
-def test_a_row_without_a_box_has_nothing_to_approve(settings: Settings) -> None:
+def test_a_row_without_a_box_has_nothing_to_approve(settings: BodySettings) -> None:
     row = draw(pending("web"), settings)
     assert row.text().startswith("- **`web`**")
     assert (row.ticked, row.hash, row.deployable) == (None, None, False)

@@ -4,10 +4,10 @@ from dataclasses import replace
 
 from sluiceway.dashboard.body import (
     Board,
+    BodySettings,
     Deployment,
     FailedDeploy,
     Recent,
-    Settings,
     cleared,
     deploying,
     draw,
@@ -77,7 +77,7 @@ def check(page: Page, boxes: list[bool]) -> None:
 
 
 @for_all(boards_with_settings)
-def test_nothing_of_any_board_is_more_than_text(given_: tuple[Board, Settings]) -> None:
+def test_nothing_of_any_board_is_more_than_text(given_: tuple[Board, BodySettings]) -> None:
     given_board, settings = given_
     text = body(given_board, settings)
     boxes = [row.ticked for row in parse(text).rows.values() if row.ticked is not None]

@@ -6,7 +6,7 @@ import pytest
 from sluiceway.dashboard.body import (
     Board,
     Deployment,
-    Edit,
+    IssueEdit,
     Rebased,
     Recent,
     Root,
@@ -67,7 +67,7 @@ def test_a_text_edit_in_between_is_overwritten() -> None:
 
 def test_a_tick_in_between_is_carried_where_the_hash_stays() -> None:
     result = after(BASE, ticked(BASE, "a"), scan(BASE))
-    assert result == Rebased(ticked(scan(BASE), "a").replace("\r\n", "\n"), ticked=("a",))
+    assert result == Rebased(ticked(scan(BASE), "a").replace("\r\n", "\n"))
 
 
 def test_a_tick_in_between_is_stale_where_the_hash_moved() -> None:
@@ -194,8 +194,8 @@ def test_no_tick_is_lost_and_none_is_made(before: set[str], between: set[str], m
 
 
 def test_what_was_carried_is_still_the_persons() -> None:
-    setter = Edit(ticked(BASE, "a"), AT, "octocat")
-    ours = Edit(scan(BASE), AT, "sluiceway[bot]", bot=True, ours=True)
+    setter = IssueEdit(ticked(BASE, "a"), AT, "octocat")
+    ours = IssueEdit(scan(BASE), AT, "sluiceway[bot]", bot=True, ours=True)
     again = replace(ours, body=after(BASE, setter.body or "", scan(BASE)).body)
     first = replace(ours, body=BASE)
     assert ticks(again.body or "", [again, ours, setter, first], complete=True).ticks[0].by == setter

@@ -8,7 +8,7 @@ from sluiceway.dashboard.body import (
     Board,
     DashboardRow,
     Deployment,
-    Edit,
+    IssueEdit,
     Root,
     Tick,
     cleared,
@@ -50,15 +50,15 @@ REMOVED = "An edit of the issue that may have ticked this was removed from its h
 DEALT_WITH = "This tick was dealt with before, and an edit of the issue brought it back. Tick again to try again."
 
 
-def bot(text: str | None) -> Edit:
-    return Edit(text, AT, "sluiceway[bot]", bot=True, ours=True)
+def bot(text: str | None) -> IssueEdit:
+    return IssueEdit(text, AT, "sluiceway[bot]", bot=True, ours=True)
 
 
-def person(text: str | None, name: str | None = "octocat") -> Edit:
-    return Edit(text, AT, name)
+def person(text: str | None, name: str | None = "octocat") -> IssueEdit:
+    return IssueEdit(text, AT, name)
 
 
-def found(*edits: Edit, complete: bool = True) -> dict[str, Tick]:
+def found(*edits: IssueEdit, complete: bool = True) -> dict[str, Tick]:
     """Return the ticks of the newest edit's body; ``edits`` are given oldest first, as a story."""
     newest = list(reversed(edits))
     result = ticks(newest[0].body or "", newest, complete=complete)
@@ -104,7 +104,7 @@ def test_a_tick_that_a_write_of_ours_lost_and_brought_back_is_still_the_persons(
     ]
 )
 def test_a_tick_is_set_again_by_us_only_where_we_took_it_away_without_a_word(
-    between: Sequence[Edit], stands: bool
+    between: Sequence[IssueEdit], stands: bool
 ) -> None:
     setter = person(A)
     tick = found(bot(PLAIN), setter, *between, bot(A))["a"]
@@ -123,7 +123,7 @@ def test_a_text_edit_by_somebody_else_is_not_the_tick() -> None:
 
 
 def test_bots_and_deleted_accounts_are_told() -> None:
-    machine = Edit(A, AT, "other[bot]", bot=True)
+    machine = IssueEdit(A, AT, "other[bot]", bot=True)
     assert found(bot(PLAIN), machine)["a"].by == machine
     ghost = person(A, None)
     assert found(bot(PLAIN), ghost)["a"].by == ghost
@@ -152,7 +152,7 @@ def test_bots_and_deleted_accounts_are_told() -> None:
         ([bot(PLAIN), bot(NOTED), person(A)], True, "The edit that ticked this changed more of the row than its box."),
     ]
 )
-def test_a_tick_of_nobody(story: Sequence[Edit], complete: bool, why: str) -> None:
+def test_a_tick_of_nobody(story: Sequence[IssueEdit], complete: bool, why: str) -> None:
     assert found(*story, complete=complete)["a"] == Tick("a", HASH, False, None, why)
 
 
@@ -304,14 +304,14 @@ def test_the_oldest_edit_of_a_history_that_goes_on_tells_not_who_made_the_row() 
         assert found(*story, by := person(A))["a"].by == by
 
 
-def scan(run: str, hours: int, *, full: bool = True, row: DashboardRow | None = None) -> Edit:
+def scan(run: str, hours: int, *, full: bool = True, row: DashboardRow | None = None) -> IssueEdit:
     """The write of a scan that drew the row of ``a`` as ever, so many hours after the first that is known."""
     at = AT + timedelta(hours=hours)
     root = Root(ROOT.scan_sha, run, at, at if full else AT)
     return replace(bot(body(replaced(Board(root=root), row or drawn("a"), drawn("b")))), at=at)
 
 
-def after(edit: Edit, old: str, new: str, *, hours: int = 1, ours: bool = False) -> Edit:
+def after(edit: IssueEdit, old: str, new: str, *, hours: int = 1, ours: bool = False) -> IssueEdit:
     """Somebody's edit, so many hours after ``edit``."""
     assert old in (edit.body or "")
     made = (bot if ours else person)((edit.body or "").replace(old, new))
@@ -342,7 +342,7 @@ OLDEST, FULL = scan("1", 0), scan("2", 30)
     ]
 )
 def test_a_scan_of_all_stacks_draws_anew_a_row_that_is_older_than_what_is_known(
-    story: Sequence[Edit], told: bool
+    story: Sequence[IssueEdit], told: bool
 ) -> None:
     tick = person(ticked(story[-1].body or "", "a"))
     why = found(*story, tick, complete=False)["a"].why
@@ -367,7 +367,7 @@ def test_nothing_ticked() -> None:
 
 
 @pytest.mark.parametrize("edits", [[], [bot(PLAIN)], [person(B), bot(PLAIN)], [person(None), bot(PLAIN)]])
-def test_a_history_that_lags_tells_of_nobody(edits: Sequence[Edit]) -> None:
+def test_a_history_that_lags_tells_of_nobody(edits: Sequence[IssueEdit]) -> None:
     result = ticks(A, edits, complete=True)
     assert result.behind
     assert [(tick.stack, tick.by) for tick in result.ticks] == [("a", None)]

@@ -1,8 +1,7 @@
-"""The file that each job of a sharded scan writes its rows to, and the merging of those files' rows."""
+"""The file that each job of a sharded scan writes its rows to, as JSON, and how it is read back strictly."""
 
 import json
-from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import asdict, dataclass, is_dataclass
 from datetime import datetime
 from functools import cache
@@ -11,7 +10,6 @@ from types import UnionType
 from typing import Any, Literal, Union, get_args, get_origin, get_type_hints
 
 from sluiceway.dashboard.body.rows import is_sound
-from sluiceway.model.order import by_code_unit, sorted_unique
 from sluiceway.model.rows import Row
 
 _VERSION = 2
@@ -21,7 +19,7 @@ _field_types = cache(get_type_hints)
 
 
 @dataclass(frozen=True, slots=True)
-class Part:
+class ShardFile:
     """The rows of one shard of commit ``sha``: its previews began at ``began`` and were done at ``done``."""
 
     rows: tuple[Row, ...]
@@ -30,42 +28,26 @@ class Part:
     sha: str
 
 
-@dataclass(frozen=True, slots=True)
-class Repeated:
-    """Stacks that stand in more than one shard: the shards are of different scans, or one was given twice."""
-
-    stacks: tuple[str, ...]
-
-
-def dump(part: Part) -> str:
+def dump(part: ShardFile) -> str:
     """Return ``part`` as JSON, which :func:`load` reads back whole."""
     about = {"began": part.began.isoformat(), "done": part.done.isoformat(), "sha": part.sha}
     return json.dumps({"version": _VERSION, **about, "rows": [asdict(row) for row in part.rows]})
 
 
-def load(text: str) -> Part | None:
+def load(text: str) -> ShardFile | None:
     """Return the part that :func:`dump` wrote, or None where ``text`` is no such document."""
     try:
         document = json.loads(text)
         if not isinstance(document, dict) or document.pop("version", None) != _VERSION:
             return None
-        part: Part = _read(Part, document)
+        part: ShardFile = _read(ShardFile, document)
     except (ValueError, OverflowError, RecursionError):
         return None
     return part if all(map(_is_sound, part.rows)) else None
 
 
-def merged(parts: Iterable[Sequence[Row]]) -> tuple[Row, ...] | Repeated:
-    """Return the rows of all shards by stack id, as one scan gives them."""
-    rows = [row for part in parts for row in part]
-    counted = Counter(row.stack for row in rows)
-    if repeated := sorted_unique(stack for stack, count in counted.items() if count > 1):
-        return Repeated(repeated)
-    return tuple(by_code_unit(rows, key=lambda row: row.stack))
-
-
 def _read(form: Any, value: Any) -> Any:
-    """Return ``value``, as JSON has it, as ``form`` says: a type of the fields of :class:`Part` and what is in it.
+    """Return ``value``, as JSON has it, as ``form`` says: a type of the fields of :class:`ShardFile` and what is in it.
 
     Nothing is left out, made up or turned into something else. Raises ValueError where ``value`` is not of that form.
     """

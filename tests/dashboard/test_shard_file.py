@@ -7,7 +7,8 @@ from typing import Any
 
 from pydantic import TypeAdapter
 
-from sluiceway.dashboard.body import Board, Part, Repeated, draw, dump, load, merged, scanned
+from sluiceway.dashboard.body import Board, draw, scanned
+from sluiceway.dashboard.shard_file import ShardFile, dump, load
 from sluiceway.model.changes import Change, ShownValue
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
@@ -21,8 +22,8 @@ BEGAN, DONE = datetime.fromisoformat("2026-03-02T08:00:00Z"), datetime.fromisofo
 TIMES = '"began": "2026-03-02T08:00:00Z", "done": "2026-03-02T08:00:00Z", "sha": "abc"'
 
 
-def part(rows: Sequence[Row]) -> Part:
-    return Part(tuple(rows), BEGAN, DONE, "abc")
+def part(rows: Sequence[Row]) -> ShardFile:
+    return ShardFile(tuple(rows), BEGAN, DONE, "abc")
 
 
 def readable_rows(dice):
@@ -156,7 +157,7 @@ def test_seconds_may_be_whole() -> None:
     assert loaded(changed("rows", 0, "seconds", to=3)) == (replace(WHOLE, seconds=3.0),)
 
 
-ORACLE = TypeAdapter(Part)
+ORACLE = TypeAdapter(ShardFile)
 words = one_of("pending", "in-sync", "delete", "none", "move", "conflict", HASH, "2026-03-02T08:00:00Z")
 scalars = one_of(None, flags, between(-(10**20), 10**20), one_of(0.5, -1e300, float("nan")), names, words)
 json_values = one_of(scalars, scalars, builds(list, some(scalars, 3)), lambda dice: {names(dice): scalars(dice)})
@@ -190,12 +191,7 @@ def test_whatever_is_made_of_a_shard_is_none_or_is_drawn(rows: list[Row], dice) 
     written = dump(found)
     if "\\ud" not in written:  # the oracle reads no half of a character
         assert ORACLE.validate_json(written, strict=True) == found
-    together = merged([found.rows])
-    assert isinstance(together, Repeated) or body_of(together).startswith("<!-- sluiceway:dashboard ")
-
-
-def test_a_stack_in_two_shards_is_named() -> None:
-    assert merged([[pending("b"), pending("a")], [pending("a")], [pending("b")]]) == Repeated(("a", "b"))
+    assert body_of(found.rows).startswith("<!-- sluiceway:dashboard ")
 
 
 def body_of(rows: tuple[Row, ...]) -> str:
@@ -208,15 +204,12 @@ def test_shards_give_the_body_of_one_scan(rows: list[Row], dice) -> None:
     shards: list[list[Row]] = [[], [], []]
     for row in rows:
         shards[dice.randint(0, 2)].append(row)
-    found = merged(loaded(dump(part(shard))) for shard in shards)
-    assert not isinstance(found, Repeated)
+    found = tuple(row for shard in shards for row in loaded(dump(part(shard))))
     assert body_of(found) == body_of(tuple(rows))
 
 
 def test_300_stacks_in_shards_give_the_body_of_one_scan() -> None:
     changes = [Change(f"ConfigMap/shop/{index}", "ConfigMap", f"shop/{index}", "create") for index in range(2)]
     rows = [pending(f"envs/{index}", f"{index:016x}", DELETE, *changes) for index in range(300)]
-    shards = [loaded(dump(part(rows[shard::4]))) for shard in range(4)]
-    found = merged(shards)
-    assert not isinstance(found, Repeated)
+    found = tuple(row for shard in range(4) for row in loaded(dump(part(rows[shard::4]))))
     assert body_of(found) == body_of(tuple(rows))
