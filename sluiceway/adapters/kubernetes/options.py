@@ -9,6 +9,8 @@ from typing import Annotated, Any, ClassVar
 
 from pydantic import AfterValidator, Field
 
+from sluiceway.adapters.kubernetes.ignore_differences import PathGlob
+from sluiceway.adapters.kubernetes.object_changes import SERVER_FIELDS
 from sluiceway.adapters.options import Maybe, Misfits, Namespace, Options, Text, text_of
 from sluiceway.model.paths import write_path
 
@@ -25,10 +27,6 @@ _OF_ARGO = {
 
 def _path(value: str) -> str:
     """Return the path of a field that can be left to others."""
-    # Every command reads the options, and few stacks have this one.
-    from sluiceway.adapters.kubernetes.ignore_differences import PathGlob  # noqa: PLC0415
-    from sluiceway.adapters.kubernetes.object_changes import SERVER_FIELDS  # noqa: PLC0415
-
     if not value.isprintable():
         raise ValueError("holds a control character or a line break: take it out")
     if value.startswith("/"):
