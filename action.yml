@@ -42,15 +42,14 @@ outputs:
 runs:
   using: composite
   steps:
-    # What this ref of the action names, and nothing newer: the packages of the lock, which are checked by their hashes
-    # and never built, and Sluiceway itself as it lies here. Nothing is resolved (--no-deps): the lock is whole, and an
-    # older pip refuses it where the index has a newer version of what is asked for with an extra. It is an environment
-    # of its own: neither the job's Python nor its tools see it. A later step of the same job that uses the same ref
-    # finds it there.
+    # Installs exactly what this ref names: the locked wheels, checked by their hashes, and Sluiceway from this checkout.
+    # --no-deps, because the lock is complete and an older pip refuses it once the index has a newer version of a package
+    # that is required with an extra. The environment is separate from the job's Python and tools, and a later step of
+    # the job with the same ref reuses it.
     - name: Install
       id: install
       shell: bash
-      # With -I, Python takes no module from the directory that it is started in, which is the repo's.
+      # With -I, Python imports no module from the working directory, which is the user's repo.
       run: |
         version=$(python3 -I -c 'import sys; print("%d.%d" % sys.version_info[:2]); sys.exit(sys.version_info < (3, 11))' 2>/dev/null) || {
           echo "::error title=Sluiceway::Sluiceway needs python3 in version 3.11 or later, and the runner has ${version:-none}. Put actions/setup-python before this step."
@@ -74,17 +73,17 @@ runs:
       id: run
       shell: bash
       env:
-        # By this name, and no other: variables that begin with INPUT_ reach no tool.
+        # Only under this name: variables that begin with INPUT_ are not passed on to tools.
         INPUT_TOKEN: ${{ inputs.token }}
         SLUICEWAY_PYTHON: ${{ steps.install.outputs.python }}
         SLUICEWAY_COMMAND: ${{ inputs.command }}
         SLUICEWAY_ROOT: ${{ inputs.root }}
-      # exec: when a run is cancelled the runner signals this process, and that must be Sluiceway, which then ends well.
+      # exec: when a run is cancelled the runner signals this process, which must be Sluiceway so that it can clean up.
       run: |
         set -f
         result="$(mktemp -d "$RUNNER_TEMP/sluiceway-result.XXXXXX")/result.json"
         echo "result=$result" >> "$GITHUB_OUTPUT"
-        # The words of the command are to be split, and nothing else of it is read. Its own options come last.
+        # The command is split into words and not interpreted otherwise. Its options come after ours.
         # shellcheck disable=SC2086
         set -- $SLUICEWAY_COMMAND
         exec "$SLUICEWAY_PYTHON" -I -m sluiceway "${1:-auto}" --root="$SLUICEWAY_ROOT" --result="$result" "${@:2}"

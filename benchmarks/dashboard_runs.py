@@ -18,14 +18,14 @@ from tempfile import TemporaryDirectory
 ROOT = Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(ROOT))
 
-from tests.dashboard.random_runs import Game  # noqa: E402 - the root has to be known first
+from tests.dashboard.random_runs import RandomRun  # noqa: E402 - the root has to be known first
 
 
-def played(seed: int, steps: int) -> tuple[list[str], Game]:
+def played(seed: int, steps: int) -> tuple[list[str], RandomRun]:
     """Play one run and return what must not be."""
     with TemporaryDirectory() as directory:
-        game = Game(seed, Path(directory))
-        return game.play(steps), game
+        run = RandomRun(seed, Path(directory))
+        return run.play(steps), run
 
 
 def main() -> int:
@@ -37,8 +37,8 @@ def main() -> int:
     asked.add_argument("--seed", type=int, help="only this one, telling what happens")
     given = asked.parse_args()
     if given.seed is not None:
-        found, game = played(given.seed, given.steps)
-        print("\n".join([*game.told, "", *(found or ["Nothing is wrong."])]))
+        found, run = played(given.seed, given.steps)
+        print("\n".join([*run.told, "", *(found or ["Nothing is wrong."])]))
         return bool(found)
     return _many(range(given.first, given.first + given.runs), given.steps)
 
@@ -46,10 +46,10 @@ def main() -> int:
 def _many(seeds: range, steps: int) -> int:
     failed, totals, faults, started = [], Counter[str](), Counter[str](), time.monotonic()
     for done, seed in enumerate(seeds, 1):
-        found, game = played(seed, steps)
-        totals.update(ticks=len(game.ticks), deploys=len(game.world.cluster.puts))
-        totals.update(records=len(game.server.state.deployments), requests=len(game.server.exchanges))
-        faults.update(fault for _, fault in game.server.faults.happened)
+        found, run = played(seed, steps)
+        totals.update(ticks=len(run.ticks), deploys=len(run.world.cluster.deploys))
+        totals.update(records=len(run.server.state.deployments), requests=len(run.server.exchanges))
+        faults.update(fault for _, fault in run.server.faults.happened)
         if found:
             failed.append(seed)
             print(f"seed {seed}: {'; '.join(found)}", flush=True)

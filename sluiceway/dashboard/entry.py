@@ -3,9 +3,8 @@
 import sys
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
-from functools import partial
 from pathlib import Path
 
 from sluiceway.commands import check
@@ -32,6 +31,10 @@ LARGEST_MATRIX = 256
 """GitHub refuses a matrix of more jobs."""
 
 
+def _now() -> datetime:
+    return datetime.now(UTC)
+
+
 @dataclass
 class Invocation:
     """One dashboard command with its own options. Tests hand in ``github`` and ``now``."""
@@ -44,7 +47,7 @@ class Invocation:
     rows: Path | None = None
     merge: Sequence[str] = ()
     github: GitHub | None = None
-    now: Callable[[], datetime] = field(default=partial(datetime.now, UTC))
+    now: Callable[[], datetime] = _now
 
     def run(self, args: Arguments, output: Output) -> int:
         """Run the command and return its exit code. Whatever comes of it, the outputs and the result are written."""

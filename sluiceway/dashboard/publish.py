@@ -140,11 +140,9 @@ class _Change:
             # A full scan answers who asked for one before it began.
             rescan=board.rescan and not (previews.full and previews.before.rescan),
         )
-        after = (
-            replace(found.board, root=replace(later, full_scan_at=previews.at))
-            if later and previews.full
-            else found.board
-        )
+        after = found.board
+        if later and previews.full:
+            after = replace(after, root=replace(later, full_scan_at=previews.at))
         for row in previews.rows:
             if row.stack in found.stale and is_from_before_values(row, board.rows[row.stack].hash):
                 self._notes[row.stack] = BEFORE_VALUES

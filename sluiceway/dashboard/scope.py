@@ -19,6 +19,8 @@ from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import visible
 
+SUPERSEDED = "A later commit, which touches this stack, was scanned while this run was at work"
+
 
 @dataclass(frozen=True, slots=True)
 class Scope:
@@ -58,7 +60,7 @@ def scan_scope(step: Step, board: Board) -> Scope:
     touched, shared = _touched_by(step, changed.files)
     if shared is not None:
         return Scope(everything, f"All stacks are scanned: {visible(shared)} belongs to none alone.")
-    more = {*missing(board, everything), *_unreliable(board)} & step.stacks.keys() - touched
+    more = {*missing(board, everything), *_unreliable(board)}.intersection(everything) - touched
     why = f"The pushed files belong to {len(touched)} of {len(everything)} stacks; {len(more)} more need a look."
     return Scope(sorted_unique(touched | more), why, full=False)
 
@@ -104,9 +106,6 @@ def _compared(step: Step, sha: str, scanned: str) -> frozenset[str] | None:
 def unknown_row(stack: str, tool: str, why: str, advice: str = "The next scan shows it.") -> Row:
     """Return the row of a stack whose state nobody knows: it has no hash, so nothing can be approved."""
     return Row(stack, tool, "preview-failed", reason=OpenReason("preparation-failed", why, advice))
-
-
-SUPERSEDED = "A later commit, which touches this stack, was scanned while this run was at work"
 
 
 def _touched_by(step: Step, files: Iterable[str]) -> tuple[set[str], str | None]:

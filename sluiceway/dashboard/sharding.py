@@ -71,8 +71,8 @@ def merge(step: Step, files: Sequence[str]) -> Scanned:
     if twice := [stack for stack, count in Counter(row.stack for row in found).items() if count > 1]:
         raise UsageProblem(f"--merge: {', '.join(map(visible, twice))} stands in more than one of these files")
     rows = {row.stack: row for row in found if row.stack in step.stacks}
+    why, advice = "No shard of the scan gave a row for this stack", "See the runs of the shards."
     for stack in step.stacks.values():
-        why, advice = "No shard of the scan gave a row for this stack", "See the runs of the shards."
         rows.setdefault(stack.id, unknown_row(stack.id, stack.tool, why, advice))
     before = board_of(find_dashboard(step))
     began, done = min(part.began for part in parts), max(part.done for part in parts)
@@ -81,7 +81,7 @@ def merge(step: Step, files: Sequence[str]) -> Scanned:
         return Scanned()
 
     def ended(record: Record) -> bool:
-        # GitHub makes successes inactive long after: of those, a deploy that began long before is not meant.
+        # GitHub makes successes inactive long after: that is no result of a deploy that began long before.
         is_old = record.state is State.INACTIVE and record.at <= began - LONGEST_DEPLOY
         return not record.open and record.since > began - CLOCKS_DIFFER and not is_old
 
@@ -94,9 +94,8 @@ def merge(step: Step, files: Sequence[str]) -> Scanned:
         return unknown_row(seen.stack, seen.tool, why)
 
     reported = report(step.context, list(rows.values()), "scan")
-    return Scanned(
-        reported, publish(step, Previews(reported, before, done, full=True, ended=ended, instead=instead)).board
-    )
+    written = publish(step, Previews(reported, before, done, full=True, ended=ended, instead=instead))
+    return Scanned(reported, written.board)
 
 
 def _read_part(file: Path, sha: str) -> ShardFile:

@@ -21,7 +21,7 @@ from sluiceway.runs.job import Job
 
 @dataclass
 class Step:
-    """All that a dashboard command works with. What takes one may raise :class:`DashboardError`."""
+    """All that a dashboard command works with. Any function that takes one may raise :class:`DashboardError`."""
 
     context: CommandContext
     github: GitHub

@@ -11,7 +11,7 @@ from sluiceway.dashboard.body.rows import WORKING
 from sluiceway.dashboard.settle import DIED, NEVER
 from sluiceway.dashboard.writing import GONE
 from tests.dashboard.github.standin.state import Deployment, Issue, State, Status, Version
-from tests.dashboard.world import Put
+from tests.dashboard.world import Deploy
 
 ENDED = {"success", "failure", "error", "inactive"}
 
@@ -35,7 +35,7 @@ class Ticked:
 
 
 @dataclass(frozen=True)
-class Account:
+class Ledger:
     """All that happened.
 
     ``cut`` are the workflow runs that could not do all that was due, ``unsaid`` the logs that have a comment
@@ -43,7 +43,7 @@ class Account:
     """
 
     state: State
-    puts: Sequence[Put]
+    deploys: Sequence[Deploy]
     ticks: Sequence[Ticked]
     cut: Collection[int]
     unsaid: Sequence[tuple[datetime, str]]
@@ -63,14 +63,14 @@ class Account:
         records = {one.id: one for one in self.state.deployments}
         allowed = {tick.key for tick in self.ticks if tick.allowed}
         used = Counter[tuple[str, ...]]()
-        for put in self.puts:
-            if len(put.records) != 1:
-                yield f"{put} has not one record that deploys it"
+        for deploy in self.deploys:
+            if len(deploy.records) != 1:
+                yield f"{deploy} has not one record that deploys it"
                 continue
-            key = _tick_of(records[put.records[0]])
+            key = _tick_of(records[deploy.records[0]])
             used[key] += 1
-            if key not in allowed or key[:2] != (put.stack, put.hash):
-                yield f"{put} was deployed for {key}, which nobody who may has ticked"
+            if key not in allowed or key[:2] != (deploy.stack, deploy.hash):
+                yield f"{deploy} was deployed for {key}, which nobody who may has ticked"
         yield from (f"deployed {count} times for one tick: {key}" for key, count in used.items() if count > 1)
 
     def _untold(self, one: Deployment) -> Iterator[str]:
@@ -79,7 +79,7 @@ class Account:
         if not states or states[-1] not in ENDED:
             yield f"record {one.id} of {one.task} has no result: {states}"
             return
-        words, was_put = one.own[-1].description, any(one.id in put.records for put in self.puts)
+        words, was_put = one.own[-1].description, any(one.id in deploy.records for deploy in self.deploys)
         if was_put and "othing was deployed" in words:
             yield f"record {one.id} of {one.task} was deployed, and says: {words}"
         if not was_put and words == "Deployed.":

@@ -1,4 +1,4 @@
-"""Seeded random runs: people, pushes, jobs that die or overtake each other, and a GitHub that fails; then the account.
+"""Seeded random runs: people, pushes, jobs that die or overtake each other, and a GitHub that fails.
 
 ``benchmarks/dashboard_runs.py`` runs many of them, ``test_random_runs.py`` a few.
 """
@@ -13,7 +13,7 @@ from pathlib import Path
 from sluiceway.dashboard.body import parse
 from tests.dashboard.github.standin import Died, GitHubServer, InProcess, Person
 from tests.dashboard.github.standin.state import Issue, Run, Status
-from tests.dashboard.invariants import Account, Ticked
+from tests.dashboard.invariants import Ledger, Ticked
 from tests.dashboard.world import Cluster, Outcome, World
 
 STACKS = ("a", "b", "c", "d")
@@ -23,7 +23,7 @@ ALLOWED = {"ada": {"a", "b", "c"}, "bob": set(STACKS), "zoe": {"a", "b", "c"}}
 
 
 @dataclass
-class Game:
+class RandomRun:
     """One random run. ``told`` says what was done, for the replay of a failure."""
 
     seed: int
@@ -61,7 +61,7 @@ class Game:
         for _ in range(steps):
             self._step()
         self._rest()
-        return [*self.broken, *self._account()]
+        return [*self.broken, *self._violations()]
 
     # What happens.
 
@@ -190,8 +190,8 @@ class Game:
 
     def _put_back(self) -> None:
         """Somebody puts the cluster back to before the last deploy: the same one would have the same hash again."""
-        for put in self.world.cluster.puts[-1:]:
-            self.world.cluster.stacks[put.stack].out -= 1
+        for deploy in self.world.cluster.deploys[-1:]:
+            self.world.cluster.stacks[deploy.stack].out -= 1
             self.touched += 1
 
     def _administer(self) -> None:
@@ -304,8 +304,8 @@ class Game:
     def _planned(self, command: str) -> list[int]:
         """Return the records that a command plans apply jobs for; none where it died."""
         with self._fated():
-            came = self._command(command)
-            return [go["deployment"] for go in came.result["matrix"]] if came.result else []
+            outcome = self._command(command)
+            return [go["deployment"] for go in outcome.result["matrix"]] if outcome.result else []
         return []
 
     @contextmanager
@@ -374,30 +374,30 @@ class Game:
     ) -> Outcome:
         self.told.append(f"{command} ({event}), run {self.world.run.id}")
         touched = self.touched if touched is None else touched
-        came = self.world.command(command, event, payload, **options)
+        outcome = self.world.command(command, event, payload, **options)
         is_whole = event == "schedule" and "shard" not in options and self.world.run.sha == self.world.tip
-        if is_whole and came.code == 0 and not self._nested:
+        if is_whole and outcome.code == 0 and not self._nested:
             self.drawn = touched
         if self.drawn == self.touched:
-            self.broken.extend(f"{lie} ({came.code} of run {self.world.run.id})" for lie in self._lies())
-        if "It would say:" in came.log:  # the issue is locked
-            self.unsaid.append((self.server.state.clock.at, came.log))
-        if "Sluiceway itself failed" in came.log:
-            self.broken.append(f"a bug: {came.log[-300:]}")
-        if "GitHub can't be reached" in came.log:  # five tries failed
+            self.broken.extend(f"{lie} ({outcome.code} of run {self.world.run.id})" for lie in self._lies())
+        if "It would say:" in outcome.log:  # the issue is locked
+            self.unsaid.append((self.server.state.clock.at, outcome.log))
+        if "Sluiceway itself failed" in outcome.log:
+            self.broken.append(f"a bug: {outcome.log[-300:]}")
+        if "GitHub can't be reached" in outcome.log:  # five tries failed
             self.cut.add(self.world.run.id)
-        elif "rate limit" in came.log:
-            self.broken.append(f"a limit that passes was taken for a refusal: {came.log[-300:]}")
-        self.told.append(f"  ended with {came.code}; {self._puts()}")
-        return came
+        elif "rate limit" in outcome.log:
+            self.broken.append(f"a limit that passes was taken for a refusal: {outcome.log[-300:]}")
+        self.told.append(f"  ended with {outcome.code}; {self._deploys()}")
+        return outcome
 
     def _deploying(self, stack: str) -> tuple[int, ...]:
         """Return the records that say now that they deploy a stack."""
         records = (one for one in self.server.state.deployments if one.task == f"sluiceway:{stack}" and one.own)
         return tuple(one.id for one in records if one.own[-1].state == "in_progress")
 
-    def _puts(self) -> str:
-        return f"{len(self.world.cluster.puts)} puts"
+    def _deploys(self) -> str:
+        return f"{len(self.world.cluster.deploys)} deploys"
 
     def _rest(self) -> None:
         """Let nothing go wrong any more, and the workflows run until all that is due is done."""
@@ -429,11 +429,11 @@ class Game:
             if row.state == "pending" and stack != "c" and row.hash not in hashes:
                 yield f"{stack} has a hash that no deploy of {codes} over {live.out} has"
 
-    # The account.
+    # What must hold in the end.
 
-    def _account(self) -> Iterator[str]:
+    def _violations(self) -> Iterator[str]:
         cluster, whole = self.world.cluster, (self.cut, self.unsaid, self.deaths)
-        yield from Account(self.server.state, cluster.puts, self.ticks, *whole).wrong()
+        yield from Ledger(self.server.state, cluster.deploys, self.ticks, *whole).wrong()
         yield from self._untrue()
         yield from self.server.violations
 

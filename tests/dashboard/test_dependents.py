@@ -32,13 +32,13 @@ def _needing(cluster: Cluster, other: str) -> Callable[[Workplace], tuple[Change
 
 def test_what_waited_for_a_deploy_is_previewed_when_it_is_out(world: World, ada: Person) -> None:
     ada.tick(1, "**`net`**")
-    came = world.woken()
-    assert came.code == 0
+    outcome = world.after_edit()
+    assert outcome.code == 0
     assert world.states == {"db": "preview-failed", "net": "in-sync", "web": "pending"}
     assert world.row("web").hash == world.cluster.hash("web")
 
     ada.tick(1, "**`web`**")
-    assert world.woken().code == 0
+    assert world.after_edit().code == 0
     assert world.states["web"] == "in-sync"
 
 
@@ -46,6 +46,6 @@ def test_what_fails_all_the_same_is_no_news(world: World, ada: Person) -> None:
     before = world.row("web")
     world.cluster.after_deploy = lambda stack: setattr(world.cluster.stacks[stack], "out", 0)
     ada.tick(1, "**`net`**")
-    came = world.woken()
-    assert (came.code, came.log.count("::error")) == (0, 0)
+    outcome = world.after_edit()
+    assert (outcome.code, outcome.log.count("::error")) == (0, 0)
     assert world.row("web") == before

@@ -25,8 +25,8 @@ def bob(world: World, server: GitHubServer) -> Person:
 
 def refused(world: World) -> str:
     """Run what an edit starts; ``web`` may not be deployed. Return what its row says."""
-    came = world.woken()
-    assert (came.code, world.cluster.puts, world.row("web").ticked) == (0, [], False)
+    outcome = world.after_edit()
+    assert (outcome.code, world.cluster.deploys, world.row("web").ticked) == (0, [], False)
     return world.row("web").text()
 
 
@@ -55,8 +55,8 @@ def test_edits_that_follow_a_forged_row_do_not_make_it_ours(
     world.job("schedule")
     assert WARNS in world.row("web").text()
     bob.tick(1, "**`web`**")
-    assert world.woken().code == 0
-    assert [put.stack for put in world.cluster.puts] == ["web"]
+    assert world.after_edit().code == 0
+    assert [deploy.stack for deploy in world.cluster.deploys] == ["web"]
 
 
 def test_edits_of_ours_that_follow_a_forged_row_do_not_make_it_ours(world: World, ada: Person, bob: Person) -> None:
@@ -72,8 +72,8 @@ def test_edits_of_ours_that_follow_a_forged_row_do_not_make_it_ours(world: World
 def test_a_row_that_is_older_than_50_edits_can_be_ticked(world: World, ada: Person, bob: Person) -> None:
     edited_often(world, ada, 60)
     bob.tick(1, "**`web`**")
-    assert world.woken().code == 0
-    assert [put.stack for put in world.cluster.puts] == ["web"]
+    assert world.after_edit().code == 0
+    assert [deploy.stack for deploy in world.cluster.deploys] == ["web"]
 
 
 @pytest.mark.parametrize("note", ["<!-- sluiceway:note -->", '<!-- sluiceway:note x="1" -->'])
@@ -98,8 +98,8 @@ def test_words_below_a_row_that_look_like_a_part_of_it_are_one(world: World, ada
     assert "edited this row by hand" in refused(world)
     world.job("schedule")
     bob.tick(1, "**`web`**")
-    assert world.woken().code == 0
-    assert [put.stack for put in world.cluster.puts] == ["web"]
+    assert world.after_edit().code == 0
+    assert [deploy.stack for deploy in world.cluster.deploys] == ["web"]
 
 
 def test_a_forged_row_that_a_full_body_shortens_does_not_become_ours(
@@ -112,7 +112,7 @@ def test_a_forged_row_that_a_full_body_shortens_does_not_become_ours(
     line = next(line for line in forged.split("\n") if "**`db`**" in line)
     ada.edit(1, forged.replace(line, f"{line}\n  {'y' * (LIMIT - 100 - units(forged))}"))
     server.person("tom", "read").tick(1, "**`db`**")
-    assert world.woken().code == 0
+    assert world.after_edit().code == 0
     assert "failed" not in world.row("web").text()
     bob.tick(1, "**`web`**")
     refused(world)
@@ -122,7 +122,7 @@ def test_why_a_deploy_failed_is_told_by_its_record(world: World, ada: Person) ->
     world.first_scan("db", "web")
     world.cluster.stacks["db"].fails = True
     ada.tick(1, "**`db`**")
-    assert world.woken().code == 1
+    assert world.after_edit().code == 1
     why = world.row("db").failed
     assert why is not None
     words = "Reviewed: the delete is a display error."
@@ -150,15 +150,15 @@ def test_a_tick_that_was_dealt_with_is_not_set_again_by_another_workflow(
         assert "look at it again" in world.row("web").text()
         web.code = 1
     else:
-        assert world.woken().code == 0
+        assert world.after_edit().code == 0
         web.out = 0
     world.job("schedule")
-    puts = len(world.cluster.puts)
+    deploys = len(world.cluster.deploys)
     # Another workflow of the repo has the same token's name as ours.
     Person(server.state, server.state.bot).tick(1, "**`web`**")
-    came = world.job("schedule")
-    assert (came.code, len(world.cluster.puts), world.row("web").ticked) == (0, puts, False)
-    assert "This tick was dealt with before" in came.result["refused"][0]["why"]
+    outcome = world.job("schedule")
+    assert (outcome.code, len(world.cluster.deploys), world.row("web").ticked) == (0, deploys, False)
+    assert "This tick was dealt with before" in outcome.result["refused"][0]["why"]
 
 
 def test_a_tick_whose_record_was_opened_by_a_run_that_died_gets_no_other_one(world: World, ada: Person) -> None:
@@ -170,8 +170,8 @@ def test_a_tick_whose_record_was_opened_by_a_run_that_died_gets_no_other_one(wor
     assert world.row("web").ticked
     with world.workflow("schedule"):
         world.command("settle")
-        came = world.command("resolve")
-    assert (came.code, world.cluster.puts, world.records("web")) == (0, [], ["error"])
+        outcome = world.command("resolve")
+    assert (outcome.code, world.cluster.deploys, world.records("web")) == (0, [], ["error"])
     assert "This tick was taken before" in world.row("web").text()
     world.job("schedule")  # a scan draws the row without the note
     assert ["This tick was taken before" in comment.body for comment in world.issue().comments] == [True]
@@ -196,15 +196,15 @@ def test_a_tick_that_was_refused_twice_in_the_same_words_does_not_come_back(
     world.push(files=["sluiceway.yaml"])
     world.job("push")
     assert world.job("schedule").code == 0
-    assert (world.cluster.puts, world.row("web").ticked) == ([], False)
+    assert (world.cluster.deploys, world.row("web").ticked) == ([], False)
 
 
 def test_an_edit_history_that_lags_is_waited_for(world: World, ada: Person) -> None:
     world.first_scan("web")
     world.server.state.lag = 2.5
     ada.tick(1, "**`web`**")
-    assert world.woken().code == 0
-    assert [put.stack for put in world.cluster.puts] == ["web"]
+    assert world.after_edit().code == 0
+    assert [deploy.stack for deploy in world.cluster.deploys] == ["web"]
 
 
 def test_while_it_lags_no_older_edit_with_the_same_text_is_taken_for_ours(world: World, ada: Person) -> None:
@@ -215,5 +215,5 @@ def test_while_it_lags_no_older_edit_with_the_same_text_is_taken_for_ours(world:
     world.server.state.clock.advance(minutes=1)
     world.server.state.lag = 2.5
     ada.edit(1, f"{drawn}\nHello\n")
-    assert world.woken().code == 0
+    assert world.after_edit().code == 0
     assert world.dashboard.body == drawn

@@ -18,9 +18,9 @@ def record(world: World, ada: Person) -> int:
     world.first_scan("web")
     ada.tick(1, "**`web`**")
     world.run = world.server.state.start_run("issues")
-    came = world.command("resolve")
+    outcome = world.command("resolve")
     world.declare(web=OTHER)
-    (go,) = json.loads(came.outputs["matrix"])["include"]
+    (go,) = json.loads(outcome.outputs["matrix"])["include"]
     return int(go["deployment"])
 
 
@@ -43,9 +43,9 @@ def test_a_tick_of_a_row_that_came_back_opens_no_second_one(world: World, ada: P
     before = next(version.body for version in world.dashboard.versions if "hash=" in (version.body or ""))
     ada.edit(1, before or "")
     ada.tick(1, "**`web`**")
-    came = world.job("issues", world.edited())
-    assert came.code == Exit.DONE, came.log
-    assert (world.records("web"), world.cluster.puts) == (["queued", "error"], [])
+    outcome = world.job("issues", world.edited())
+    assert outcome.code == Exit.DONE, outcome.log
+    assert (world.records("web"), world.cluster.deploys) == (["queued", "error"], [])
     assert world.row("web").ticked is not True
     assert record
 

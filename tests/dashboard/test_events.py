@@ -85,8 +85,8 @@ COMMANDS = ["scan", "resolve", "settle", "auto"]
 @pytest.mark.parametrize("command", COMMANDS)
 def test_a_fork_is_refused_though_the_event_does_not_say_that_it_is_one(world: World, command: str) -> None:
     world.server.state.fork = True
-    came = world.command(command, "schedule", {"repository": None})
-    assert (came.code, "This is a fork" in came.log) == (1, True)
+    outcome = world.command(command, "schedule", {"repository": None})
+    assert (outcome.code, "This is a fork" in outcome.log) == (1, True)
     said = world.command(command, "schedule")
     assert (said.code, "This is a fork" in said.log) == (1, True)
     assert world.server.state.issues == []
@@ -104,14 +104,14 @@ def test_a_fork_is_refused_though_the_event_does_not_say_that_it_is_one(world: W
 def test_single_commands_are_refused_where_auto_is(
     world: World, command: str, event: str, ref: str, words: str
 ) -> None:
-    came = world.command(command, event, GITHUB_REF=ref)
-    assert (came.code, words in came.log) == (1, True)
+    outcome = world.command(command, event, GITHUB_REF=ref)
+    assert (outcome.code, words in outcome.log) == (1, True)
     assert world.server.state.issues == []
 
 
 def test_a_shard_is_refused_on_pull_request_target(world: World, tmp_path: Path) -> None:
-    came = world.command("scan", "pull_request_target", shard="1/1", rows=tmp_path / "rows.json")
-    assert (came.code, (tmp_path / "rows.json").exists()) == (2, False)
+    outcome = world.command("scan", "pull_request_target", shard="1/1", rows=tmp_path / "rows.json")
+    assert (outcome.code, (tmp_path / "rows.json").exists()) == (2, False)
 
 
 def test_a_pull_request_is_checked_without_a_token(world: World) -> None:
@@ -125,24 +125,24 @@ def test_a_pull_request_is_checked_without_a_token(world: World) -> None:
 def test_a_pull_request_that_takes_the_file_away_is_red(world: World) -> None:
     """Else it is the default branch that is red, after the merge."""
     (world.root / "sluiceway.yaml").unlink()
-    came = world.job("pull_request", INPUT_TOKEN="")
-    assert (came.code, came.result["outcome"]) == (1, "failed")
-    assert "there is no sluiceway.yaml" in came.log
-    assert "by the action's `root`" in came.log
+    outcome = world.job("pull_request", INPUT_TOKEN="")
+    assert (outcome.code, outcome.result["outcome"]) == (1, "failed")
+    assert "there is no sluiceway.yaml" in outcome.log
+    assert "by the action's `root`" in outcome.log
 
 
 @pytest.mark.parametrize("lacking", ["INPUT_TOKEN", "GITHUB_REPOSITORY"])
 def test_what_lacks_is_said(world: World, lacking: str) -> None:
     world.github = None
-    came = world.command("resolve", **{lacking: ""})
-    assert (came.code, came.result["outcome"]) == (1, "failed")
-    assert "::error::" in came.log
+    outcome = world.command("resolve", **{lacking: ""})
+    assert (outcome.code, outcome.result["outcome"]) == (1, "failed")
+    assert "::error::" in outcome.log
     assert world.server.exchanges == []
 
 
 def test_outside_of_a_workflow_run_no_record_is_opened(world: World) -> None:
-    came = world.job("schedule", GITHUB_RUN_ID="")
-    assert (came.code, "GITHUB_RUN_ID" in came.log) == (2, True)
+    outcome = world.job("schedule", GITHUB_RUN_ID="")
+    assert (outcome.code, "GITHUB_RUN_ID" in outcome.log) == (2, True)
 
 
 def test_a_page_of_an_attempt_is_read_back() -> None:

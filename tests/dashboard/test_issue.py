@@ -25,8 +25,8 @@ def test_a_version_that_a_person_wrote_is_a_damaged_first_line(world: World, ada
     ada.tick(1, "**`web`**")
     ada.edit(1, rooted(world, version))
     assert world.job("issues", world.edited()).code == 0
-    came = world.job("schedule")
-    assert (came.code, world.cluster.puts, len(world.server.state.issues)) == (0, [], 1)
+    outcome = world.job("schedule")
+    assert (outcome.code, world.cluster.deploys, len(world.server.state.issues)) == (0, [], 1)
     assert world.dashboard.body.startswith(ROOT)
     assert (world.row("web").ticked, "look at it again" in world.row("web").text()) == (False, True)
 
@@ -36,8 +36,8 @@ def test_once_a_damaged_first_line_is_drawn_anew_a_tick_deploys(world: World, ad
     ada.edit(1, rooted(world, ' v="2"'))
     world.job("schedule")
     ada.tick(1, "**`web`**")
-    assert world.woken().code == 0
-    assert [put.stack for put in world.cluster.puts] == ["web"]
+    assert world.after_edit().code == 0
+    assert [deploy.stack for deploy in world.cluster.deploys] == ["web"]
 
 
 @pytest.mark.parametrize("closed", [True, False])
@@ -59,9 +59,9 @@ def test_a_body_of_a_later_version_is_left_alone(
     issue = world.dashboard
     if closed:
         ada.close(issue.number)
-    came = world.job("schedule")
-    assert (came.code, world.issue(issue.number).body) == (1, body)
-    assert "written by a later version" in came.log
+    outcome = world.job("schedule")
+    assert (outcome.code, world.issue(issue.number).body) == (1, body)
+    assert "written by a later version" in outcome.log
 
 
 def test_a_tick_on_the_row_of_another_project_deploys_nothing(world: World, ada: Person) -> None:
@@ -73,11 +73,11 @@ def test_a_tick_on_the_row_of_another_project_deploys_nothing(world: World, ada:
     body, world.root = world.dashboard.body, second
     second.mkdir()
     world.declare()
-    for came in (world.woken(), world.job("schedule")):
-        assert (came.code, world.cluster.puts, world.dashboard.body) == (1, [], body)
-        assert f"shows {first.name}/sluiceway.yaml, not this project" in came.log
+    for outcome in (world.after_edit(), world.job("schedule")):
+        assert (outcome.code, world.cluster.deploys, world.dashboard.body) == (1, [], body)
+        assert f"shows {first.name}/sluiceway.yaml, not this project" in outcome.log
 
     # Where that one is gone, the project was moved.
     (first / "sluiceway.yaml").unlink()
-    assert world.woken().code == 0
-    assert [put.stack for put in world.cluster.puts] == ["web"]
+    assert world.after_edit().code == 0
+    assert [deploy.stack for deploy in world.cluster.deploys] == ["web"]

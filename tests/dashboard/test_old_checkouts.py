@@ -41,9 +41,9 @@ def test_a_scan_of_an_older_commit_leaves_what_later_ones_touch(world: World) ->
     web, root = world.row("web"), world.board.root
     world.cluster.adapter.asked.clear()
     with at(world, old):
-        came = world.command("scan", "schedule")
-    assert (came.code, world.previewed()) == (0, {"db", "net"})
-    assert "2 of 3 stacks are scanned: a later commit" in came.log
+        outcome = world.command("scan", "schedule")
+    assert (outcome.code, world.previewed()) == (0, {"db", "net"})
+    assert "2 of 3 stacks are scanned: a later commit" in outcome.log
     assert (world.row("web"), world.states["db"]) == (web, "in-sync")
     assert root is not None
     assert world.board.root is not None
@@ -56,9 +56,9 @@ def test_a_scan_of_an_older_commit_looks_at_nothing_where_a_later_one_touches_al
     world.job("push")
     body = world.dashboard.body
     with at(world, old):
-        came = world.command("scan", "workflow_dispatch")
-    assert (came.code, world.dashboard.body) == (0, body)
-    assert "was scanned already. Nothing is scanned." in came.log
+        outcome = world.command("scan", "workflow_dispatch")
+    assert (outcome.code, world.dashboard.body) == (0, body)
+    assert "was scanned already. Nothing is scanned." in outcome.log
 
 
 def test_a_scan_that_is_overtaken_by_one_of_a_later_commit_leaves_what_that_drew(world: World) -> None:
@@ -82,15 +82,15 @@ def test_a_scan_that_is_overtaken_by_one_of_a_later_commit_leaves_what_that_drew
 def test_a_deploy_of_an_older_commit_says_nothing_of_the_later_one(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     with at(world, began(world, "issues")):
-        came = world.command("resolve")
-        (go,) = came.result["matrix"]
+        outcome = world.command("resolve")
+        (go,) = outcome.result["matrix"]
         own = world.run
         world.push("web")
         world.job("push")
         assert world.states["web"] == "deploying"
         world.run = own
         assert world.apply(go["deployment"]).code == 0
-    assert (world.records("web"), [put.stack for put in world.cluster.puts]) == (["success"], ["web"])
+    assert (world.records("web"), [deploy.stack for deploy in world.cluster.deploys]) == (["success"], ["web"])
     assert (world.states["web"], LATER in world.row("web").text()) == ("preview-failed", True)
     # The next push looks at it, whatever it touches.
     world.push("db")
@@ -101,24 +101,24 @@ def test_a_deploy_of_an_older_commit_says_nothing_of_the_later_one(world: World,
 def test_a_deploy_of_an_older_commit_that_later_ones_do_not_touch_is_in_sync(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     with at(world, began(world, "issues")):
-        came = world.command("resolve")
+        outcome = world.command("resolve")
         own = world.run
         world.push("net")
         world.job("push")
         world.run = own
-        assert world.apply(came.result["matrix"][0]["deployment"]).code == 0
+        assert world.apply(outcome.result["matrix"][0]["deployment"]).code == 0
     assert world.states == {"db": "pending", "net": "pending", "web": "in-sync"}
 
 
 def test_a_row_is_not_drawn_from_a_record_of_an_older_commit(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     with at(world, began(world, "issues")):
-        came = world.command("resolve")
+        outcome = world.command("resolve")
         own = world.run
         world.push("web")
         world.job("push")
         world.run, body = own, world.dashboard.body
-        world.apply(came.result["matrix"][0]["deployment"])
+        world.apply(outcome.result["matrix"][0]["deployment"])
         # The job died after it had told the record, and before it drew the row.
         world.issue().write(world.server.state.bot, body, world.server.state.clock.advance(seconds=1))
     with world.workflow("schedule"):
@@ -133,12 +133,12 @@ def test_a_tick_on_a_later_row_is_left_to_a_later_run(world: World, ada: Person)
     ada.tick(1, "**`web`**")
     ada.tick(1, "**`db`**")
     with at(world, old):
-        came = world.command("auto", "issues", world.edited())
-    assert (came.code, [put.stack for put in world.cluster.puts]) == (0, ["db"])
+        outcome = world.command("auto", "issues", world.edited())
+    assert (outcome.code, [deploy.stack for deploy in world.cluster.deploys]) == (0, ["db"])
     assert (world.row("web").ticked, world.records("web")) == (True, [])
-    assert "web stays ticked: its row is of a later commit than this run." in came.log
-    assert world.woken().code == 0
-    assert [put.stack for put in world.cluster.puts] == ["db", "web"]
+    assert "web stays ticked: its row is of a later commit than this run." in outcome.log
+    assert world.after_edit().code == 0
+    assert [deploy.stack for deploy in world.cluster.deploys] == ["db", "web"]
 
 
 def test_a_commit_that_is_no_longer_on_the_branch_is_an_older_one(world: World) -> None:
@@ -149,8 +149,8 @@ def test_a_commit_that_is_no_longer_on_the_branch_is_an_older_one(world: World) 
     world.job("push", {"forced": True})
     body = world.dashboard.body
     with at(world, off):
-        came = world.command("scan", "push")
-    assert (came.code, world.dashboard.body) == (0, body)
+        outcome = world.command("scan", "push")
+    assert (outcome.code, world.dashboard.body) == (0, body)
 
 
 def test_what_is_deployed_during_a_scan_is_looked_at_again(world: World, ada: Person) -> None:
@@ -164,11 +164,11 @@ def test_what_is_deployed_during_a_scan_is_looked_at_again(world: World, ada: Pe
         outer = world.run
         world.job("schedule")
         ada.tick(1, "**`web`**")
-        assert world.woken().code == 0
+        assert world.after_edit().code == 0
         world.run = outer
 
     world.server.faults.before("issues/update", deploy)
     with world.workflow("schedule"):
-        came = world.command("scan", "schedule")
-    assert (came.code, len(world.cluster.puts), world.states["web"]) == (0, 1, "in-sync")
-    assert "Others deployed or drew 1 stack meanwhile" in came.log
+        outcome = world.command("scan", "schedule")
+    assert (outcome.code, len(world.cluster.deploys), world.states["web"]) == (0, 1, "in-sync")
+    assert "Others deployed or drew 1 stack meanwhile" in outcome.log

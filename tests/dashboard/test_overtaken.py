@@ -55,8 +55,8 @@ def test_a_stack_that_came_since_keeps_its_row_and_its_tick(world: World, ada: P
 
     overtaken(world, by)
     assert (world.row("fresh").ticked, world.issue().comments) == (True, [])
-    assert world.woken().code == 0
-    assert [put.stack for put in world.cluster.puts] == ["fresh"]
+    assert world.after_edit().code == 0
+    assert [deploy.stack for deploy in world.cluster.deploys] == ["fresh"]
 
 
 def test_a_stack_that_went_since_does_not_come_back(world: World) -> None:
@@ -103,7 +103,7 @@ def test_an_older_run_leaves_records_that_wait_for_what_it_cannot_tell_of(
         as_before(world)
     with at(world, old):
         assert world.command("auto", "schedule").code == 0
-    assert (world.records(last), [put.stack for put in world.cluster.puts]) == (["queued"], ["db"])
+    assert (world.records(last), [deploy.stack for deploy in world.cluster.deploys]) == (["queued"], ["db"])
     world.declare(**{last: "dependsOn: [db]"})
     world.run = own
     assert [go["stack"] for go in world.command("settle").result["matrix"]] == [last]
@@ -136,7 +136,7 @@ def test_an_open_record_that_no_row_names_is_found_by_the_next_tick(world: World
     world.job("schedule")
     assert (world.records("web"), world.row("web").ticked) == (["error", "error"], False)
     ada.tick(1, "**`web`**")
-    assert world.woken().code == 0
+    assert world.after_edit().code == 0
     assert world.states["web"] == "in-sync"
 
 
@@ -173,7 +173,7 @@ def test_a_success_that_turned_inactive_during_the_shards_is_an_old_one(
 ) -> None:
     world.first_scan("web")
     ada.tick(1, "**`web`**")
-    world.woken()
+    world.after_edit()
     world.server.state.clock.advance(hours=1)
     if is_pushed:
         world.push("web")

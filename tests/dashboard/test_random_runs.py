@@ -4,11 +4,11 @@ from pathlib import Path
 
 import pytest
 
-from tests.dashboard.random_runs import Game
+from tests.dashboard.random_runs import RandomRun
 
 
 @pytest.mark.parametrize("seed", [9001, 9002, *(pytest.param(n, marks=pytest.mark.slow) for n in range(9003, 9041))])
 def test_a_random_run(seed: int, tmp_path: Path) -> None:
-    game = Game(seed, tmp_path)
-    assert game.play(12) == [], "\n".join(game.told)
-    assert game.server.violations == []
+    run = RandomRun(seed, tmp_path)
+    assert run.play(12) == [], "\n".join(run.told)
+    assert run.server.violations == []

@@ -28,9 +28,9 @@ def waiting(world: World, ada: Person) -> int:
 def settled(world: World, run: Run) -> list[int]:
     """Run settle in a run and return which records it started."""
     outer, world.run = world.run, run
-    came = world.command("settle")
+    outcome = world.command("settle")
     world.run = outer
-    return [go["deployment"] for go in came.result["matrix"]]
+    return [go["deployment"] for go in outcome.result["matrix"]]
 
 
 def test_of_two_runs_that_start_a_waiting_record_the_first_has_it(world: World, waiting: int) -> None:
@@ -48,13 +48,13 @@ def test_of_two_runs_that_start_a_waiting_record_the_first_has_it(world: World, 
     settled(world, third)
     assert world.records("web") == ["queued"]
     assert world.apply(waiting).code == 0
-    assert (world.records("web"), [put.stack for put in world.cluster.puts]) == (["success"], ["db", "web"])
+    assert (world.records("web"), [deploy.stack for deploy in world.cluster.deploys]) == (["success"], ["db", "web"])
 
 
 def test_a_claim_that_came_too_late_does_not_stand_over_the_result(world: World, ada: Person) -> None:
     world.first_scan("web")
     ada.tick(1, "**`web`**")
-    assert world.woken().code == 0
+    assert world.after_edit().code == 0
     (record,) = world.server.state.deployments
     at, bot = world.server.state.clock.advance(seconds=1), world.server.state.bot
     late = Status(world.server.state.next_id(), "in_progress", "Deploying.", record.statuses[-1].log_url, "", bot, at)
@@ -97,9 +97,9 @@ def test_all_that_wait_are_found_however_many_they_are(
     ada = server.person("ada", "write")
     for name in ("base", *names):
         ada.tick(1, f"**`{name}`**")
-    assert world.woken().code == 0
+    assert world.after_edit().code == 0
     assert set(world.states.values()) == {"in-sync"}
-    assert len(world.cluster.puts) == 7
+    assert len(world.cluster.deploys) == 7
 
 
 def test_a_success_that_another_workflow_made_inactive_is_one(world: World, ada: Person, waiting: int) -> None:
@@ -144,13 +144,13 @@ def test_where_github_gives_no_more_answers_ticks_that_were_not_taken_up_stay(
     for name in ("db", "net", "web"):
         ada.tick(1, f"**`{name}`**")
     world.cluster.after_deploy = lambda _stack: world.server.faults.plan(Fault.SERVER_ERROR, times=10_000)
-    assert world.woken().code == 1
+    assert world.after_edit().code == 1
     world.cluster.after_deploy = lambda _stack: None
     world.server.faults.stop()
     assert [len(world.records(stack)) for stack in ("db", "net", "web")] == [1, 0, 0]
     assert (world.row("net").ticked, world.row("web").ticked) == (True, True)
-    assert world.woken().code == 0
-    assert [put.stack for put in world.cluster.puts] == ["db", "net", "web"]
+    assert world.after_edit().code == 0
+    assert [deploy.stack for deploy in world.cluster.deploys] == ["db", "net", "web"]
 
 
 @pytest.mark.parametrize("state", ["success", "inactive"])
@@ -181,7 +181,7 @@ def test_a_status_of_somebody_else_frees_no_stack_that_is_being_deployed(world: 
         assert world.states["web"] == "deploying"
 
     world.cluster.before_deploy = meanwhile
-    assert world.woken().code == 0
+    assert world.after_edit().code == 0
     assert (world.records("web"), world.states["web"]) == (["success"], "in-sync")
 
 

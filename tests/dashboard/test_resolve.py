@@ -19,10 +19,10 @@ def pending(world: World) -> None:
 
 def refused(world: World, stack: str = "web") -> str:
     """Run what an edit starts; nothing may be deployed, and the row says why."""
-    came = world.woken()
-    assert (came.code, world.cluster.puts, world.server.state.deployments) == (0, [], [])
+    outcome = world.after_edit()
+    assert (outcome.code, world.cluster.deploys, world.server.state.deployments) == (0, [], [])
     assert world.row(stack).ticked is False
-    assert [one["stack"] for one in came.result["refused"]] == [stack]
+    assert [one["stack"] for one in outcome.result["refused"]] == [stack]
     return world.row(stack).text()
 
 
@@ -55,7 +55,7 @@ def test_the_rule_of_a_stack_narrows(world: World, ada: Person, rule: str, why: 
 def test_a_listed_login_in_another_case_may(world: World, ada: Person) -> None:
     world.declare(web="tickers: [ADA]")
     ada.tick(1, "**`web`**")
-    assert world.woken().code == 0
+    assert world.after_edit().code == 0
     assert world.states["web"] == "in-sync"
 
 
@@ -75,20 +75,20 @@ def test_a_version_that_was_removed_from_the_history_is_nobodys_tick(world: Worl
 def test_no_answer_about_the_person_deploys_nothing_and_leaves_the_tick(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     world.server.faults.plan(Fault.SERVER_ERROR, "repos/get-collaborator-permission-level", times=100)
-    came = world.woken()
-    assert (came.code, world.cluster.puts, world.row("web").ticked) == (1, [], True)
-    assert "GitHub can't be reached" in came.log
+    outcome = world.after_edit()
+    assert (outcome.code, world.cluster.deploys, world.row("web").ticked) == (1, [], True)
+    assert "GitHub can't be reached" in outcome.log
 
     # A run that meets it more than once says it once.
-    came = world.job("schedule")
-    assert (came.code, came.log.count("::error::"), len(came.result["problems"])) == (1, 1, 1)
+    outcome = world.job("schedule")
+    assert (outcome.code, outcome.log.count("::error::"), len(outcome.result["problems"])) == (1, 1, 1)
 
 
 def test_a_comment_of_a_run_lists_all(world: World, server: GitHubServer) -> None:
     tom = server.person("tom", "read")
     tom.tick(1, "**`web`**")
     tom.tick(1, "**`db`**")
-    world.woken()
+    world.after_edit()
     (comment,) = world.issue().comments
     assert comment.body.count("no write access") == 2
     assert f"/actions/runs/{world.run.id}/" in comment.body
@@ -123,14 +123,14 @@ def test_a_record_that_was_made_twice_is_deployed_once(
 
     monkeypatch.setattr(GitHub, "deployments", late)
     world.server.faults.plan(Fault.LOST, "repos/create-deployment")
-    assert world.woken().code == 0
-    assert (sorted(world.records("web")), len(world.cluster.puts)) == (["error", "success"], 1)
+    assert world.after_edit().code == 0
+    assert (sorted(world.records("web")), len(world.cluster.deploys)) == (["error", "success"], 1)
 
 
 def test_who_was_refused_is_told_though_the_body_can_not_be_written(world: World, server: GitHubServer) -> None:
     server.person("tom", "read").tick(1, "**`web`**")
     server.faults.plan(Fault.SERVER_ERROR, "issues/update", times=100)
-    assert world.woken().code == 1
+    assert world.after_edit().code == 1
     (comment,) = world.issue().comments
     assert "`web`: tom has no write access" in comment.body
 
@@ -147,34 +147,34 @@ def test_a_comment_about_very_many_ticks_fits(world: World) -> None:
 def test_an_issue_that_is_not_the_dashboard_any_more_says_so(world: World, ada: Person) -> None:
     other = world.server.state.open_issue(world.server.state.account("old", "Bot"), "Old", world.dashboard.body, [])
     ada.tick(other.number, "**`web`**")
-    came = world.job("issues", world.edited(other.number))
-    assert (came.code, world.cluster.puts) == (0, [])
-    assert f"The issue #{other.number} is not the dashboard: " in came.log
+    outcome = world.job("issues", world.edited(other.number))
+    assert (outcome.code, world.cluster.deploys) == (0, [])
+    assert f"The issue #{other.number} is not the dashboard: " in outcome.log
 
 
 def test_a_tick_that_had_its_record_gets_no_other_one(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     body = world.dashboard.body
-    assert world.woken().code == 0
+    assert world.after_edit().code == 0
     # The issue's text is put back by its author, the tick with it.
     world.issue().write(world.server.state.bot, body, world.server.state.clock.advance(seconds=1))
     world.cluster.stacks["web"].out = 0
-    assert world.woken().code == 0
-    assert (world.records("web"), len(world.cluster.puts)) == (["success"], 1)
+    assert world.after_edit().code == 0
+    assert (world.records("web"), len(world.cluster.deploys)) == (["success"], 1)
     assert "This tick was dealt with before" in world.row("web").text()
 
 
 def test_a_tick_of_somebody_who_changed_their_name_since_is_the_same_tick(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     body = world.dashboard.body
-    assert world.woken().code == 0
+    assert world.after_edit().code == 0
     accounts = world.server.state.accounts
     accounts["lovelace"] = accounts.pop("ada")
     accounts["lovelace"].login = "lovelace"
     world.issue().write(world.server.state.bot, body, world.server.state.clock.advance(seconds=1))
     world.cluster.stacks["web"].out = 0
-    assert world.woken().code == 0
-    assert (world.records("web"), len(world.cluster.puts)) == (["success"], 1)
+    assert world.after_edit().code == 0
+    assert (world.records("web"), len(world.cluster.deploys)) == (["success"], 1)
 
 
 def test_a_run_opens_no_more_records_than_github_takes_jobs(
@@ -197,12 +197,12 @@ def test_who_lost_the_right_before_the_turn_came_deploys_nothing(world: World, a
     ada.tick(1, "**`web`**")
     ada.tick(1, "**`db`**")
     with world.workflow("issues"):
-        came = world.command("resolve")
-        assert world.apply(came.result["matrix"][0]["deployment"]).code == 0
+        outcome = world.command("resolve")
+        assert world.apply(outcome.result["matrix"][0]["deployment"]).code == 0
         world.server.person("ada", "read")
-        came = world.command("settle")
-    assert (came.result["matrix"], world.records("web"), len(world.cluster.puts)) == ([], ["error"], 1)
-    assert "ada has no write access to this repository. Nothing was deployed." in came.log
+        outcome = world.command("settle")
+    assert (outcome.result["matrix"], world.records("web"), len(world.cluster.deploys)) == ([], ["error"], 1)
+    assert "ada has no write access to this repository. Nothing was deployed." in outcome.log
 
 
 def test_of_two_jobs_of_one_attempt_one_deploys_and_its_result_stays(world: World, ada: Person) -> None:
@@ -210,8 +210,8 @@ def test_of_two_jobs_of_one_attempt_one_deploys_and_its_result_stays(world: Worl
     with world.workflow("issues"):
         (go,) = world.command("resolve").result["matrix"]
         world.server.faults.before("repos/create-deployment-status", lambda: world.apply(go["deployment"]))
-        came = world.apply(go["deployment"])
-    assert (came.code, len(world.cluster.puts), world.records("web")) == (1, 1, ["success"])
+        outcome = world.apply(go["deployment"])
+    assert (outcome.code, len(world.cluster.deploys), world.records("web")) == (1, 1, ["success"])
 
 
 def test_a_claim_that_got_no_answer_is_not_taken_for_that_of_another_job(world: World, ada: Person) -> None:
@@ -227,22 +227,22 @@ def test_a_claim_that_got_no_answer_is_not_taken_for_that_of_another_job(world: 
             world.server.faults.plan(Fault.DROPPED, "repos/create-deployment-status")
 
         world.server.faults.before("repos/create-deployment-status", other)
-        came = world.apply(go["deployment"])
-    assert (came.code, world.cluster.puts, "Another job deploys record" in came.log) == (1, [], True)
+        outcome = world.apply(go["deployment"])
+    assert (outcome.code, world.cluster.deploys, "Another job deploys record" in outcome.log) == (1, [], True)
 
 
 def test_a_tick_that_a_dead_run_overwrote_is_found_again(world: World, ada: Person) -> None:
     old = world.dashboard.body
     ada.tick(1, "**`web`**")
     world.issue().write(world.server.state.bot, old, world.server.state.clock.advance(seconds=1))
-    assert world.woken().code == 0
-    assert [put.stack for put in world.cluster.puts] == ["web"]
+    assert world.after_edit().code == 0
+    assert [deploy.stack for deploy in world.cluster.deploys] == ["web"]
 
 
 def test_a_rescan_is_asked_for_by_its_box(world: World, ada: Person) -> None:
     ada.tick(1, "Scan all stacks now")
     world.cluster.adapter.asked.clear()
-    assert world.woken().code == 0
+    assert world.after_edit().code == 0
     assert {"preview db", "preview net", "preview web"} <= set(world.cluster.adapter.asked)
     assert not world.board.rescan
 
@@ -253,17 +253,17 @@ def test_a_record_that_somebody_else_made_is_not_deployed(world: World, ada: Per
         world.command("resolve")
         record = world.server.state.deployments[-1]
         record.creator = ada.account
-        came = world.apply(record.id)
-    assert (came.code, world.cluster.puts) == (1, [])
-    assert "no deployment record" in came.log
+        outcome = world.apply(record.id)
+    assert (outcome.code, world.cluster.deploys) == (1, [])
+    assert "no deployment record" in outcome.log
 
 
 def test_a_dashboard_with_as_many_comments_as_github_takes_works(world: World, server: GitHubServer) -> None:
     server.person("tom", "read").tick(1, "**`web`**")
     world.issue().comments.extend(Comment(server.state.next_id(), server.state.bot, START, "old") for _ in range(2500))
-    came = world.woken()
-    assert (came.code, world.row("web").ticked) == (0, False)
-    assert "It would say: web: tom has no write access" in came.log
+    outcome = world.after_edit()
+    assert (outcome.code, world.row("web").ticked) == (0, False)
+    assert "It would say: web: tom has no write access" in outcome.log
 
 
 def test_a_locked_dashboard_works_and_the_log_has_its_comments(world: World, ada: Person) -> None:
@@ -271,8 +271,8 @@ def test_a_locked_dashboard_works_and_the_log_has_its_comments(world: World, ada
     eve, issue = world.server.person("eve", "triage"), world.issue()
     issue.locked = True
     eve.tick(1, "**`web`**")
-    came = world.woken()
-    assert (came.code, world.cluster.puts, issue.comments) == (0, [], [])
-    assert "It would say: web: eve has no write access" in came.log
+    outcome = world.after_edit()
+    assert (outcome.code, world.cluster.deploys, issue.comments) == (0, [], [])
+    assert "It would say: web: eve has no write access" in outcome.log
     ada.tick(1, "**`web`**")
-    assert (world.woken().code, len(world.cluster.puts)) == (0, 1)
+    assert (world.after_edit().code, len(world.cluster.deploys)) == (0, 1)

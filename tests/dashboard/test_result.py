@@ -25,18 +25,18 @@ def test_every_command_keeps_to_it(world: World, server: GitHubServer, ada: Pers
     ada.tick(1, "**`net`**")
     ada.tick(1, "**`db`**")
     with world.workflow("issues"):
-        came = world.command("resolve")
-        VALIDATOR.validate(came.result)
-        assert [one["outcome"] for one in came.result["deployments"]] == ["queued", "waiting"]
-        assert [one["ticker"] for one in came.result["refused"]] == ["tom"]
-        assert json.loads(came.outputs["matrix"]) == {"include": came.result["matrix"]}
-        (go,) = came.result["matrix"]
-        came = world.apply(go["deployment"])
-        VALIDATOR.validate(came.result)
-        assert [one["outcome"] for one in came.result["deployments"]] == ["deployed"]
-        came = world.command("settle")
-        VALIDATOR.validate(came.result)
-        assert [one["stack"] for one in came.result["matrix"]] == ["db"]
+        outcome = world.command("resolve")
+        VALIDATOR.validate(outcome.result)
+        assert [one["outcome"] for one in outcome.result["deployments"]] == ["queued", "waiting"]
+        assert [one["ticker"] for one in outcome.result["refused"]] == ["tom"]
+        assert json.loads(outcome.outputs["matrix"]) == {"include": outcome.result["matrix"]}
+        (go,) = outcome.result["matrix"]
+        outcome = world.apply(go["deployment"])
+        VALIDATOR.validate(outcome.result)
+        assert [one["outcome"] for one in outcome.result["deployments"]] == ["deployed"]
+        outcome = world.command("settle")
+        VALIDATOR.validate(outcome.result)
+        assert [one["stack"] for one in outcome.result["matrix"]] == ["db"]
 
 
 def test_nothing_to_deploy_gives_an_empty_matrix(world: World) -> None:
@@ -49,41 +49,41 @@ def test_whatever_ends_a_command_is_in_its_result(world: World, tmp_path: Path) 
     """What is refused, what asks for nothing, and what can't be read: the file is never that of another step."""
     nothing = world.job("release")
     assert (nothing.result["outcome"], nothing.outputs["outcome"]) == ("ok", "ok")
-    for came, words in [
+    for outcome, words in [
         (world.job("pull_request_target"), "Sluiceway doesn't run on it"),
         (world.job("schedule", GITHUB_RUN_ID=""), "GITHUB_RUN_ID is not set"),
         (world.job("schedule", GITHUB_EVENT_PATH="/nowhere.json"), "can't be read"),
         (world.command("scan", merge=["/nowhere.json"]), "can't be read"),
         (world.command("scan", shard="7", rows=tmp_path / "rows.json"), "it takes I/N"),
     ]:
-        VALIDATOR.validate(came.result)
-        assert came.code != 0
-        assert (came.outputs["outcome"], [words in one for one in came.result["problems"]]) == ("failed", [True])
+        VALIDATOR.validate(outcome.result)
+        assert outcome.code != 0
+        assert (outcome.outputs["outcome"], [words in one for one in outcome.result["problems"]]) == ("failed", [True])
     world.declare("nonsense: 1\n")
     for event in ("pull_request", "schedule"):
-        came = world.job(event)
-        assert (came.code, came.result["outcome"], len(came.result["problems"])) == (2, "failed", 1)
+        outcome = world.job(event)
+        assert (outcome.code, outcome.result["outcome"], len(outcome.result["problems"])) == (2, "failed", 1)
 
 
 def test_a_shard_has_a_result(world: World, tmp_path: Path) -> None:
-    came = world.command("scan", shard="1/1", rows=tmp_path / "rows.json")
-    VALIDATOR.validate(came.result)
-    assert (came.result["command"], came.result["outcome"]) == ("scan", "ok")
+    outcome = world.command("scan", shard="1/1", rows=tmp_path / "rows.json")
+    VALIDATOR.validate(outcome.result)
+    assert (outcome.result["command"], outcome.result["outcome"]) == ("scan", "ok")
 
 
 def test_a_deploy_that_moved_and_a_shard_that_lacks_are_said(world: World, ada: Person, tmp_path: Path) -> None:
     world.first_scan("web")
     ada.tick(1, "**`web`**")
     world.cluster.stacks["web"].code += 1
-    moved = world.woken()
+    moved = world.after_edit()
     assert (moved.code, [one[:11] for one in moved.result["problems"]]) == (1, ["web: Moved:"])
     assert "::error::web: Moved:" in moved.log
     with world.workflow("schedule"):
         world.command("scan", shard="1/2", rows=tmp_path / "rows.json")
-        came = world.command("scan", merge=[str(tmp_path / "rows.json")])
-    assert (came.code, "No shard of the scan gave a row for this stack" in came.log) == (1, True)
+        outcome = world.command("scan", merge=[str(tmp_path / "rows.json")])
+    assert (outcome.code, "No shard of the scan gave a row for this stack" in outcome.log) == (1, True)
 
 
 def test_a_result_that_can_not_be_written_is_said_and_red(world: World) -> None:
-    came = world.job("schedule", GITHUB_OUTPUT="/nowhere/output")
-    assert (came.code, "the outputs of this step can't be written" in came.log) == (1, True)
+    outcome = world.job("schedule", GITHUB_OUTPUT="/nowhere/output")
+    assert (outcome.code, "the outputs of this step can't be written" in outcome.log) == (1, True)

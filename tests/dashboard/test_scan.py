@@ -58,15 +58,15 @@ def test_a_later_scan_is_not_overwritten_by_an_older_push(world: World) -> None:
     old = world.server.state.branches["main"]
     world.first_scan("db")
     body = world.dashboard.body
-    came = world.job("push", GITHUB_SHA=old)
-    assert (came.code, world.dashboard.body) == (0, body)
-    assert "was scanned already" in came.log
+    outcome = world.job("push", GITHUB_SHA=old)
+    assert (outcome.code, world.dashboard.body) == (0, body)
+    assert "was scanned already" in outcome.log
 
 
 def test_a_failed_preview_is_red_and_is_looked_at_again_with_the_next_push(world: World) -> None:
     world.cluster.adapter.previews = {**world.cluster.adapter.previews, "net": Failure(CONFLICT.reason)}
-    came = world.job("schedule")
-    assert (came.code, came.outputs["preview-failed"], came.result["outcome"]) == (1, "1", "failed")
+    outcome = world.job("schedule")
+    assert (outcome.code, outcome.outputs["preview-failed"], outcome.result["outcome"]) == (1, "1", "failed")
     assert world.states["net"] == "preview-failed"
     world.push("web")
     world.cluster.adapter.asked.clear()
@@ -104,8 +104,8 @@ def _sharded(world: World, place: Path, count: int) -> int:
 def test_a_shard_that_is_missing_leaves_rows_that_say_so(world: World, tmp_path: Path) -> None:
     with world.workflow("schedule"):
         assert world.command("scan", shard="1/2", rows=tmp_path / "rows.json").code == 0
-        came = world.command("scan", merge=[str(tmp_path / "rows.json")])
-        assert came.code == 1
+        outcome = world.command("scan", merge=[str(tmp_path / "rows.json")])
+        assert outcome.code == 1
         assert world.states == {"db": "in-sync", "net": "preview-failed", "web": "in-sync"}
         twice = world.command("scan", merge=[str(tmp_path / "rows.json")] * 2)
     assert (twice.code, "in more than one of these files" in twice.log) == (2, True)
@@ -122,7 +122,7 @@ def test_what_was_deployed_after_a_shard_looked_at_it_is_not_as_the_shard_saw_it
     assert world.command("scan", shard="1/1", rows=tmp_path / "rows.json").code == 0
     world.server.state.clock.advance(minutes=minutes)
     ada.tick(1, "**`web`**")
-    assert world.woken().code == 0
+    assert world.after_edit().code == 0
     world.run = outer
     world.command("scan", merge=[str(tmp_path / "rows.json")])
     assert world.states == {"db": "pending", "net": "in-sync", "web": state}
@@ -135,7 +135,7 @@ def test_what_was_deployed_just_before_a_shard_saw_it_in_sync_is_in_sync(
     """A workflow previews all stacks when its deploys are done, which may be in the same seconds."""
     world.first_scan("web")
     ada.tick(1, "**`web`**")
-    assert world.woken().code == 0
+    assert world.after_edit().code == 0
     with world.workflow("schedule"):
         assert world.command("scan", shard="1/1", rows=tmp_path / "rows.json").code == 0
         world.command("scan", merge=[str(tmp_path / "rows.json")])
@@ -150,9 +150,9 @@ def test_shards_that_are_put_together_again_write_nothing_over_a_later_scan(worl
     world.cluster.stacks["web"].out = world.cluster.stacks["web"].code
     world.job("schedule")
     with world.workflow("schedule"):
-        came = world.command("scan", merge=[str(tmp_path / "rows.json")])
-    assert (came.code, world.states["web"]) == (0, "in-sync")
-    assert "A later scan of all stacks was written already." in came.log
+        outcome = world.command("scan", merge=[str(tmp_path / "rows.json")])
+    assert (outcome.code, world.states["web"]) == (0, "in-sync")
+    assert "A later scan of all stacks was written already." in outcome.log
 
 
 def test_a_shard_of_another_commit_says_nothing_of_this_one(world: World, tmp_path: Path) -> None:
@@ -160,17 +160,17 @@ def test_a_shard_of_another_commit_says_nothing_of_this_one(world: World, tmp_pa
     old = world.run.sha
     world.push("web")
     with world.workflow("schedule"):
-        came = world.command("scan", merge=[str(tmp_path / "rows.json")])
-    assert (came.code, world.server.state.issues) == (2, [])
-    assert f"rows.json is of commit {old[:7]}, and this run of {world.tip[:7]}" in came.log
+        outcome = world.command("scan", merge=[str(tmp_path / "rows.json")])
+    assert (outcome.code, world.server.state.issues) == (2, [])
+    assert f"rows.json is of commit {old[:7]}, and this run of {world.tip[:7]}" in outcome.log
 
 
 def test_words_of_a_shard_that_can_not_be(world: World, tmp_path: Path) -> None:
     for shard in ("0/3", "4/3", "1", "x/y"):
         assert world.command("scan", shard=shard, rows=tmp_path / "rows.json").code == 2
     (tmp_path / "other.json").write_text(json.dumps({"version": 1}))
-    came = world.command("scan", merge=[str(tmp_path / "other.json")])
-    assert (came.code, "is no file that `scan --shard` wrote" in came.log) == (2, True)
+    outcome = world.command("scan", merge=[str(tmp_path / "other.json")])
+    assert (outcome.code, "is no file that `scan --shard` wrote" in outcome.log) == (2, True)
 
 
 def test_two_dashboards_become_one(world: World) -> None:
@@ -198,9 +198,9 @@ def test_a_closed_dashboard_is_opened_again_by_a_scan_and_by_nothing_else(world:
     world.first_scan("web")
     ada.tick(1, "**`web`**")
     ada.close(1)
-    came = world.job("issues", world.edited())
-    assert (came.code, world.cluster.puts, world.issue().closed is None) == (0, [], False)
-    assert "is closed: nothing is deployed from it" in came.log
+    outcome = world.job("issues", world.edited())
+    assert (outcome.code, world.cluster.deploys, world.issue().closed is None) == (0, [], False)
+    assert "is closed: nothing is deployed from it" in outcome.log
     world.job("push")
     assert (len(world.server.state.issues), world.issue().closed) == (1, None)
 
@@ -220,8 +220,8 @@ def test_a_damaged_body_is_drawn_anew_and_deploys_nothing(world: World, ada: Per
     ada.tick(1, "**`web`**")
     ada.edit(1, "Hello\n" + world.dashboard.body.split("\n", 1)[1])
     assert world.job("issues", world.edited()).code == 0
-    came = world.job("schedule")
-    assert (came.code, world.cluster.puts, len(world.server.state.issues)) == (0, [], 1)
+    outcome = world.job("schedule")
+    assert (outcome.code, world.cluster.deploys, len(world.server.state.issues)) == (0, [], 1)
     assert (world.row("web").ticked, "look at it again" in world.row("web").text()) == (False, True)
 
 
@@ -238,7 +238,7 @@ def test_a_tick_in_the_middle_of_a_scan_is_carried_over_and_deployed(world: Worl
     world.first_scan("web")
     world.server.faults.before("issues/update", lambda: ada.tick(1, "**`web`**"))
     assert world.job("schedule").code == 0
-    assert ([put.stack for put in world.cluster.puts], world.states["web"]) == (["web"], "in-sync")
+    assert ([deploy.stack for deploy in world.cluster.deploys], world.states["web"]) == (["web"], "in-sync")
 
 
 def save_an_old_form(world: World, ada: Person) -> None:
@@ -261,8 +261,8 @@ def test_a_tick_whose_row_has_no_box_any_more_is_answered_by_a_comment(
     else:
         ada.tick(1, "**`web`**")
     with world.workflow("push"):
-        came = world.command("scan")
-    assert (came.code, world.row("web").state, world.cluster.puts) == (0, "in-sync", [])
+        outcome = world.command("scan")
+    assert (outcome.code, world.row("web").state, world.cluster.deploys) == (0, "in-sync", [])
     (comment,) = world.issue().comments
     assert f"Ticks that were cleared ([run {world.run.id}](" in comment.body
     assert comment.body.endswith(f"\n\n- `web`: {GONE}")
@@ -275,7 +275,7 @@ def test_a_tick_that_meets_deploys_turned_off_is_answered_with_what_is_true(worl
     world.declare("deploys: false\n")
     world.push(files=["sluiceway.yaml"])
     assert world.job("push").code == 0
-    assert (world.states["web"], world.cluster.puts) == ("pending", [])
+    assert (world.states["web"], world.cluster.deploys) == ("pending", [])
     (comment,) = world.issue().comments
     assert comment.body.endswith("its row showed before. That row has no box now, or is gone.")
 
@@ -286,9 +286,9 @@ def test_a_comment_that_fails_is_red_and_leaves_nothing_else_undone(world: World
     world.issue().title = "Something"
     world.server.faults.plan(Fault.SERVER_ERROR, "issues/create-comment", times=100)
     with world.workflow("push"):
-        came = world.command("scan")
-    assert (came.code, world.issue().title, world.states["web"]) == (1, "Sluiceway", "in-sync")
-    assert "Ticks were cleared of web, and no comment says so." in came.log
+        outcome = world.command("scan")
+    assert (outcome.code, world.issue().title, world.states["web"]) == (1, "Sluiceway", "in-sync")
+    assert "Ticks were cleared of web, and no comment says so." in outcome.log
 
 
 @pytest.mark.parametrize("before", [True, False])
@@ -339,32 +339,32 @@ def edit_once(world: World, edit: Callable[[], None]) -> Callable[[], None]:
 def test_a_pin_that_the_token_may_not_set_is_said_and_no_failure(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(GitHub, "pin", Mock(side_effect=Denied("The token may not pin.")))
     world.declare("dashboard: {pin: true}\n")
-    came = world.job("schedule")
-    assert (came.code, "can't be pinned: The token may not pin." in came.log) == (0, True)
+    outcome = world.job("schedule")
+    assert (outcome.code, "can't be pinned: The token may not pin." in outcome.log) == (0, True)
 
 
 def test_the_token_of_a_person_is_refused(world: World, ada: Person) -> None:
     world.server.state.token("ghp_ada", ada.account)
     world.github = InProcess(world.server, "ghp_ada").client()
-    came = world.job("schedule")
-    assert (came.code, world.server.state.issues) == (1, [])
-    assert "The token is that of the account ada" in came.log
+    outcome = world.job("schedule")
+    assert (outcome.code, world.server.state.issues) == (1, [])
+    assert "The token is that of the account ada" in outcome.log
 
 
 def test_a_root_without_a_config_is_red_and_leaves_the_rows(world: World) -> None:
     world.first_scan()
     body = world.dashboard.body
     (world.root / "sluiceway.yaml").rename(world.root / "moved.yaml")
-    came = world.job("schedule")
-    assert (came.code, world.dashboard.body) == (1, body)
-    assert "there is no sluiceway.yaml in" in came.log
+    outcome = world.job("schedule")
+    assert (outcome.code, world.dashboard.body) == (1, body)
+    assert "there is no sluiceway.yaml in" in outcome.log
 
 
 def test_github_that_gives_no_answer_is_red_and_writes_nothing(world: World) -> None:
     world.server.faults.plan(Fault.SERVER_ERROR, times=1000)
-    came = world.job("schedule")
-    assert (came.code, world.server.state.issues) == (1, [])
-    assert "GitHub can't be reached" in came.log
+    outcome = world.job("schedule")
+    assert (outcome.code, world.server.state.issues) == (1, [])
+    assert "GitHub can't be reached" in outcome.log
 
 
 def test_a_pin_that_is_refused_is_said_and_no_failure(world: World) -> None:
@@ -376,8 +376,8 @@ def test_a_pin_that_is_refused_is_said_and_no_failure(world: World) -> None:
 def test_no_token_is_seen(world: World) -> None:
     world.server.state.token(CANARY, world.server.state.bot)
     world.extra = {"INPUT_TOKEN": CANARY}
-    came = world.job("schedule")
-    assert CANARY not in came.out + came.log + json.dumps(came.result) + world.dashboard.body
+    outcome = world.job("schedule")
+    assert CANARY not in outcome.out + outcome.log + json.dumps(outcome.result) + world.dashboard.body
 
 
 def test_github_enterprise_server(tmp_path: Path) -> None:
@@ -387,7 +387,7 @@ def test_github_enterprise_server(tmp_path: Path) -> None:
         world.push("web")
         assert world.job("schedule").code == 0
         server.person("ada", "write").tick(1, "**`web`**")
-        assert world.woken().code == 0
+        assert world.after_edit().code == 0
         assert world.states == {"web": "in-sync"}
     assert server.violations == []
 
@@ -395,6 +395,6 @@ def test_github_enterprise_server(tmp_path: Path) -> None:
 def test_no_report_gives_a_command_for_what_a_tick_deploys(world: World, tmp_path: Path) -> None:
     world.push("db", "web")
     summary = tmp_path / "summary.md"
-    came = world.job("schedule", GITHUB_ACTIONS="true", GITHUB_STEP_SUMMARY=str(summary))
-    assert (came.out.count("PENDING"), summary.read_text().count(": pending")) == (2, 2)
-    assert "sluiceway deploy" not in came.out + summary.read_text()
+    outcome = world.job("schedule", GITHUB_ACTIONS="true", GITHUB_STEP_SUMMARY=str(summary))
+    assert (outcome.out.count("PENDING"), summary.read_text().count(": pending")) == (2, 2)
+    assert "sluiceway deploy" not in outcome.out + summary.read_text()

@@ -22,8 +22,8 @@ def test_a_job_that_died_in_the_middle_of_a_deploy_gets_its_result(world: World,
         world.command("auto", "issues", world.edited())
     assert (world.records("web"), world.states["web"]) == (["in_progress"], "deploying")
     with world.workflow("schedule"):
-        came = world.command("settle")
-    assert (came.code, world.records("web"), world.states["web"]) == (0, ["error"], "preview-failed")
+        outcome = world.command("settle")
+    assert (outcome.code, world.records("web"), world.states["web"]) == (0, ["error"], "preview-failed")
     assert "how far the deploy came can't be told" in world.row("web").text()
     assert world.job("schedule").code == 0
     assert world.states["web"] == "in-sync"
@@ -43,13 +43,13 @@ def test_a_deploy_whose_result_could_not_be_recorded_is_red_and_settled(world: W
     world.cluster.after_deploy = lambda _stack: world.server.faults.plan(
         Fault.SERVER_ERROR, "repos/create-deployment-status", times=20
     )
-    came = world.woken()
-    assert (came.code, "the result could not be recorded" in came.log) == (1, True)
+    outcome = world.after_edit()
+    assert (outcome.code, "the result could not be recorded" in outcome.log) == (1, True)
     assert world.states["web"] == "deploying"  # its record is open until the run is over
     world.cluster.after_deploy = lambda _stack: None
     world.server.faults.stop()
     world.job("schedule")
-    assert (world.records("web"), world.states["web"], len(world.cluster.puts)) == (["error"], "in-sync", 1)
+    assert (world.records("web"), world.states["web"], len(world.cluster.deploys)) == (["error"], "in-sync", 1)
 
 
 def test_a_row_whose_record_succeeded_is_drawn_from_it(world: World) -> None:

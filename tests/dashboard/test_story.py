@@ -9,11 +9,15 @@ from tests.dashboard.world import Live, World
 def test_from_the_first_scan_to_the_last_deploy(world: World, ada: Person) -> None:
     # The first scan makes the issue.
     world.cluster.stacks["web"].code = 1
-    came = world.job("workflow_dispatch")
-    assert came.code == 0, came.log
+    outcome = world.job("workflow_dispatch")
+    assert outcome.code == 0, outcome.log
     assert world.states == {"db": "in-sync", "net": "in-sync", "web": "pending"}
-    assert came.outputs["dashboard-url"].endswith("/issues/1")
-    assert (came.outputs["pending"], came.outputs["in-sync"], came.outputs["preview-failed"]) == ("1", "2", "0")
+    assert outcome.outputs["dashboard-url"].endswith("/issues/1")
+    assert (outcome.outputs["pending"], outcome.outputs["in-sync"], outcome.outputs["preview-failed"]) == (
+        "1",
+        "2",
+        "0",
+    )
 
     # A push narrows the scan.
     world.push("db")
@@ -25,9 +29,9 @@ def test_from_the_first_scan_to_the_last_deploy(world: World, ada: Person) -> No
     # A person's tick deploys exactly the row.
     approved = world.row("db").hash
     ada.tick(1, "**`db`**")
-    came = world.woken()
-    assert came.code == 0, came.log
-    assert [(put.stack, put.hash) for put in world.cluster.puts] == [("db", approved)]
+    outcome = world.after_edit()
+    assert outcome.code == 0, outcome.log
+    assert [(deploy.stack, deploy.hash) for deploy in world.cluster.deploys] == [("db", approved)]
     assert world.states == {"db": "in-sync", "net": "in-sync", "web": "pending"}
     assert world.records("db") == ["success"]
     assert world.board.recent[0].stack == "db"
@@ -36,9 +40,9 @@ def test_from_the_first_scan_to_the_last_deploy(world: World, ada: Person) -> No
     # A moved change is refused, and its row shows what a deploy would do now.
     ada.tick(1, "**`web`**")
     world.cluster.stacks["web"].code = 2
-    came = world.woken()
-    assert came.code == 1
-    assert (world.records("web"), len(world.cluster.puts)) == (["error"], 1)
+    outcome = world.after_edit()
+    assert outcome.code == 1
+    assert (world.records("web"), len(world.cluster.deploys)) == (["error"], 1)
     assert "no longer what was ticked" in world.issue().comments[-1].body
     assert (world.row("web").state, world.row("web").hash) == ("pending", world.cluster.hash("web"))
     assert (world.row("web").text().count("Note:"), "--repair-drift" in world.dashboard.body) == (1, False)
@@ -51,8 +55,8 @@ def test_from_the_first_scan_to_the_last_deploy(world: World, ada: Person) -> No
     assert world.row("net").state == "drift"
     assert "kubectl-edit" in world.dashboard.body
     ada.tick(1, "**`net`**")
-    assert world.woken().code == 0
-    assert world.cluster.puts[-1].repaired
+    assert world.after_edit().code == 0
+    assert world.cluster.deploys[-1].repaired
     assert world.row("net").state == "in-sync"
 
     # A row that deletes says so, and a tick deletes.
@@ -60,7 +64,7 @@ def test_from_the_first_scan_to_the_last_deploy(world: World, ada: Person) -> No
     assert world.job("schedule").code == 0
     assert (world.row("net").deletes, "**1 delete**" in world.dashboard.body) == (1, True)
     ada.tick(1, "**`net`**")
-    assert world.woken().code == 0
+    assert world.after_edit().code == 0
     assert world.row("net").state == "in-sync"
 
 
@@ -70,16 +74,16 @@ def test_stacks_that_depend_on_others_wait(world: World, ada: Person) -> None:
 
     # Ticked alone, a stack stays ticked until the others are deployed.
     ada.tick(1, "**`db`**")
-    came = world.woken()
-    assert (came.code, world.cluster.puts, world.row("db").ticked) == (0, [], True)
-    assert "db stays ticked" in came.log
+    outcome = world.after_edit()
+    assert (outcome.code, world.cluster.deploys, world.row("db").ticked) == (0, [], True)
+    assert "db stays ticked" in outcome.log
 
     # Ticked together they go out one after the other.
     ada.tick(1, "**`web`**")
     ada.tick(1, "**`net`**")
-    came = world.woken()
-    assert (came.code, came.log.count("waits no longer. Its deploy follows.")) == (0, 2)
-    assert [put.stack for put in world.cluster.puts] == ["net", "db", "web"]
+    outcome = world.after_edit()
+    assert (outcome.code, outcome.log.count("waits no longer. Its deploy follows.")) == (0, 2)
+    assert [deploy.stack for deploy in world.cluster.deploys] == ["net", "db", "web"]
     assert set(world.states.values()) == {"in-sync"}
 
 
@@ -89,8 +93,8 @@ def test_a_failed_deploy_ends_those_behind_it(world: World, ada: Person) -> None
     world.cluster.stacks["db"].fails = True
     ada.tick(1, "**`db`**")
     ada.tick(1, "**`web`**")
-    came = world.woken()
-    assert (came.code, world.records("db"), world.records("web")) == (1, ["failure"], ["failure"])
+    outcome = world.after_edit()
+    assert (outcome.code, world.records("db"), world.records("web")) == (1, ["failure"], ["failure"])
     assert "The last deploy failed" in world.row("db").text()
     assert world.row("db").hash == world.cluster.hash("db")  # a fresh row, to be ticked again
     assert "which it depends on, was not deployed" in world.row("web").text()
@@ -101,20 +105,20 @@ def test_a_run_that_died_is_settled_and_running_a_job_again_deploys_nothing(worl
     ada.tick(1, "**`db`**")
     ada.tick(1, "**`web`**")
     with world.workflow("issues", "cancelled"):
-        came = world.command("resolve")
-        assert [one["stack"] for one in json.loads(came.outputs["matrix"])["include"]] == ["db", "web"]
-        (db, web) = (one["deployment"] for one in came.result["matrix"])
+        outcome = world.command("resolve")
+        assert [one["stack"] for one in json.loads(outcome.outputs["matrix"])["include"]] == ["db", "web"]
+        (db, web) = (one["deployment"] for one in outcome.result["matrix"])
         assert world.states == {"db": "deploying", "net": "in-sync", "web": "deploying"}
         assert world.apply(db).code == 0
         again = world.apply(db)
-        assert (again.code, len(world.cluster.puts)) == (0, 1)
+        assert (again.code, len(world.cluster.deploys)) == (0, 1)
         assert "is not deployed again: it was deployed." in again.log
     # The run ended before web's turn: a job of it that is run again deploys nothing.
     world.run.attempt = 2
-    came = world.apply(web)
-    assert (came.code, len(world.cluster.puts)) == (1, 1)
-    assert "it belongs to attempt 1 of this run" in came.log
-    assert "Its deploy follows" not in came.log
+    outcome = world.apply(web)
+    assert (outcome.code, len(world.cluster.deploys)) == (1, 1)
+    assert "it belongs to attempt 1 of this run" in outcome.log
+    assert "Its deploy follows" not in outcome.log
     assert world.job("schedule").code == 0
     assert (world.records("db"), world.records("web")) == (["success"], ["error"])
     assert world.states == {"db": "in-sync", "net": "in-sync", "web": "pending"}

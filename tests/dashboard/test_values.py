@@ -65,12 +65,12 @@ def test_a_tick_moves_once_and_says_why(  # noqa: PLR0913, PLR0917 - three fixtu
     web.key = then.key
     ticked(world, ada)
     web.value, web.key = now.value, now.key
-    assert (world.woken().code, world.cluster.puts, world.row("web").ticked) == (1, [], False)
+    assert (world.after_edit().code, world.cluster.deploys, world.row("web").ticked) == (1, [], False)
     assert words in world.row("web").text()
     assert words in world.issue().comments[-1].body
     assert words in world.server.state.deployments[0].statuses[-1].description
     ada.tick(1, BOX)
-    assert (world.woken().code, world.records("web")) == (0, ["error", "success"])
+    assert (world.after_edit().code, world.records("web")) == (0, ["error", "success"])
     assert "cover" not in world.row("web").text()
 
 
@@ -97,10 +97,10 @@ def test_of_the_values_nothing_is_left_anywhere_but_a_hash_that_takes_the_key(
     ticked(world, ada)
     body = world.dashboard.body
     assert world.row("web").hash != other
-    came = world.woken()
+    outcome = world.after_edit()
     assert world.records("web") == ["success"]
     files = [(tmp_path / name).read_text() for name in ("rows", "summary")]
-    left = repr((shard, came, body, files, world.server.state.deployments))
+    left = repr((shard, outcome, body, files, world.server.state.deployments))
     for hidden in (CANARY, key, seals.over([UPDATE]), *(seals.digests or {}).values()):
         assert hidden[:12] not in left
 
@@ -119,7 +119,7 @@ def test_a_tick_puts_a_stack_in_order_each_time(world: World, ada: Person, web: 
         web.value, web.upkeep = None, True
         ticked(world, ada)
         assert UNHELD in world.dashboard.body.partition("<details>")[0]
-        assert (world.woken().code, len(world.cluster.puts)) == (0, count)
+        assert (world.after_edit().code, len(world.cluster.deploys)) == (0, count)
         assert (world.row("web").state, world.row("web").ticked) == ("in-sync", None)
         body = world.dashboard.body
         assert UNHELD not in body
@@ -130,7 +130,7 @@ def test_such_a_tick_deploys_no_change(world: World, ada: Person, web: Web) -> N
     web.value, web.upkeep = None, True
     ticked(world, ada)
     web.value = "three"
-    assert (world.woken().code, world.cluster.puts, world.row("web").state) == (1, [], "pending")
+    assert (world.after_edit().code, world.cluster.deploys, world.row("web").state) == (1, [], "pending")
 
 
 def test_nobody_waits_for_what_is_only_to_be_put_in_order(world: World, ada: Person, web: Web) -> None:
@@ -138,7 +138,7 @@ def test_nobody_waits_for_what_is_only_to_be_put_in_order(world: World, ada: Per
     world.declare(db="dependsOn: [web]")
     assert world.job("schedule").outputs["pending"] == "1"
     ada.tick(1, "**`db`**")
-    assert (world.woken().code, world.records("db"), world.row("web").ticked) == (0, ["success"], False)
+    assert (world.after_edit().code, world.records("db"), world.row("web").ticked) == (0, ["success"], False)
 
 
 def test_shards_pass_the_box_on(world: World, web: Web, tmp_path: Path) -> None:
@@ -146,3 +146,8 @@ def test_shards_pass_the_box_on(world: World, web: Web, tmp_path: Path) -> None:
     world.command("scan", shard="1/1", rows=file)
     assert world.command("scan", merge=(str(file),)).code == 0
     assert [stack for stack, row in world.board.rows.items() if row.deployable] == ["web"]
+
+
+def test_a_key_that_is_too_short_is_refused(world: World) -> None:
+    outcome = world.job("schedule", SLUICEWAY_SEAL_KEY="too short")
+    assert (outcome.code, "SLUICEWAY_SEAL_KEY needs 32 characters" in outcome.log) == (2, True)

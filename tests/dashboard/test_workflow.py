@@ -88,12 +88,12 @@ class Repository:
         state.token(TOKEN, state.bot, {} if inputs.get("token") == "" else dict(rights))
         command, given = typed(inputs.get("command", "auto"))
         try:
-            came = self.world.command(command, github["event_name"], dict(github["event"]), **given)
+            outcome = self.world.command(command, github["event_name"], dict(github["event"]), **given)
         finally:
             self.used[job.name] |= state.tokens[TOKEN].used
             state.token(TOKEN, state.bot)
-        self.log.append(f"--- {job.name} {came.code} {came.log}")
-        return came.code == 0, came.outputs
+        self.log.append(f"--- {job.name} {outcome.code} {outcome.log}")
+        return outcome.code == 0, outcome.outputs
 
 
 def _all_but(name: str) -> Callable[[str, list[str]], list[str]]:
@@ -264,14 +264,14 @@ def test_the_workflow_does_what_it_is_for_with_exactly_the_rights_that_it_asks_f
 
     # Both are deployed, one behind the other.
     assert red(next(told)) == []
-    assert [put.stack for put in world.cluster.puts] == ["db", "web"]
+    assert [deploy.stack for deploy in world.cluster.deploys] == ["db", "web"]
     assert set(world.states.values()) == {"in-sync"}
 
     assert red(next(told)) == []
     assert world.states["net"] == "pending"
     for done in told:
         assert red(done) == [], repository.log
-    assert [put.stack for put in world.cluster.puts] == ["db", "web"]
+    assert [deploy.stack for deploy in world.cluster.deploys] == ["db", "web"]
     assert world.states == {"db": "pending", "net": "pending", "web": "in-sync", "zoo": "in-sync"}
     assert set(world.records("net")) == {"error"}
 

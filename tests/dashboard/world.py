@@ -30,7 +30,7 @@ _FIRST_SCANS: dict[str, Issue] = {}
 
 @dataclass
 class Live:
-    """One stack: what its code says, what is in the cluster, and what somebody changed there."""
+    """One stack: what its code says, what is in the cluster (``out``), and what somebody changed there."""
 
     code: int = 0
     out: int = 0
@@ -55,7 +55,7 @@ class Live:
 
 
 @dataclass
-class Put:
+class Deploy:
     """One deploy that reached the cluster. ``records`` are those that said then that they deploy the stack."""
 
     stack: str
@@ -71,7 +71,7 @@ class Cluster:
         self.stacks = {name: Live() for name in names}
         self.code: Callable[[str], int] = lambda stack: self.stacks[stack].code
         """What the code of a stack says in the commit that is checked out."""
-        self.puts: list[Put] = []
+        self.deploys: list[Deploy] = []
         self.records: Callable[[str], tuple[int, ...]] = lambda _stack: ()
         """The records by which a stack is being deployed."""
         self.before_deploy: Callable[[str], None] = lambda _stack: None
@@ -98,7 +98,7 @@ class Cluster:
         stack = place.stack.id
         live, repairs = self.stacks[stack], self.adapter.repairs[-1]
         self.before_deploy(stack)
-        self.puts.append(Put(stack, self.hash(stack, drift=repairs), repairs, self.records(stack)))
+        self.deploys.append(Deploy(stack, self.hash(stack, drift=repairs), repairs, self.records(stack)))
         if live.fails:
             return CONFLICT
         live.out, live.gone = self.code(stack), False
@@ -109,7 +109,7 @@ class Cluster:
 
 @dataclass
 class Outcome:
-    """What one run of a command came to."""
+    """How one command ended."""
 
     code: int
     out: str
@@ -271,7 +271,7 @@ class World:
             "sender": {"login": login, "type": kind},
         }
 
-    def woken(self) -> Outcome:
+    def after_edit(self) -> Outcome:
         """Run ``auto`` as an edit of the issue does."""
         return self.job("issues", self.edited(self.dashboard.number))
 

@@ -182,20 +182,24 @@ def test_no_tool_and_no_argument_has_the_token_and_a_repo_gives_no_module(runner
     assert runner.server.exchanges == []
 
 
-def test_the_jobs_seal_key_reaches_sluiceway(runner: Runner) -> None:
-    runner.job.environment["SLUICEWAY_SEAL_KEY"] = "too short"
-    used = runner.job.uses(TOKEN, INSTALLED, root="all stacks", command="scan --shard 1/1 --rows rows.json")
+def python_that(runner: Runner, script: str) -> None:
+    """Have a shell script in place of Python, where only what it is started with matters."""
+    python = runner.notes.with_name("python")
+    python.write_text(f"#!/bin/sh\n{script}\n")
+    python.chmod(0o755)
+    runner.job.steps["install"] = {"python": str(python)}
 
-    assert not used.well
-    assert "SLUICEWAY_SEAL_KEY needs 32 characters" in used.log
+
+def test_the_jobs_seal_key_reaches_sluiceway(runner: Runner) -> None:
+    runner.job.environment["SLUICEWAY_SEAL_KEY"] = "the key"
+    python_that(runner, 'echo "$SLUICEWAY_SEAL_KEY"')
+
+    assert runner.job.uses(TOKEN, INSTALLED).log == "the key\n"
 
 
 @pytest.mark.parametrize("command", ["scan; touch pwned", "$(touch pwned)", "*", "scan --drift && touch pwned"])
 def test_words_of_a_command_are_words(runner: Runner, command: str) -> None:
-    python = runner.notes.with_name("python")
-    python.write_text('#!/bin/sh\nprintf "%s\\n" "$@"\nexit 2\n')
-    python.chmod(0o755)
-    runner.job.steps["install"] = {"python": str(python)}
+    python_that(runner, 'printf "%s\\n" "$@"; exit 2')
     (runner.root.parent / "scan").touch()
     used = runner.job.uses(TOKEN, INSTALLED, root="all stacks", command=command)
 

@@ -275,7 +275,8 @@ class GitHub:
 
     def _query(self, query: str, parse: Callable[[Json], T], **variables: Any) -> T:
         owner, _, name = self._name.partition("/")
-        return self._api.graphql(query, {"owner": owner, "name": name, **variables}, lambda d: parse(d["repository"]))
+        variables = {"owner": owner, "name": name, **variables}
+        return self._api.graphql(query, variables, lambda data: parse(data["repository"]))
 
     def _issues(self, most: int | None, **parameters: str) -> list[Issue]:
         """Return issues without the pull requests, which GitHub lists among them."""

@@ -7,7 +7,7 @@ import json
 import re
 from collections.abc import Callable, Hashable, Iterator, Mapping
 from dataclasses import dataclass
-from functools import cache, cached_property, partial
+from functools import cache, cached_property, lru_cache, partial
 from http import HTTPStatus
 from pathlib import Path
 from typing import Any
@@ -182,7 +182,13 @@ def answer_problems(sent: Sent, status: int, answer: str, *, closed: bool) -> li
         return _not_modified_problems(sent, operation, answer)
     if str(status) not in rest()["paths"][operation.path][operation.method]["responses"]:
         return [] if _is_basic_error(status, answer) else [f"{operation.id}: {status} is not described"]
-    data = json.loads(answer)
+    return _once(
+        (operation.id, status, closed, hash(answer)), lambda: _body_problems(sent, status, answer, closed=closed)
+    )
+
+
+def _body_problems(sent: Sent, status: int, answer: str, *, closed: bool) -> list[str]:
+    operation, data = sent.operation, json.loads(answer)
     # The items of a list are judged one by one: most have been seen in another list.
     parts = [[item] for item in data] if isinstance(data, list) and data else [data]
 
@@ -206,6 +212,7 @@ def graphql_problems(query: str) -> list[str]:
     return [error.message for error in read_query(query)[1]]
 
 
+@lru_cache(maxsize=1000)
 def graphql_answer_problems(asked: str, answer: str) -> list[str]:
     """Return what of the answer to a GraphQL request is not of the schema: it must be what executing itself gives."""
     given, told = json.loads(asked), json.loads(answer)

@@ -1,6 +1,7 @@
 """What the stand-in holds, as REST shows it. What nothing here knows is filled in as the description says."""
 
 from datetime import datetime
+from functools import cache
 
 from tests.dashboard.github.standin.filling import API, WEB, Tree, filled
 from tests.dashboard.github.standin.state import (
@@ -18,6 +19,7 @@ from tests.dashboard.github.standin.state import (
 )
 
 
+@cache
 def moment(at: datetime | None) -> str | None:
     """Return a time as GitHub writes it."""
     return None if at is None else at.strftime("%Y-%m-%dT%H:%M:%SZ")
