@@ -1,12 +1,10 @@
-"""Builds ``catalog.md``: every message in the code, each with an example.
+"""Builds ``catalog.md``: the messages in the source, and what Sluiceway prints for the inputs in ``cases.yaml``.
 
-The messages are read from the source. The examples come from snapshots, captured errors of tools, and ``cases.yaml``.
-A message without an example is an error, and so is an example of a message that is gone.
+It fails on a reason without a next step, and on a problem or refusal that no case brings about.
 """
 
 import ast
 import io
-import json
 import os
 import re
 from collections.abc import Iterable, Iterator
@@ -19,11 +17,7 @@ from unittest.mock import patch
 
 import yaml
 
-from sluiceway.adapters.kubectl.errors import failed as kubectl_failed
 from sluiceway.cli import run
-from sluiceway.model.reasons import Reason
-from sluiceway.processes import Outcome
-from tests.adapters.stderr_examples import HELM, KUBECTL
 
 ROOT = Path(__file__).resolve().parents[2]
 WORKFLOW = ".github/workflows/sluiceway.yml"
@@ -141,12 +135,6 @@ def reasons() -> list[Message]:
     return messages
 
 
-def known_errors() -> list[Message]:
-    """Return the entries of the tools' tables of errors."""
-    tables = (table for tool in (KUBECTL, HELM) for table in tool.errors.tables.values())
-    return [Message(entry.what, entry.id, entry.next) for table in tables for entry in table if entry.what]
-
-
 def _calls(names: set[str]) -> Iterator[tuple[Path, ast.Call]]:
     for path in sorted(path for room in REASONS for path in (CODE / room).rglob("*.py")):
         if path.relative_to(CODE).as_posix().startswith(ELSEWHERE):
@@ -237,56 +225,9 @@ def refusals_told() -> str:
 
 
 def reasons_told() -> str:
-    """Return a table of all reasons with an example each: of recordings, of what tools wrote, or of the cases."""
-    known = {**{one["text"]: one["kind"] for one in _recorded()}, **_said_of_tools()}
-    known |= {text: kind for kind, texts in cases()["reasons"].items() for text in texts}
-    rows, left = [], []
-    messages, shortest_first = reasons() + known_errors(), sorted(known, key=len)
-    for message in messages:
-        found = next((text for text in shortest_first if message.pattern.search(text) and _steps(message, text)), None)
-        if found is None:
-            left.append(f"{message.place}: {message.words} | {message.next_step}")
-        elif (known[found], found) not in rows:
-            rows.append((known[found], found))
-    if left:
-        raise LookupError("no example in tests/messages/cases.yaml, reasons, of\n" + "\n".join(left))
-    stale = [
-        text
-        for texts in cases()["reasons"].values()
-        for text in texts
-        if not any(message.pattern.search(text) and _steps(message, text) for message in messages)
-    ]
-    if stale:
-        raise LookupError("nothing in the code says any more\n" + "\n".join(stale))
-    head = "| `kind` | the reason and the next step |\n| --- | --- |\n"  # a comment within a table would end it
-    return head + "".join(f"| `{kind}` | {_cell(text)} |\n" for kind, text in sorted(rows))
-
-
-def _cell(text: str) -> str:
-    return text.replace("|", "\\|").replace("<", "&lt;").replace("CAN" + "ARY", "…")
-
-
-def _steps(message: Message, text: str) -> bool:
-    return re.search(_expression(message.next_step), text, re.DOTALL) is not None
-
-
-def _recorded() -> Iterator[dict[str, Any]]:
-    """Yield the reasons in the snapshots of the scenarios."""
-    for path in sorted((ROOT / "scenarios").glob("*/snapshots/*/*.json")):
-        for step in json.loads(path.read_text(encoding="utf-8")):
-            for stack in step["stacks"]:
-                yield from (stack[key] for key in ("reason", "driftReason") if stack.get(key))
-
-
-def _said_of_tools() -> dict[str, str]:
-    """Return what is made of what tools wrote on stderr, with its kind."""
-    found: dict[str, Reason] = {}
-    for name, text in KUBECTL.texts.items():
-        doing = "kubectl kustomize" if name.startswith("kustomize-") else "kubectl diff"
-        reason = kubectl_failed(Outcome("exited", 1, b"", text), doing)
-        found[reason.text] = reason
-    found |= {reason.text: reason for reason in map(HELM.reason_of, HELM.texts)}
-    return {text: reason.kind for text, reason in found.items()}
+    """Return each reason with its next step, with ``…`` for the parts that vary."""
+    lines = {f"{each.words}. {each.next_step}".strip().replace(_GAP, "…") for each in reasons()}
+    return "```text\n" + "".join(f"{line}\n" for line in sorted(lines)) + "```\n"
 
 
 def _whole(messages: list[Message], text: str) -> str:

@@ -1,4 +1,4 @@
-"""The catalog finds every message in the code, and demands an example and a next step of each."""
+"""The catalog finds the messages in the code, and demands a next step of each reason and a case of each problem."""
 
 from pathlib import Path
 
@@ -19,8 +19,6 @@ def test_what_the_code_can_say_is_found() -> None:
     assert "--hash takes the 16 characters 0-9 and a-f that `preview` or `drift` showed" in refusals
     assert reasons["\0 holds no object at all"].startswith("If that is meant, set allowEmpty: true")
     assert len(reasons) > 40
-    known = {message.words: message.next_step for message in catalog.known_errors()}
-    assert known["the cluster can't be reached"].startswith("Check the kubeconfig")
 
 
 def test_a_message_without_an_example_is_missed() -> None:
