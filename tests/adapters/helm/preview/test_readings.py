@@ -1,6 +1,9 @@
 """Both readings of a release: which commands are started, in which order, and what fails."""
 
+from collections.abc import Callable
 from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any
 
 import pytest
 
@@ -12,13 +15,24 @@ from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome
 from sluiceway.processes.streams import StderrFilter
 from tests.adapters.helm.answering import exited, printed
-from tests.adapters.helm.made import MISSING, Tree, config, hook, made, manifest, said, stored, structured
+from tests.adapters.helm.made import MISSING, Tree, config, crossed, hook, made, manifest, said, stored, structured
 from tests.adapters.helm.scenes import AGAIN, CANARY, CHART, DIFF, NEW, OLD, PLAIN, RELEASE, RENDER, WHICH, PreviewScene
+from tests.strategies import for_each
 
 
 @pytest.fixture
 def scene(tmp_path: Path) -> PreviewScene:
     return PreviewScene(tmp_path)
+
+
+def in_a_scene(check: Callable[..., None]) -> Callable[..., None]:
+    """Give each case of a table a scene of its own."""
+
+    def run(*case: Any) -> None:
+        with TemporaryDirectory() as root:
+            check(PreviewScene(Path(root)), *case)
+
+    return run
 
 
 # commands
@@ -195,20 +209,22 @@ def test_a_plugin_that_drops_an_object_where_we_know_of_none_is_not_read(scene: 
 # failures
 
 
-@pytest.mark.parametrize(
-    ("outcome", "kind"),
-    [
-        (exited(f"Error: {CANARY}\n"), "tool-error"),
-        (Outcome("exited", 1, b"[]"), "tool-error"),
-        (Outcome("exited", 2, b"[]"), "tool-error"),
-        (Outcome("exited", -9, b"[]"), "tool-error"),
-        (Outcome("timed-out", -2, b"[]", CANARY, limit=10), "timed-out"),
-        (Outcome("too-large", -9, b"[]"), "output-too-large"),
-        (Outcome("interrupted", -2, b"[]"), "tool-error"),
-        (Outcome("not-started", stderr="helm: not found on PATH"), "tool-missing"),
-    ],
+@for_each(
+    crossed(
+        zip(["diff", "render", "release", "history", "version", "again", "which", "live"]),
+        [
+            (exited(f"Error: {CANARY}\n"), "tool-error"),
+            (Outcome("exited", 1, b"[]"), "tool-error"),
+            (Outcome("exited", 2, b"[]"), "tool-error"),
+            (Outcome("exited", -9, b"[]"), "tool-error"),
+            (Outcome("timed-out", -2, b"[]", CANARY, limit=10), "timed-out"),
+            (Outcome("too-large", -9, b"[]"), "output-too-large"),
+            (Outcome("interrupted", -2, b"[]"), "tool-error"),
+            (Outcome("not-started", stderr="helm: not found on PATH"), "tool-missing"),
+        ],
+    )
 )
-@pytest.mark.parametrize("name", ["diff", "render", "release", "history", "version", "again", "which", "live"])
+@in_a_scene
 def test_a_command_that_does_not_end_well_is_a_failure(
     scene: PreviewScene, name: str, outcome: Outcome, kind: Kind
 ) -> None:
@@ -222,10 +238,13 @@ def test_a_command_that_does_not_end_well_is_a_failure(
         assert reason.kind == kind
 
 
-@pytest.mark.parametrize("name", ["diff", "render", "release", "history", "again", "version"])
-@pytest.mark.parametrize(
-    "text", ["", f"{CANARY}\n", f"[{CANARY}", f'["{CANARY}"]', f"- {CANARY}\n", b"\xff\x00", "{}", "null"]
+@for_each(
+    crossed(
+        zip(["diff", "render", "release", "history", "again", "version"]),
+        zip(["", f"{CANARY}\n", f"[{CANARY}", f'["{CANARY}"]', f"- {CANARY}\n", b"\xff\x00", "{}", "null"]),
+    )
 )
+@in_a_scene
 def test_an_output_that_is_not_one_is_never_in_sync(scene: PreviewScene, name: str, text: str | bytes) -> None:
     if name == "history":
         scene.release = [printed(stored(OLD, state="failed")), printed(stored(OLD))]

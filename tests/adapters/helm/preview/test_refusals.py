@@ -14,7 +14,14 @@ from tests.adapters.helm.answering import exited, printed, world
 from tests.adapters.helm.made import config, manifest, stored
 from tests.adapters.helm.scenes import PreviewScene
 
-NOISE = hashlib.shake_128().digest(900_000)
+NOISE = hashlib.shake_128().digest(9_000)
+"""Too much for a hundredth of the room."""
+
+
+@pytest.fixture
+def _little_room(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(refusals, "_ROOM", refusals._ROOM // 100)
+    monkeypatch.setattr(refusals, "_SURELY", refusals._SURELY // 100)
 
 
 def size_refusal(root: Path, files: dict[str, bytes], listed: Outcome | None = None) -> str:
@@ -27,22 +34,27 @@ def size_refusal(root: Path, files: dict[str, bytes], listed: Outcome | None = N
 
 
 def test_the_largest_file_is_named(tmp_path: Path) -> None:
-    assert size_refusal(tmp_path, {"a/b.bin": NOISE, ".helmignore": b"# a!\n/b.bin\n"}).endswith(
+    noise = hashlib.shake_128().digest(900_000)
+    assert size_refusal(tmp_path, {"a/b.bin": noise, ".helmignore": b"# a!\n/b.bin\n"}).endswith(
         "the largest is a/b.bin"
     )
 
 
 @pytest.mark.parametrize("rule", [b"*.bin", b"a/", b"/a", b" a/b.* \r", b"!c", b"[^c].bin"])
+@pytest.mark.usefixtures("_little_room")
 def test_what_helm_leaves_out_does_not_count(tmp_path: Path, rule: bytes) -> None:
     assert size_refusal(tmp_path, {"a/b.bin": NOISE, ".helmignore": rule}) == ""
 
 
+@pytest.mark.usefixtures("_little_room")
 def test_subcharts_and_what_packs_well_fit(tmp_path: Path) -> None:
-    assert size_refusal(tmp_path, {"charts/a.tgz": NOISE, "a": b"a" * 2_000_000, "b": NOISE[:700_000]}) == ""
+    assert size_refusal(tmp_path, {"charts/a.tgz": NOISE, "a": b"a" * 20_000, "b": NOISE[:7_000]}) == ""
 
 
+@pytest.mark.usefixtures("_little_room")
 def test_a_database_has_room(tmp_path: Path) -> None:
-    assert size_refusal(tmp_path, {"a": NOISE}, exited()) == ""
+    assert size_refusal(tmp_path / "secrets", {"a": NOISE})
+    assert size_refusal(tmp_path / "sql", {"a": NOISE}, exited()) == ""
 
 
 OCI = "oci://charts.example.com/web"
