@@ -1,4 +1,5 @@
 import subprocess
+from dataclasses import replace
 from pathlib import Path
 
 from sluiceway.adapters.helm import ignore_differences, manifests
@@ -8,8 +9,10 @@ from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import Manifest
 from sluiceway.adapters.helm.post_renderer import IgnoredFields, Task
 from sluiceway.adapters.kubernetes.ignore_differences import IgnoreRules
+from sluiceway.model.reasons import Reason
+from tests.adapters.helm.answering import answered_by
 
-LEFT = IgnoreRules([{"kind": "ConfigMap", "name": "a", "paths": ["data.theirs"]}])
+RULES = IgnoreRules([{"kind": "ConfigMap", "name": "a", "paths": ["data.theirs"]}])
 FILE = "annotations: {postrenderer.helm.sh/postrender-filename: web/templates/a.yaml}"
 
 
@@ -23,21 +26,21 @@ def read(printed: str) -> list[Manifest]:
 
 CODE = text("theirs: code, ours: one")
 LIVE = ClusterState({item.ref: item.object for item in read(text("theirs: live, ours: hand"))})
-LEAVING = IgnoredFields(LEFT, by_address(read(CODE)), LIVE)
+FIELDS = IgnoredFields(RULES, by_address(read(CODE)), LIVE)
 
 
 def test_a_left_field_is_no_change_but_in_a_hook() -> None:
-    (compared,) = compare(read(CODE), read(text("ours: two", "annotations: {}")), LEFT)
+    (compared,) = compare(read(CODE), read(text("ours: two", "annotations: {}")), RULES)
     assert compared.paths == (("data", "ours"),)
     hook = "annotations: {helm.sh/hook: pre-upgrade}"
-    (compared,) = compare(read(text("theirs: a", hook)), read(text("theirs: b", hook)), LEFT)
+    (compared,) = compare(read(text("theirs: a", hook)), read(text("theirs: b", hook)), RULES)
     assert compared.paths == (("data", "theirs"),)
 
 
 def test_the_program_states_the_live_value_and_keeps_other_documents(tmp_path: Path) -> None:
     plugin, other = tmp_path / "it's $a plugin", text("theirs: code", name="b")
     (tmp_path / "pickle.py").write_text("raise SystemExit(1)")
-    ignore_differences.write(plugin, Task(LEAVING, "shop", read(CODE)))
+    ignore_differences.write(plugin, Task(FIELDS, "shop", read(CODE)))
     done = subprocess.check_output(
         ["/bin/sh", plugin / "run.sh"], input=CODE + other, text=True, cwd=tmp_path, timeout=60
     )
@@ -49,13 +52,25 @@ def test_the_program_states_the_live_value_and_keeps_other_documents(tmp_path: P
 def test_what_helm_4_rewrites_is_as_approved_and_what_is_drawn_is_helms() -> None:
     approved = read(text(r'folded: "a\n b\n", empty: null, drawn: one', name="b"))
     handed = text(r'folded: "a\n\n b", empty: "", drawn: two', FILE, "b")
-    (done,) = read(Task(LEAVING, "shop", approved).done(handed))
+    (done,) = read(Task(FIELDS, "shop", approved).done(handed))
     assert done.tree["data"] == {"folded": "a\n b\n", "empty": None, "drawn": "two"}
     assert done.tree["metadata"] == read(handed)[0].tree["metadata"]
 
 
 def test_no_rollback_to_a_revision_that_states_a_left_field() -> None:
-    assert str(reset_by_rollback(LEFT, read(text("theirs: live")), read(CODE), LIVE, helm_3=True)).endswith(
+    assert str(reset_by_rollback(RULES, read(text("theirs: live")), read(CODE), LIVE, helm_3=True)).endswith(
         "ConfigMap/shop/a"
     )
-    assert reset_by_rollback(LEFT, read(text("ours: one")), read(CODE), LIVE, helm_3=True) is None
+    assert reset_by_rollback(RULES, read(text("ours: one")), read(CODE), LIVE, helm_3=True) is None
+
+
+def test_the_program_gets_only_the_live_objects_with_ignored_fields_and_needs_those(tmp_path: Path) -> None:
+    client, (ours, other) = answered_by({}, tmp_path), read(CODE + text("k: elsewhere", name="b"))
+    live = ClusterState({**LIVE.objects, other.ref: other.object})
+    post = ignore_differences.set_up(client, replace(FIELDS, live=live), [ours], helm_3=True)
+    task = (tmp_path / "plugins" / "sluiceway-leave" / "task").read_bytes()
+    assert (post.flags[0], b"hand" in task, b"elsewhere" in task) == ("--post-renderer=/bin/sh", True, False)
+    denied = Reason("tool-error", "may not get it")
+    for ref, stops in ((ours.ref, True), (other.ref, False)):
+        fields = replace(FIELDS, live=ClusterState(denied={ref: denied}))
+        assert (ignore_differences.set_up(client, fields, [ours, other], helm_3=True) is denied) == stops
