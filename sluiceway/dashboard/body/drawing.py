@@ -30,8 +30,6 @@ from sluiceway.reports.view import ObjectView, RowView
 
 _MOST_AWAITED = 3
 """Stacks that a queued row names; of more it says how many."""
-_NOTES_ROOM = 2_000
-"""Characters of notes that a summary lists; more would push its deletes out of the issue."""
 _REDACTED: dict[Kind, str] = {
     "tool-error": "The tool ended with an error",
     "timed-out": "The time limit ran out",
@@ -158,9 +156,10 @@ class _Drawing:
         if self._unlisted and not self._failed:
             return (row_text("", marker),)
         line = self._line(*counts, self._link())
-        texts = [row_text(line, self.marker(why=True), list(self._below(whole=True)))]
-        summary = row_text(line, marker, list(self._below(whole=False)), short=True)
-        for text in (summary, row_text(self._line(*counts, FAILED if self._failed else ""), marker, short=True)):
+        texts = [row_text(line, self.marker(why=True), list(self._below(whole=True, notes=True)))]
+        # A summary gives up its notes before its deletes.
+        shorter = [row_text(line, marker, list(self._below(whole=False, notes=it)), short=True) for it in (True, False)]
+        for text in (*shorter, row_text(self._line(*counts, FAILED if self._failed else ""), marker, short=True)):
             if units(text) < units(texts[-1]):
                 texts.append(text)
         return tuple(texts)
@@ -185,7 +184,7 @@ class _Drawing:
             return ""
         return link("log of the run" if self._row.state == "preview-failed" else "full preview", self._preview_url)
 
-    def _below(self, *, whole: bool) -> Iterator[str]:
+    def _below(self, *, whole: bool, notes: bool) -> Iterator[str]:
         view, row = self._view, self._row
         yield from self._warnings(whole=whole)
         for label, reason in view.reasons:
@@ -197,7 +196,7 @@ class _Drawing:
             checked = row.state == "drift" and row.drift_checked and row.outcome in (None, "refused")
             why = "no deploy repairs this" if checked else "there is no whole preview to approve"
             yield f"- No box: {why}. The next scan draws this row anew."
-        yield from self._notes(whole=whole)
+        yield from self._notes(listed=notes and not self._settings.redact)
         if others := len(row.changes) - len(view.destructive):
             title = number(others, "other change" if view.destructive else "change")
             yield from _fold(title, self._others() if whole else None)
@@ -217,9 +216,9 @@ class _Drawing:
             return f"{run or when}."
         return f"{when}{run}: {escaped(failed.why)}" if failed.why else f"{when}{run}."
 
-    def _notes(self, *, whole: bool) -> Iterator[str]:
+    def _notes(self, *, listed: bool) -> Iterator[str]:
         notes = self._row.notes
-        if not self._settings.redact and (whole or sum(map(len, notes)) <= _NOTES_ROOM):
+        if listed:
             yield from (f"- Note: {escaped(note)}" for note in notes)
         elif notes:
             unsealed = " A tick does not cover values." if any(note.startswith(NOT_COVERED) for note in notes) else ""

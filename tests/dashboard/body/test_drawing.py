@@ -363,9 +363,10 @@ def test_no_sentence_pushes_the_deletes_of_a_row_out(long: str) -> None:
     assert "… (run 7) <!-- sluiceway:note -->" in re.sub(r"…[x😀 ]*\(", "… (", noted_.text())
 
 
-def test_notes_that_a_summary_only_counts_still_say_that_values_are_not_covered() -> None:
+def test_a_summary_gives_up_its_notes_before_its_deletes() -> None:
     row = draw(replace(FULL, notes=("x" * 3_000, f"{NOT_COVERED}: there is no key")), SETTINGS)
-    assert "  - 2 notes, not listed here. A tick does not cover values.\n" in row.texts[1]
+    assert ("Note: xxx" in row.texts[1], "Will be deleted:" in row.texts[2]) == (True, True)
+    assert "  - 2 notes, not listed here. A tick does not cover values.\n" in row.texts[2]
 
 
 def test_a_stack_in_sync_whose_last_deploy_failed_is_never_unlisted() -> None:
