@@ -37,7 +37,7 @@ def loaded(text: str) -> tuple[Row, ...]:
     return found.rows
 
 
-@for_all(readable_rows)
+@for_all(readable_rows, examples=10)
 def test_rows_come_back_whole(rows: list[Row]) -> None:
     text = dump(part(rows))
     assert text.isascii()

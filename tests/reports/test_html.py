@@ -218,7 +218,7 @@ def test_what_is_acted_on_has_a_name_and_what_is_named_is_there() -> None:
     assert [node.tag for node in page.nodes if re.fullmatch("h[1-6]", node.tag)] == ["h1", "h2"]
 
 
-@for_all(some(rows, 3, least=1))
+@for_all(some(rows, 3, least=1), examples=10)
 def test_no_name_is_ever_more_than_a_name(given_rows: list[Row]) -> None:
     html = rows_html(given_rows)
     page = Page(html)

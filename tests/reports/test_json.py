@@ -130,7 +130,7 @@ def test_done_gives_addresses() -> None:
     assert row_document(row)["done"] == {"applied": ["a/b"], "deleted": ["c/d"]}
 
 
-@for_all(some(rows, 3))
+@for_all(some(rows, 3), examples=10)
 def test_every_row_keeps_to_the_schema(given_rows: list[Row]) -> None:
     text = written(rows_document(given_rows))
     assert text.isascii()

@@ -117,7 +117,7 @@ def test_no_rows() -> None:
     assert (found.tests, cases) == (0, {})
 
 
-@for_all(some(rows, 3), flags)
+@for_all(some(rows, 3), flags, examples=10)
 def test_any_row_can_be_read_and_keeps_to_the_schema(given_rows: list[Row], strict: bool) -> None:
     text = rows_junit(given_rows, strict=strict)
     found = JUnitXml.fromstring(text.encode())

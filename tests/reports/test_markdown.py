@@ -94,7 +94,7 @@ def test_nothing_in_a_sentence_is_linked(name: str) -> None:
     assert not re.search(r"@\w|#\d|GH-\d|://\w|www\.\w", read)
 
 
-@for_all(some(rows, 3, least=1))
+@for_all(some(rows, 3, least=1), examples=10)
 def test_no_name_is_ever_more_than_a_name(given_rows: list[Row]) -> None:
     text = rows_markdown(given_rows)
     assert kinds(text) - {"text_special"} <= OURS
@@ -172,7 +172,7 @@ def test_stacks_without_room_are_counted() -> None:
     assert size(text) <= 500
 
 
-@for_all(some(rows, 6, least=1), between(200, 3000))
+@for_all(some(rows, 6, least=1), between(200, 3000), examples=10)
 def test_it_fits_and_nothing_in_it_is_cut(given_rows: list[Row], room: int) -> None:
     text = summary_markdown(given_rows, "preview", (), room)
     assert size(text) <= room

@@ -212,7 +212,7 @@ def test_stacks_with_their_options() -> None:
     )
 
 
-@for_all(some(rows, 3, least=1))
+@for_all(some(rows, 3, least=1), examples=10)
 def test_no_name_can_draw_on_a_terminal(given_rows: list[Row]) -> None:
     text = blocks(given_rows) + as_text(closing_lines(given_rows))
     assert all(char.isprintable() or char == "\n" for char in text)

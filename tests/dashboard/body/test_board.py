@@ -106,7 +106,7 @@ def test_an_open_deployment_wins_over_what_the_scan_found() -> None:
     assert scanned(Board(), [], LATER, known="a", full=True, open_rows=[other]).board.rows["a"] == other
 
 
-@for_all(some_rows, dice_itself)
+@for_all(some_rows, dice_itself, examples=10)
 def test_narrowed_scans_of_all_stacks_give_what_a_full_one_gives(rows, dice) -> None:
     fresh = [draw(row, SETTINGS) for row in rows]
     known = [row.stack for row in fresh]

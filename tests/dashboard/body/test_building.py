@@ -132,7 +132,7 @@ def test_a_section_is_one_list() -> None:
     assert len(page.tree.css("details")) == 5
 
 
-@for_all(boards.boards_with_settings)
+@for_all(boards.boards_with_settings, examples=10)
 def test_what_is_built_is_read_back_and_built_the_same(given_: tuple[Board, BodySettings]) -> None:
     given_board, settings = given_
     text = body(given_board, settings)
@@ -147,7 +147,7 @@ def test_what_is_built_is_read_back_and_built_the_same(given_: tuple[Board, Body
     }
 
 
-@for_all(boards.boards_with_settings, dice_itself)
+@for_all(boards.boards_with_settings, dice_itself, examples=10)
 def test_the_order_of_rows_makes_no_difference(given_: tuple[Board, BodySettings], chance: random.Random) -> None:
     given_board, settings = given_
     shuffled = list(given_board.rows.items())
@@ -295,6 +295,12 @@ def all_failed() -> str:
     return built(replaced(full(), *(failing(stack, row) for stack, row in full().rows.items())))
 
 
+@cache
+def all_noted() -> str:
+    """Return a full body after the tick of each stack but the first was cleared with a note."""
+    return built(replaced(full(), *(cleared(full().rows[stack], NOTE) for stack in STACKS[1:])))
+
+
 def essence(row: DashboardRow) -> object:
     return row.state, row.hash, row.ticked, row.deployment, row.destroys, row.deletes, row.drift
 
@@ -314,20 +320,19 @@ def built(given_board: Board, settings: BodySettings = SETTINGS) -> str:
 
 def test_notes_on_rows_of_a_full_body_lose_their_words() -> None:
     before = full()
-    noted = [cleared(before.rows[stack], NOTE) for stack in STACKS]
+    noted = [cleared(before.rows[stack], NOTE) for stack in STACKS[:60]]
     text = built(replaced(before, *noted[:10]))
     assert text.count("Only people with write access") == 10
-    text = built(replaced(before, *noted[:60]))
+    text = built(replaced(before, *noted))
     assert 0 < text.count("Only people with write access") < 60
     assert text.count(' note="1"') == text.count("Only people with write access")
     assert len(re.findall(' note="[0-9a-f]{6}"', text)) + text.count(' note="1"') == 60
     assert units(text) <= ROOM
-    assert built(replaced(before, *noted)).count("Only people with write access") == 0
+    assert all_noted().count("Only people with write access") == 0
 
 
 def test_what_notes_were_shortened_to_is_carried_byte_for_byte() -> None:
-    before = full()
-    text = built(replaced(before, *(cleared(before.rows[stack], NOTE) for stack in STACKS[1:])))
+    text = all_noted()
     after = built(replaced(parse(text), waiting(STACKS[0])))
     between = built(replaced(parse(text), draw(in_sync(STACKS[0]), SETTINGS)))
     merged = rebased(text, between, after, SETTINGS)

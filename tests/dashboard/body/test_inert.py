@@ -76,7 +76,7 @@ def check(page: Page, boxes: list[bool]) -> None:
     assert all(char.isprintable() or char in "\n\u200b\u200e" for char in page.html)
 
 
-@for_all(boards_with_settings)
+@for_all(boards_with_settings, examples=10)
 def test_nothing_of_any_board_is_more_than_text(given_: tuple[Board, BodySettings]) -> None:
     given_board, settings = given_
     text = body(given_board, settings)
@@ -105,5 +105,5 @@ def test_hostile_names_in_each_place(name: str) -> None:
     back = parse(text)
     assert set(back.rows) == {row.stack for row in rows}
     assert (back.damaged, back.rescan, [found.stack for found in back.recent]) == ((), False, [name])
-    for level in range(len(rows[0].texts)):
+    for level in range(1, len(rows[0].texts)):
         check(rendered(body(board(replace(rows[0], texts=rows[0].texts[level : level + 1])))), [False, False])

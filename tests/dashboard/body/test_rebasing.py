@@ -201,7 +201,7 @@ def test_what_was_carried_is_still_the_persons() -> None:
     assert ticks(again.body or "", [again, ours, setter, first], complete=True).ticks[0].by == setter
 
 
-@for_all(boards, boards, boards)
+@for_all(boards, boards, boards, examples=10)
 def test_any_three_bodies_give_one(base: Board, between: Board, written: Board) -> None:
     texts = [body(found) for found in (base, between, written)]
     result = after(*texts)

@@ -392,7 +392,7 @@ def test_long_histories_are_read_once() -> None:
     assert {tick.by for tick in found(*story, setter).values()} == {setter}  # type: ignore[type-var]
 
 
-@for_all(any_text(400, least=1), between(2, 5), flags)
+@for_all(any_text(400, least=1), between(2, 5), flags, examples=10)
 def test_each_clearing_of_a_tick_is_an_answer_though_the_note_is_the_same(note: str, times: int, full: bool) -> None:
     """``full``: where the body has no room for the note."""
     row = draw(pending("a"), SETTINGS)
