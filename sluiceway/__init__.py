@@ -1,3 +1,3 @@
-"""See what a deploy would change, what drifted and who did it; approve exactly that; deploy exactly that."""
+"""Preview kubectl and Helm stacks, find drift, and deploy exactly what was approved."""
 
 __version__ = "0.1.0"

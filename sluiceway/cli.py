@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 # ruff: noqa: PLC0415 - see above
 
 app = typer.Typer(
-    help="See what a deploy would change, what drifted and who did it; approve exactly that; deploy exactly that.",
+    help="Preview kubectl and Helm stacks, find drift, and deploy exactly what was approved.",
     rich_markup_mode=None,
     pretty_exceptions_enable=False,
     no_args_is_help=True,
@@ -40,24 +40,24 @@ def _shared_options(  # noqa: PLR0913 - only its signature is used: each paramet
     repository: Annotated[
         str | None, typer.Option(metavar="OWNER/NAME", help="The name of the repo. [default: $GITHUB_REPOSITORY]")
     ] = None,
-    format: Annotated[Format, typer.Option(help="The form of the report on stdout.")] = Format.TEXT,  # noqa: A002
+    format: Annotated[Format, typer.Option(help="The format of the report on stdout.")] = Format.TEXT,  # noqa: A002
     output: Annotated[
         list[str] | None,
-        typer.Option(metavar="FORMAT=FILE", help="Write the report into a file too, in this form. Repeatable."),
+        typer.Option(metavar="FORMAT=FILE", help="Also write the report to a file. Repeatable."),
     ] = None,
-    no_summary: Annotated[
-        bool, typer.Option("--no-summary", help="In a GitHub job: leave the step's summary alone.")
-    ] = False,
+    no_summary: Annotated[bool, typer.Option("--no-summary", help="In GitHub Actions, write no step summary.")] = False,
     concurrency: Annotated[
         int | None,
-        typer.Option(min=1, metavar="N", help="Stacks previewed side by side. [default: CPU cores, at most 8]"),
+        typer.Option(min=1, metavar="N", help="Stacks to preview in parallel. [default: CPU cores, at most 8]"),
     ] = None,
     replay: Annotated[
         str | None,
-        typer.Option(metavar="FILE[:STEP]", help="Answer every tool command from a recording: no tool, no cluster."),
+        typer.Option(metavar="FILE[:STEP]", help="Replay a recording instead of running tools."),
     ] = None,
-    quiet: Annotated[bool, typer.Option("--quiet", "-q", help="No progress and no warnings on stderr.")] = False,
-    verbose: Annotated[bool, typer.Option("--verbose", "-v", help="More on stderr, should something break.")] = False,
+    quiet: Annotated[bool, typer.Option("--quiet", "-q", help="Print no progress or warnings.")] = False,
+    verbose: Annotated[
+        bool, typer.Option("--verbose", "-v", help="Print a stack trace for unexpected errors.")
+    ] = False,
     no_color: Annotated[bool, typer.Option("--no-color", help="No colours. The same as NO_COLOR=1.")] = False,
 ) -> None: ...
 
@@ -131,10 +131,9 @@ def _main(
 
 @command("sluiceway check", "sluiceway check --format json | jq -r '.problems[].problem'", without=["no_summary"])
 def check(args: Arguments, output: "Output") -> int:
-    """Show every problem of sluiceway.yaml and its files.
+    """Validate sluiceway.yaml and the files that it names.
 
-    Workflows that run Sluiceway are looked at too; what manifests hold, a preview reads. Needs no tool, no cluster
-    and no credentials.
+    It also checks workflows that run Sluiceway, but does not read manifests. Needs no tool or cluster.
     """
     from sluiceway.commands import check
 
@@ -145,7 +144,7 @@ def check(args: Arguments, output: "Output") -> int:
 def stacks(args: Arguments, output: "Output") -> int:
     """Show the stacks, their tools and options.
 
-    Needs no tool, no cluster and no credentials.
+    Needs no tool or cluster.
     """
     from sluiceway.commands import stacks
 
@@ -161,7 +160,7 @@ def stacks(args: Arguments, output: "Output") -> int:
 def preview(args: Arguments, output: "Output", stacks: Stacks = None, *, exit_code: ExitCode = False) -> int:
     """Show what a deploy would change now.
 
-    Deletes come first. A stack that has something to deploy has a hash: approve that, and exactly that is deployed.
+    Each stack with changes gets a hash. Pass it to deploy to approve exactly those changes.
     """
     from sluiceway.commands import preview
 
@@ -172,7 +171,7 @@ def preview(args: Arguments, output: "Output", stacks: Stacks = None, *, exit_co
 def drift(args: Arguments, output: "Output", stacks: Stacks = None, *, exit_code: ExitCode = False) -> int:
     """Show what changed outside the code, and who did it.
 
-    It stands beside the preview, and one hash covers both: deploy it with --repair-drift.
+    The preview is included, and one hash covers both. Deploy that hash with --repair-drift.
     """
     from sluiceway.commands import preview
 
@@ -187,7 +186,7 @@ def drift(args: Arguments, output: "Output", stacks: Stacks = None, *, exit_code
 def diff(args: Arguments, output: "Output", stack: Stack) -> int:
     """Show the tool's own diff of one stack.
 
-    It may hold values in clear text, which sluiceway's own reports never do.
+    Unlike Sluiceway's reports, it shows values in clear text.
     """
     from sluiceway.commands import diff
 
@@ -208,11 +207,11 @@ def deploy(  # noqa: PLR0913 - each an option of the command line
     hash: Annotated[  # noqa: A002 - the option's name
         list[str] | None,
         typer.Option(
-            metavar="[ID=]HASH", help="What was approved, as preview showed it. Without it, a terminal is asked."
+            metavar="[ID=]HASH", help="The approved hash, one per stack. Without it, you are asked on a terminal."
         ),
     ] = None,
     repair_drift: Annotated[
-        bool, typer.Option("--repair-drift", help="Check for drift first; the hash is the one that drift showed.")
+        bool, typer.Option("--repair-drift", help="Also repair drift. Takes the hash from `drift`.")
     ] = False,
     timeout: Annotated[
         float | None, typer.Option(min=0.01, metavar="MINUTES", help="Time limit of each stack's deploy.")
@@ -220,7 +219,7 @@ def deploy(  # noqa: PLR0913 - each an option of the command line
 ) -> int:
     """Deploy exactly what was approved.
 
-    Each stack is previewed afresh. If that does not hash to what was approved, it has moved: nothing is deployed.
+    Each stack is previewed again, and deployed only if its hash is the approved one.
     """
     from sluiceway.commands import deploy
 
@@ -240,11 +239,11 @@ def schema(
     which: Annotated[
         SchemaName,
         typer.Argument(
-            metavar="|".join(SchemaName), help="Of sluiceway.yaml, of what --format json prints, or of a --result file."
+            metavar="|".join(SchemaName), help="The schema of sluiceway.yaml, of --format json, or of a --result file."
         ),
     ] = SchemaName.CONFIG,
 ) -> int:
-    """Print the JSON Schema of sluiceway.yaml, for an editor."""
+    """Print the JSON Schema of sluiceway.yaml, of the JSON output, or of a result file."""
     from sluiceway.commands import schema
 
     return schema.run(output, which)
@@ -262,9 +261,9 @@ def demo(
         DemoCommand | None, typer.Argument(metavar="COMMAND", help="Only this command: preview, drift, diff or deploy.")
     ] = None,
 ) -> int:
-    """Show all this on an example, with no tool and no cluster.
+    """Take a tour of an example, without tools or a cluster.
 
-    It is answered from recordings of a real cluster, by the code that serves a real one. Nothing is changed.
+    It runs the real code on recordings of a real cluster, and changes nothing.
     """
     from sluiceway.commands import demo
 
@@ -273,10 +272,10 @@ def demo(
 
 ResultFile = Annotated[
     Path | None,
-    typer.Option(metavar="FILE", help="Write what came of it into a JSON file (`sluiceway schema result`)."),
+    typer.Option(metavar="FILE", help="Write the result to a JSON file (`sluiceway schema result`)."),
 ]
 Drift = Annotated[
-    bool | None, typer.Option("--drift/--no-drift", help="Check for drift or not. [default: as sluiceway.yaml says]")
+    bool | None, typer.Option("--drift/--no-drift", help="Whether to check for drift. [default: drift.enabled]")
 ]
 _QUIET_END: Final = ("format", "output", "no_summary", "replay")
 
@@ -293,9 +292,9 @@ def scan(  # noqa: PLR0913 - each an option of the command line
     *,
     drift: Drift = None,
     shard: Annotated[
-        str | None, typer.Option(metavar="I/N", help="Preview one part of N, and write no issue: needs --rows.")
+        str | None, typer.Option(metavar="I/N", help="Preview part I of N without writing the issue. Needs --rows.")
     ] = None,
-    rows: Annotated[Path | None, typer.Option(metavar="FILE", help="Where a shard's rows go.")] = None,
+    rows: Annotated[Path | None, typer.Option(metavar="FILE", help="The file to write a shard's rows to.")] = None,
     merge: Annotated[
         list[str] | None, typer.Option(metavar="FILE", help="Write the issue from the rows of a shard. Repeatable.")
     ] = None,
@@ -303,7 +302,7 @@ def scan(  # noqa: PLR0913 - each an option of the command line
 ) -> int:
     """Preview the stacks and write the dashboard issue.
 
-    In a job of a push, only the stacks that the pushed files belong to.
+    After a push, only the stacks that it affects are previewed.
     """
     from sluiceway.dashboard import entry
 
@@ -314,7 +313,7 @@ def scan(  # noqa: PLR0913 - each an option of the command line
 def resolve(args: Arguments, output: "Output", *, result: ResultFile = None) -> int:
     """Open a deployment record for each tick of the dashboard.
 
-    Only for those who may. All other boxes are cleared, and a comment says why. The output `matrix` is for apply jobs.
+    Ticks by people who may not deploy are cleared, with a comment. The output `matrix` is for apply jobs.
     """
     from sluiceway.dashboard import entry
 
@@ -331,7 +330,7 @@ def apply(
 ) -> int:
     """Deploy one deployment record, exactly as it was ticked.
 
-    The stack is previewed afresh. If that is not what was ticked, it has moved: nothing is deployed.
+    The stack is previewed again, and deployed only if its hash is the ticked one.
     """
     from sluiceway.dashboard import entry
 
@@ -340,7 +339,7 @@ def apply(
 
 @command("sluiceway settle", without=[*_QUIET_END, "concurrency"])
 def settle(args: Arguments, output: "Output", *, result: ResultFile = None) -> int:
-    """End the records of runs that died, start stacks that waited.
+    """Close the records of dead runs, and start stacks that were waiting.
 
     The output `matrix` is for the apply jobs.
     """
@@ -351,9 +350,9 @@ def settle(args: Arguments, output: "Output", *, result: ResultFile = None) -> i
 
 @command("sluiceway auto", without=["replay"])
 def auto(args: Arguments, output: "Output", *, result: ResultFile = None) -> int:
-    """Do what the event of a GitHub job asks for.
+    """Scan, deploy or check, depending on the GitHub event.
 
-    It scans, deploys what was ticked, or checks. It is what the action runs.
+    This is the action's default command.
     """
     from sluiceway.dashboard import entry
 
@@ -369,7 +368,7 @@ def init(
     args: Arguments,
     output: "Output",
     *,
-    force: Annotated[bool, typer.Option("--force", help="Write over files that are there.")] = False,
+    force: Annotated[bool, typer.Option("--force", help="Overwrite existing files.")] = False,
     action: Annotated[
         str | None,
         typer.Option(metavar="OWNER/NAME@REF", help="The repository that holds Sluiceway's action.yml, and its ref."),
@@ -377,7 +376,7 @@ def init(
 ) -> int:
     """Write a workflow and a first sluiceway.yaml.
 
-    The stacks are those that the files of the repo look like. Nothing is committed.
+    It proposes stacks from the files in the repo, and commits nothing.
     """
     from sluiceway.commands.init import command as init
 

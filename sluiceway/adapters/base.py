@@ -32,7 +32,7 @@ __all__ = [
 
 @dataclass(frozen=True, slots=True)
 class Workplace:
-    """All that an adapter knows of the world while it works on one stack."""
+    """Everything an adapter gets for one stack: the stack, its directories and its runner."""
 
     stack: Stack
     root: Path
@@ -69,7 +69,7 @@ class Workplace:
 
 
 def working_directory(stack: Stack, root: Path) -> Path:
-    """Return where a stack's tools run: in its directory, or where its path is none, in the nearest one above."""
+    """Return where a stack's tools run: its directory, or for a file or missing path the nearest one above."""
     path = Path(stack.path)
     return next((root / place for place in (path, *path.parents) if (root / place).is_dir()), root)
 

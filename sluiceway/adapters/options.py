@@ -29,11 +29,11 @@ __all__ = [
 T = TypeVar("T")
 
 Misfits = Callable[[Mapping[str, Any]], Iterable[tuple[str, str]]]
-"""Gives each key of a mapping that does not fit the others, and what is wrong, of the mapping as it is written."""
+"""A function that takes the raw mapping and yields each key that contradicts the others, with the problem."""
 
 
 class Options(BaseModel):
-    """A mapping of ``sluiceway.yaml``: no key but its own, no value of another type. Keys are spelled ``likeThis``.
+    """A mapping of ``sluiceway.yaml``: unknown keys and wrong types are errors. Keys are spelled ``likeThis``.
 
     ``fits`` tells which keys don't fit together; it is asked beside what is wrong with single keys, and hides none.
     """
@@ -62,7 +62,7 @@ class Options(BaseModel):
 
 @dataclass(frozen=True, slots=True)
 class Fitting:
-    """The rule that the keys of a mapping fit together."""
+    """A rule that checks a mapping's keys against each other."""
 
     misfits: Misfits
 
@@ -175,7 +175,7 @@ Namespace = Annotated[
 
 
 def found(value: Any) -> str:
-    """Say what kind of value stands in the file, never the value itself."""
+    """Describe a value's type for an error message, never the value itself."""
     if value is None:
         return "no value"
     if isinstance(value, bool):

@@ -165,30 +165,28 @@ class StackKeys(Options):
     )
     name: Maybe[Name] = Field(
         default=None,
-        description="A second part of the stack's id, for several stacks of one path: the id is `path:name`.",
+        description="Distinguishes stacks with the same path. The id becomes `path:name`.",
     )
-    id: Maybe[Id] = Field(default=None, description="The stack's id, in place of `path` or `path:name`.")
+    id: Maybe[Id] = Field(default=None, description="The stack's id. Defaults to `path` or `path:name`.")
     tool: str = Field(
-        description="The tool that deploys the stack. No tool finds stacks by itself yet, so each entry names one.",
+        description="The tool that deploys the stack.",
         examples=["kubectl"],
     )
     options: Maybe[dict[str, Any]] = Field(default=None, description="The options of the tool.")
     inputs: list[Glob] = Field(
         default=[],
-        description="Globs of more files that belong to the stack: a push that changes one previews it.",
+        description="Globs of other files that the stack uses. A push that changes one previews it.",
         examples=[["base/**"]],
     )
     preview_timeout: Minutes = Field(
         default=10,
-        description="Minutes for one preview, all its commands together. The drift check has its own, as long.",
+        description="Time limit of a preview, in minutes. The drift check gets the same again.",
     )
-    deploy_timeout: Maybe[Minutes] = Field(
-        default=None, description="Minutes for the deploy's commands together. None by default."
-    )
+    deploy_timeout: Maybe[Minutes] = Field(default=None, description="Time limit of a deploy, in minutes.")
     depends_on: list[Line] = Field(
         default=[], description="The ids of the stacks that are deployed before this one.", examples=[["namespaces"]]
     )
-    drift: Maybe[StackDrift] = Field(default=None, description="Settings of the drift check of this stack.")
+    drift: Maybe[StackDrift] = Field(default=None, description="Drift settings for this stack.")
     env_file: Maybe[FilePath] = Field(
         default=None,
         description=(
@@ -201,7 +199,7 @@ class StackKeys(Options):
     )
     tickers: Maybe[Tickers] = Field(
         default=None,
-        description="Who may deploy this stack from the dashboard, in place of what the file says for all.",
+        description="Overrides the top-level `tickers` for this stack.",
     )
 
 
@@ -209,11 +207,11 @@ class IgnoredKeys(Options):
     """Stack ids to leave out, and why."""
 
     glob: Glob = Field(description="A glob of stack ids.")
-    reason: Line = Field(description="Why they are left out.")
+    reason: Line = Field(description="Why they are skipped.")
 
 
 class DriftKeys(Options):
-    """Settings of the drift check of all stacks."""
+    """Drift settings for all stacks."""
 
     enabled: bool = Field(
         default=False, description="Whether scans check for drift. The command `drift` always checks."
@@ -244,10 +242,7 @@ class DashboardKeys(Options):
     read_only: bool = Field(default=False, description="Show the stacks without boxes to tick.")
     show_values: list[ValueGlob] = Field(
         default=[],
-        description=(
-            "Globs of property paths whose values are shown as `old → new`. `*` stands for one name. "
-            "Everything else is shown without its value."
-        ),
+        description=("Globs of field paths whose values are shown as `old → new`. All other values are hidden."),
         examples=[["spec.replicas", "spec.template.spec.containers[*].image"]],
     )
     recently_deployed: Annotated[int, Whole(0, 100)] = Field(
@@ -265,13 +260,13 @@ class FileKeys(Options):
     repository: Maybe[Repository] = Field(
         default=None,
         description=(
-            "The name of this repo, where neither `--repository` nor `GITHUB_REPOSITORY` gives one. `prune` tells its "
-            "objects from those of other repos by it, so spell it as your CI does."
+            "The repo's `OWNER/NAME`, unless `--repository` or `GITHUB_REPOSITORY` is set. It is part of each "
+            "inventory's name, so spell it as your CI does."
         ),
         examples=["octo-org/shop"],
     )
     stacks: list[StackKeys] = Field(default=[], description="The stacks of this repo.")
-    drift: DriftKeys = Field(default=DriftKeys(), description="Settings of the drift check of all stacks.")
+    drift: DriftKeys = Field(default=DriftKeys(), description="Drift settings for all stacks.")
     ignore: list[
         Annotated[
             Annotated[Glob, Tag(TEXT)] | Annotated[IgnoredKeys, Tag(MAPPING)],
@@ -279,15 +274,15 @@ class FileKeys(Options):
         ]
     ] = Field(
         default=[],
-        description="Globs of stack ids that get no row and no preview, each alone or with the reason why.",
+        description="Stacks to skip: globs of ids, or mappings with `glob` and `reason`.",
         examples=[["sandbox/**", {"glob": "legacy/*", "reason": "Moves to Helm first"}]],
     )
     deploys: bool = Field(default=True, description="Whether a tick on the dashboard deploys.")
     tickers: Tickers = Field(
         default="write",
         description=(
-            "Who may deploy from the dashboard: everyone with `write`, `maintain` or `admin` rights on the repo, "
-            "or a list of logins. Whoever ticks needs write access besides."
+            "Who may deploy from the dashboard: everyone with that role in the repo, or a list of logins. Write "
+            "access is always required."
         ),
     )
     scan: ScanKeys = Field(default=ScanKeys(), description="Settings of scans.")

@@ -25,7 +25,7 @@ EditOp = Literal["add", "change", "remove", "reorder"]
 
 @dataclass(frozen=True, slots=True)
 class ShownValue:
-    """One scalar that ``dashboard.showValues`` lets out, already cut to what a person sees.
+    """One scalar that ``dashboard.showValues`` allows, already shortened for display.
 
     ``old`` and ``new`` are None where that side has no such value.
     """
@@ -101,7 +101,7 @@ class Change:
 
 @dataclass(frozen=True, slots=True)
 class Diff:
-    """The changes of one stack, and apart from them the changes made outside the code.
+    """The changes of one stack and, separately, its drift.
 
     ``seal`` stands for the values that the code states of them, empty where nobody vouches for those.
     """
@@ -118,7 +118,7 @@ def sort_changes(changes: tuple[Change, ...] | list[Change]) -> tuple[Change, ..
 
 
 def repeated_address(changes: tuple[Change, ...] | list[Change]) -> str | None:
-    """Return the first address that stands twice, or None. Two changes at one address can't be read."""
+    """Return the first duplicate address, or None. Addresses in a diff must be unique."""
     seen: set[str] = set()
     for change in changes:
         if change.address in seen:

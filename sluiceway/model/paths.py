@@ -10,7 +10,7 @@ Segment = str | int
 """A map key (``str``) or a list index (``int``)."""
 
 Path = tuple[Segment, ...]
-"""Where a property stands, from the outermost key on."""
+"""The path of a property, as segments from the outermost key."""
 
 _PLAIN = re.compile(r"[A-Za-z_][A-Za-z0-9_]*\Z")
 
@@ -35,7 +35,7 @@ def is_within(written: str, paths: Container[str]) -> bool:
 
 
 def ancestors(written: str) -> Iterator[str]:
-    """Yield a written path, and then each that it lies below, the nearest first."""
+    """Yield a written path and then its parents, nearest first."""
     yield written
     yield from (written[:end] for end in reversed(range(len(written))) if written[end] in ".[")
 

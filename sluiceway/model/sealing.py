@@ -13,7 +13,7 @@ UNSEALED = "none"
 """The seal of a row whose values could not be covered: there was no key for them yet."""
 
 NOT_COVERED = "an approval of this row does not cover values"
-"""How the note of such a row begins."""
+"""The start of the note on a row whose hash covers no values."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -30,7 +30,7 @@ class Stack:
 
 @dataclass(frozen=True, slots=True)
 class Problem:
-    """What is wrong with ``sluiceway.yaml`` or with the files that a stack names.
+    """A problem in ``sluiceway.yaml`` or in the files that a stack names.
 
     ``file`` is relative to the root; ``line`` is 1-based, 0 where no line can be named; ``key`` is the key path
     (``stacks[1].options.fieldManager``), empty for the file itself.

@@ -45,7 +45,7 @@ _NOTHING: Mapping[str, str] = MappingProxyType({})
 def tool_environment(
     environ: Mapping[str, str], extra: Mapping[str, str] = _NOTHING, *, root: Path = _HERE, directory: Path = _HERE
 ) -> dict[str, str]:
-    """Return the environment of a stack's tools: ``environ`` without what is for us alone, and ``extra`` on top.
+    """Return the environment of a stack's tools: ``environ`` without Sluiceway's own secrets, plus ``extra``.
 
     Relative paths of ``environ`` count from the working directory, and those of ``extra`` from ``root``; what is found
     only in the stack's ``directory`` stays as it is.

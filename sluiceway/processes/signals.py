@@ -40,7 +40,7 @@ class _Mark:
 
 
 def interrupt_all(signal_number: int, *, at_once: bool = False) -> None:
-    """End the process group of every tool that runs in any ``ProcessRunner``: SIGINT, the grace, SIGKILL.
+    """End the process group of every tool that runs in any ``ProcessRunner``: SIGINT, then SIGKILL.
 
     Returns at once; ``Running.wait`` then gives ``interrupted``. Commands started later end as ``interrupted`` without
     being started. ``at_once`` sends SIGKILL now, also to tools that were asked before. Safe in a signal handler.

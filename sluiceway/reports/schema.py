@@ -48,19 +48,19 @@ class Says:
         return {**handler(schema), **{key: given for key, given in own.items() if given is not None}}
 
 
-Version = Annotated[Literal[1], Says("The version of this form. It is raised when something is taken out or renamed.")]
+Version = Annotated[Literal[1], Says("The format's version. It increases when a field is removed or renamed.")]
 Id = Annotated[str, Says("A stack's id. It is opaque: never split it.")]
 Address = Annotated[str, Says("An object's address: opaque, and unique within one list.")]
 Paths = Annotated[list[str], Says("Property paths, sorted.")]
 Count = Annotated[int, Says("How many changes.", minimum=0)]
 Tool = Annotated[str, Says("The tool that deploys the stack, as sluiceway.yaml names it.")]
-KindOfObject = Annotated[str, Says("What kind of object it is, for people.")]
-Name = Annotated[str, Says("The object's name, with its namespace in front where it has one, for people.")]
-Text = Annotated[str, Says("The value as a person sees it, cut where it is long.")]
+KindOfObject = Annotated[str, Says("The object's kind.")]
+Name = Annotated[str, Says("The object's name, or namespace/name.")]
+Text = Annotated[str, Says("The value as displayed, shortened if long.")]
 
 
 class CountsDocument(TypedDict):
-    """How many changes of each kind; tracking counts those with tracking, whatever their op."""
+    """The number of changes by op. tracking counts those that have tracking, whatever their op."""
 
     create: Count
     update: Count
@@ -70,7 +70,7 @@ class CountsDocument(TypedDict):
 
 
 class ValueDocument(TypedDict):
-    """One value that dashboard.showValues lets out; a side that has no such value is left out."""
+    """One value that dashboard.showValues allows. A side without a value is omitted."""
 
     path: Annotated[str, Says("The property path.")]
     old: NotRequired[Text]
@@ -83,19 +83,21 @@ class EditDocument(TypedDict):
     op: Annotated[EditOp, Says("What the deploy does; in drift, what was done outside the code.")]
     path: Annotated[str, Says("The whole path, with list items by their names where they have some.")]
     keys: Annotated[list[str], Says("The changedKeys that this line stands for, sorted.")]
-    values: NotRequired[Annotated[list[ValueDocument], Says("What dashboard.showValues lets out at or below path.")]]
+    values: NotRequired[
+        Annotated[list[ValueDocument], Says("The values at or below path that dashboard.showValues allows.")]
+    ]
     parts: NotRequired[Annotated[list[str], Says("The keys of a map that is added or removed as a whole.")]]
 
 
-Edits = Annotated[list[EditDocument], Says("The same fields as people read them, where the tool can tell.")]
+Edits = Annotated[list[EditDocument], Says("The same fields as lines of a row, if the adapter provides them.")]
 
 
 class HolderDocument(TypedDict):
-    """Who holds fields: another field manager."""
+    """Another field manager that owns fields."""
 
     manager: Annotated[str, Says("The field manager's name.")]
     operation: Annotated[str, Says("How it wrote: Apply or Update.")]
-    subresource: NotRequired[Annotated[str, Says("Through which subresource it wrote, scale for one.")]]
+    subresource: NotRequired[Annotated[str, Says("The subresource that it wrote to, such as scale.")]]
     time: NotRequired[Annotated[str, Says("When the manager last wrote, RFC 3339.")]]
     keys: Paths
     edits: NotRequired[Edits]
@@ -107,24 +109,26 @@ class ChangeDocument(TypedDict):
     address: Address
     type: KindOfObject
     name: Name
-    op: Annotated[Op, Says("What happens to the object in the cluster; none where only what the tool tracks changes.")]
+    op: Annotated[Op, Says("What happens to the object; none if only its tracking changes.")]
     changedKeys: Annotated[list[str], Says("The paths of the fields that change, sorted.")]
-    replaceKeys: Annotated[list[str], Says("The paths that can't be changed in place, so that it is replaced; sorted.")]
-    tracking: NotRequired[Annotated[Tracking, Says("What changes in the tool's own account of the object.")]]
+    replaceKeys: Annotated[list[str], Says("The paths that force the replacement, sorted.")]
+    tracking: NotRequired[
+        Annotated[Tracking, Says("Whether the tool starts or stops managing the object, or gives it a new address.")]
+    ]
     previousAddress: NotRequired[Annotated[str, Says("The address before a move.")]]
-    values: NotRequired[Annotated[list[ValueDocument], Says("What dashboard.showValues lets out.")]]
+    values: NotRequired[Annotated[list[ValueDocument], Says("The values that dashboard.showValues allows.")]]
     edits: NotRequired[Edits]
     holders: NotRequired[
         Annotated[
             list[HolderDocument],
-            Says("Who holds fields that change; with tracking import, from whom it is taken over."),
+            Says("Other owners of the changed fields, or the previous owner in a takeover."),
         ]
     ]
     unchecked: NotRequired[Annotated[bool, Says("True where the cluster could not check the object yet.")]]
 
 
 class DriftDocument(TypedDict):
-    """What changed outside the code in one object: changed fields and their holders, or that it is gone."""
+    """One object that was changed or deleted outside the code."""
 
     address: Address
     type: KindOfObject
@@ -139,16 +143,18 @@ class ReasonDocument(TypedDict):
     """Why something failed, from a fixed list, in Sluiceway's own words."""
 
     kind: Annotated[Kind, Says("What kind of failure it is.")]
-    exitCode: NotRequired[Annotated[int, Says("How the tool exited; a tool ended by a signal has minus its number.")]]
-    detail: NotRequired[Annotated[Detail, Says("What was recognised in the tool's words.")]]
+    exitCode: NotRequired[
+        Annotated[int, Says("The tool's exit code, or the negative number of the signal that ended it.")]
+    ]
+    detail: NotRequired[Annotated[Detail, Says("The specific cause, if it was recognised.")]]
     names: Annotated[dict[str, str], Says("The names that the reason is about. Never a property value.")]
-    text: Annotated[str, Says("The reason and the next step as a person reads them.")]
+    text: Annotated[str, Says("The message and the next step.")]
 
 
 class DoneDocument(TypedDict):
-    """What a deploy did, also where it failed later on."""
+    """What a deploy did, even if it failed later."""
 
-    applied: Annotated[list[Address], Says("The objects that were put out, changed or not.")]
+    applied: Annotated[list[Address], Says("The objects that were applied, changed or not.")]
     deleted: Annotated[list[Address], Says("The objects that were deleted.")]
 
 
@@ -159,15 +165,20 @@ class RowDocument(TypedDict):
     tool: Tool
     state: Annotated[State, Says("Whether there is something to deploy.")]
     hash: NotRequired[
-        Annotated[str, Says("What to approve: stands only where the diff is fresh and whole.", "^[0-9a-f]{16}$")]
+        Annotated[
+            str,
+            Says("The hash to approve. Present only if the preview is complete and can be deployed.", "^[0-9a-f]{16}$"),
+        ]
     ]
     seconds: Annotated[float, Says("Wall time.", minimum=0)]
     counts: Annotated[CountsDocument, Says("How many changes of each kind.")]
     changes: Annotated[list[ChangeDocument], Says("What a deploy would change, in the order of the addresses.")]
-    drift: NotRequired[Annotated[list[DriftDocument], Says("What changed outside the code, where that was asked.")]]
-    driftChecked: NotRequired[Annotated[bool, Says("Whether drift was checked; false where it can't be, or failed.")]]
-    driftReason: NotRequired[Annotated[ReasonDocument, Says("Why the drift check alone failed.")]]
-    notes: Annotated[list[str], Says("What else a person should know; not part of the hash.")]
+    drift: NotRequired[
+        Annotated[list[DriftDocument], Says("What changed outside the code, if a drift check was requested.")]
+    ]
+    driftChecked: NotRequired[Annotated[bool, Says("Whether the requested drift check was possible and succeeded.")]]
+    driftReason: NotRequired[Annotated[ReasonDocument, Says("Why the drift check failed, if the preview did not.")]]
+    notes: Annotated[list[str], Says("Remarks for the reader. They are not hashed.")]
     reason: NotRequired[Annotated[ReasonDocument, Says("Why the preview or the deploy failed.")]]
     outcome: NotRequired[Annotated[Outcome, Says("How the deploy ended.")]]
     done: NotRequired[Annotated[DoneDocument, Says("What the deploy did.")]]
@@ -190,7 +201,7 @@ class ProblemDocument(TypedDict):
 
 
 class CheckDocument(TypedDict):
-    """What check prints. Where there is a problem, stacks is empty."""
+    """What check prints. If there is a problem, stacks is empty."""
 
     version: Version
     problems: Annotated[list[ProblemDocument], Says("Every problem, in the order of the file.")]

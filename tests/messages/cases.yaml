@@ -391,6 +391,3 @@ refusals:
   - typed: preview --output html=/dev/null/page.html
   - typed: preview --output html=a.html --output json=a.html
   - typed: stacks --format junit
-
-# What only happens where a tool, a server or a machine goes wrong in a way that no recording holds. Each is held against
-# the code: a sentence that it can't say any more is an error.

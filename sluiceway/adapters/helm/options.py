@@ -133,16 +133,16 @@ class HelmOptions(Options):
     namespace: Namespace = Field(description="The namespace of the release (`--namespace`).", examples=["shop"])
     chart: ChartName = Field(
         description=(
-            "The chart: `./path` or `../path` for one of this repo, relative to the stack's directory, "
-            "else `repo/name` or `oci://host/path`."
+            "A local chart, as `./path` or `../path` from the stack's directory, or a remote one, as `repo/name` or "
+            "`oci://host/path`."
         ),
         examples=["./", "../charts/web", "bitnami/redis", "oci://registry.example.com/charts/redis"],
     )
     version: Maybe[ChartVersion] = Field(
         default=None,
         description=(
-            "The exact version of a chart that is not of this repo (`--version`): required there, and refused for a "
-            "local chart."
+            "The exact version of a remote chart (`--version`). Required for a remote chart, not allowed for a "
+            "local one."
         ),
         examples=["1.2.3"],
     )
@@ -150,20 +150,20 @@ class HelmOptions(Options):
         default=[],
         description=(
             "The values files, relative to the stack's directory, inside the repo (`--values`). "
-            "Of two that set one value the later one counts."
+            "Later files override earlier ones."
         ),
         examples=[["values-prod.yaml", "../common.yaml"]],
     )
     create_namespace: bool = Field(
         default=False,
-        description="Let a deploy make the namespace where it is not there (`--create-namespace`).",
+        description="Create the namespace if it is missing (`--create-namespace`).",
     )
     ignore_differences: IgnoreDifferences = Field(default=[])
     wait: bool = Field(
         default=True,
-        description="Let a deploy wait until the objects are ready. One that does not wait is not rolled back either.",
+        description="Wait until the objects are ready. Turning this off also turns off rollbacks.",
     )
     rollback: bool = Field(
         default=True,
-        description="Let helm undo a deploy that fails, where that deletes nothing that was there before.",
+        description="Roll back a failed deploy, unless that could delete something that existed before.",
     )

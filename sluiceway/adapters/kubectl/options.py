@@ -35,11 +35,11 @@ class KubectlOptions(Options):
 
     context: Maybe[Line] = Field(
         default=None,
-        description="The kubeconfig context that names the cluster (`--context`). Without it kubectl's current one.",
+        description="The kubeconfig context (`--context`). Defaults to the current one.",
     )
     namespace: Maybe[Namespace] = Field(
         default=None,
-        description="The namespace of objects that name none (`--namespace`). Without it the context's.",
+        description="The namespace of objects that name none (`--namespace`). Defaults to the context's.",
     )
     recursive: bool = Field(
         default=False,
@@ -49,8 +49,8 @@ class KubectlOptions(Options):
     prune: bool = Field(
         default=False,
         description=(
-            "Show an object that was taken out of the manifests as a delete, and delete it with the deploy. "
-            "Keeps a list of the stack's objects in a ConfigMap beside them."
+            "Delete objects that are removed from the manifests. Keeps an inventory of the stack's objects in a "
+            "ConfigMap."
         ),
     )
     force_conflicts: bool = Field(
@@ -59,26 +59,24 @@ class KubectlOptions(Options):
     )
     allow_empty: bool = Field(
         default=False,
-        description="Accept a stack that holds no object, or whose path is gone. "
-        "With `prune`, that deletes all it had.",
+        description="Accept a stack with no objects or a missing path. With `prune`, all its objects are deleted.",
     )
     field_manager: Maybe[FieldManager] = Field(
         default=None,
-        description="The name that the API server keeps for the fields this stack sets (`--field-manager`). "
-        "Without it kubectl's own, `kubectl`.",
+        description="The field manager that owns the stack's fields (`--field-manager`). Defaults to `kubectl`.",
     )
     concurrency: Maybe[Annotated[int, Whole(1, 64)]] = Field(
         default=None,
-        description="How many objects `kubectl diff` asks for side by side (`--concurrency`). Without it one.",
+        description="How many objects `kubectl diff` requests in parallel. Defaults to one.",
     )
     inventory_labels: Maybe[dict[MetadataKey, LabelValue]] = Field(
         json_schema_extra={"additionalProperties": False},
         default=None,
-        description="Labels for the ConfigMap that `prune` keeps its list in, where a policy asks for some.",
+        description="Labels for the inventory ConfigMap, if a policy requires them.",
     )
     inventory_annotations: Maybe[dict[MetadataKey, str]] = Field(
         json_schema_extra={"additionalProperties": False},
         default=None,
-        description="Annotations for the same ConfigMap.",
+        description="Annotations for the inventory ConfigMap.",
     )
     ignore_differences: IgnoreDifferences = Field(default=[])

@@ -74,14 +74,14 @@ class IgnoredFields(Options):
 
     kind: Kind = Field(description="The kind of the objects.", examples=["Deployment"])
     group: Maybe[Group] = Field(
-        default=None, description='Their API group, `""` for the core group. Without it any.', examples=["apps"]
+        default=None, description='Their API group, `""` for the core group. Defaults to any.', examples=["apps"]
     )
     name: Maybe[Annotated[str, text_of(r"[^/\u0000-\u001f]+", "the name of an object, without its namespace")]] = Field(
-        default=None, description="Their name, in which `*` stands for any run of characters. Without it any."
+        default=None, description="Their name, with `*` as a wildcard. Defaults to any."
     )
-    namespace: Maybe[Namespace] = Field(default=None, description="Their namespace. Without it any.")
+    namespace: Maybe[Namespace] = Field(default=None, description="Their namespace. Defaults to any.")
     paths: Annotated[list[FieldPath], AfterValidator(_paths)] = Field(
-        description="The fields, as a row prints them; `*` stands for any index, or a run of characters in one key.",
+        description="The fields, as a row prints them. `*` matches any index, or part of one key.",
         examples=[["spec.replicas"], ["webhooks[*].clientConfig.caBundle"]],
         json_schema_extra={"minItems": 1},
     )
@@ -91,8 +91,8 @@ IgnoreDifferences = Annotated[
     list[IgnoredFields],
     Field(
         description=(
-            "Fields that the stack leaves to others, such as an autoscaler: no change, no drift, and no deploy resets "
-            "them. An object that is created gets the code's value."
+            "Fields that something else manages, such as an autoscaler. They are set when an object is created, and "
+            "ignored afterwards."
         ),
     ),
 ]
