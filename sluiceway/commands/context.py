@@ -112,9 +112,7 @@ class CommandContext:
         if stack.env_file is not None and self.project.replay is None:
             found = read_env_file(root / stack.env_file)
             if isinstance(found, EnvFileProblem):
-                what = f"envFile {stack.env_file}: {found.problem}"
-                remedy = "Each line is NAME=value, a comment, or blank."
-                return Failure(Reason("preparation-failed", what, remedy, names={"file": stack.env_file}))
+                return Failure(_bad_env_file(stack.env_file, found))
             self.concealed.add(found.values())
             added = found
         environment = tool_environment(self.args.environ, added, root=root, directory=working_directory(stack, root))
@@ -162,6 +160,15 @@ def _seal_key(environ: Mapping[str, str]) -> str:
             "the stacks are previewed and deployed"
         )
     return key
+
+
+def _bad_env_file(name: str, found: EnvFileProblem) -> Reason:
+    return Reason(
+        "preparation-failed",
+        f"envFile {name}: {found.problem}",
+        "Each line is NAME=value, a comment, or blank.",
+        names={"file": name},
+    )
 
 
 def unanswered() -> Reason:

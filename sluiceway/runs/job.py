@@ -129,11 +129,19 @@ class Job:
         """Return why none of the stacks of ``tool`` can go on, or by id why some can't."""
         adapter = self.find_adapter(tool)
         if adapter is None:
-            remedy = "Install the package that brings it, or correct the stack's tool."
-            return Failure(Reason("tool-missing", f"No adapter for {tool} is installed", remedy, names={"tool": tool}))
+            return Failure(_no_adapter(tool))
         minutes = max(stack.preview_timeout for stack in stacks)
         with self.open_private() as private, self.open_runner(stacks[0], minutes, private) as runner:
             if tool not in self._unfit_tools:
                 self._unfit_tools[tool] = adapter.check_version(runner, self.root)
             reason = self._unfit_tools[tool]
             return self.prepare(stacks, runner) if reason is None else Failure(reason)
+
+
+def _no_adapter(tool: str) -> Reason:
+    return Reason(
+        "tool-missing",
+        f"No adapter for {tool} is installed",
+        "Install the package that brings it, or correct the stack's tool.",
+        names={"tool": tool},
+    )
