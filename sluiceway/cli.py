@@ -211,7 +211,7 @@ def deploy(  # noqa: PLR0913 - each an option of the command line
         ),
     ] = None,
     repair_drift: Annotated[
-        bool, typer.Option("--repair-drift", help="Also repair drift. Takes the hash from `drift`.")
+        bool, typer.Option("--repair-drift", help="Also repair drift, with the hash that `drift` showed.")
     ] = False,
     timeout: Annotated[
         float | None, typer.Option(min=0.01, metavar="MINUTES", help="Time limit of each stack's deploy.")
@@ -243,7 +243,7 @@ def schema(
         ),
     ] = SchemaName.CONFIG,
 ) -> int:
-    """Print the JSON Schema of sluiceway.yaml, of the JSON output, or of a result file."""
+    """Print the JSON Schema of sluiceway.yaml or of the output."""
     from sluiceway.commands import schema
 
     return schema.run(output, which)

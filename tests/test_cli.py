@@ -73,7 +73,7 @@ def test_nor_on_a_reader_that_is_gone():
 def test_a_narrow_terminal_folds_what_a_command_does(capsys, monkeypatch):
     monkeypatch.setenv("COLUMNS", "50")
     assert run(["--help"]) == 0
-    assert "check    Show every problem of sluiceway.yaml\n           and its files." in capsys.readouterr().out
+    assert "check    Validate sluiceway.yaml and the files\n           that it names." in capsys.readouterr().out
 
 
 @pytest.mark.parametrize(
