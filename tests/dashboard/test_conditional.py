@@ -26,7 +26,7 @@ def test_a_job_in_a_quiet_repo_pays_for_no_read_twice(world: World) -> None:
     assert left - world.server.remaining == len(asked) - len(confirmed)
 
 
-def test_a_port_without_sockets_asks_alike(world: World) -> None:
+def test_a_client_without_sockets_asks_alike(world: World) -> None:
     exchanged(world, "workflow_dispatch")
     with world.server:
         for client in (InProcess(world.server).client(), over_http(world.server)):

@@ -63,9 +63,9 @@ def test_what_can_not_be_is_said_without_a_value(given: dict[str, str], note: st
 
 
 def test_a_token_is_in_no_text() -> None:
-    port = connect(JOB)
+    client = connect(JOB)
 
-    assert "ghs_input" not in f"{port!r} {port} {endpoint()!r} {endpoint().token} {vars(port)}"
+    assert "ghs_input" not in f"{client!r} {client} {endpoint()!r} {endpoint().token} {vars(client)}"
     with pytest.raises(TypeError):
         pickle.dumps(endpoint().token)
     assert Token("ghs_x").conceal("a ghs_x b") == "a *** b"

@@ -1,4 +1,4 @@
-"""Cut what the port uses from GitHub's descriptions: ``python -m tests.dashboard.github.descriptions.extract``.
+"""Cut what the client uses from GitHub's descriptions: ``python -m tests.dashboard.github.descriptions.extract``.
 
 The descriptions come as packages of npm, which must be on PATH. Names, types and limits stay; prose and examples go.
 What is closed in the extract and open in the description is said in the README of this folder.
@@ -129,7 +129,7 @@ def _references(tree: Any) -> Iterator[str]:
 
 
 def extract_graphql(whole: dict[str, Any]) -> str:
-    """Return the types and fields that the queries of the port name, as a schema of their own."""
+    """Return the types and fields that the queries of the client name, as a schema of their own."""
     documents: list[DocumentNode] = [parse(query) for query in QUERIES]
     return pruned(build_client_schema(whole), documents)
 

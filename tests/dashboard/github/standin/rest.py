@@ -1,4 +1,4 @@
-"""REST: each operation of the description that the port uses, carried out on the state."""
+"""REST: each operation of the description that the client uses, carried out on the state."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
