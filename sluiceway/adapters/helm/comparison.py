@@ -88,7 +88,7 @@ def duplicates(items: Iterable[Manifest]) -> Iterator[tuple[Manifest, Manifest]]
 
 
 def _as_stored(before: Manifest, after: Manifest, ignored: IgnoreRules) -> Manifest:
-    """Return an object of the render with the fields that are left to others as helm stored them: they are no change.
+    """Return an object of the render with its ignored fields as helm stored them: they are no change.
 
     Nor are empty annotations, which Helm 4 drops behind a post-renderer.
     """

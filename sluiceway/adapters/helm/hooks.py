@@ -38,13 +38,10 @@ _SKIPPED = "skipping unknown hook"
 
 _WORK = frozenset({("batch", "Job"), ("", "Pod")})
 
-
 _LABELS = ("app.kubernetes.io/instance", "release")
 """Where charts write the name of the release."""
 
-
 _HOOK_FIELD = ("fieldsV1", "f:metadata", "f:annotations", f"f:{HOOK}")
-
 
 _KEPT_REVISIONS = 10
 

@@ -110,8 +110,8 @@ class Manifest:
 
     @property
     def kept(self) -> bool:
-        """Whether helm leaves the object in the cluster when the chart no longer has it."""
-        return _annotations(self.tree).get(POLICY) == "keep"
+        """Whether the object asks to stay in the cluster when the chart no longer has it."""
+        return says_keep(self.tree)
 
     @property
     def group_kind(self) -> tuple[str, str]:
@@ -161,6 +161,11 @@ class Manifest:
 def clusterwide(items: Iterable[Manifest]) -> frozenset[tuple[str, str]]:
     """Return group and kind of the cluster-scoped custom kinds that ``items`` define."""
     return frozenset(kind for kind, of_the_cluster in _scopes(item.tree for item in items) if of_the_cluster)
+
+
+def says_keep(tree: Mapping[str, Any]) -> bool:
+    """Tell whether an object has the annotation that keeps helm from deleting it. Helm reads it from the live one."""
+    return _annotations(tree).get(POLICY) == "keep"
 
 
 def placed(items: Iterable[Manifest], cluster_kinds: Collection[tuple[str, str]]) -> list[Manifest]:
@@ -288,8 +293,8 @@ def _named(item: Manifest, namespace: str, scopes: dict[tuple[str, str], bool]) 
     return replace(item, tree={**item.tree, "metadata": metadata})
 
 
-def _annotations(tree: dict[str, Any]) -> dict[str, Any]:
-    return dict(mapping(mapping(tree.get("metadata")).get("annotations")))
+def _annotations(tree: Mapping[str, Any]) -> Mapping[str, Any]:
+    return mapping(mapping(tree.get("metadata")).get("annotations"))
 
 
 def _words(tree: dict[str, Any], annotation: str) -> frozenset[str]:

@@ -9,7 +9,7 @@ from sluiceway.adapters.helm.comparison import ObjectDiff
 from sluiceway.adapters.helm.crds.directory import Crds, apply_command, ask_crds, read_crds
 from sluiceway.adapters.helm.errors import ERRORS
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import Event, Manifest, ObjectRef
+from sluiceway.adapters.helm.manifests import Event, Manifest, ObjectRef, says_keep
 from sluiceway.adapters.helm.release import ApplyMethod
 from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.objects import LiveObject, group_of, is_built_in
@@ -122,12 +122,7 @@ class CustomKinds:
 
     def _deleted(self) -> dict[tuple[str, str], LiveObject]:
         dropped = (it.either for it in self.compared if it.after is None and not it.either.hook)
-        return crd.by_kind(item.object for item in dropped if not self._is_kept(item))
-
-    def _is_kept(self, item: Manifest) -> bool:
-        """Tell it as helm does: by the live object."""
-        there = self.live.get(item.ref)
-        return (replace(item, tree={**there.tree}) if there else item).kept
+        return crd.by_kind(it.object for it in dropped if not says_keep((self.live.get(it.ref) or it).tree))
 
     def _taken_along(self) -> Reason | None:
         """Return the reason where an object that the row lets stay would go with the definition of its kind."""

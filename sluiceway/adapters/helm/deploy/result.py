@@ -36,14 +36,12 @@ NOTHING = "nothing was deployed"
 _COUNTERS = ("deployment.kubernetes.io/revision", "deprecated.daemonset.template.generation")
 """Annotations that count each rollout, also the one back."""
 
-
 _ENDINGS: dict[State | None, str] = {
     "rolled-back": "helm rolled the release back, as far as it said; hooks and kept objects stay",
     "uninstalled": "helm uninstalled the release, as far as it said; hooks, kept objects, crds and the namespace stay",
     "rollback-failed": "the deploy was half done, and so is the rollback",
     "uninstall-failed": "what this first deploy made may still be there, in part or whole",
 }
-
 
 _UNKNOWN = re.compile(r'\bunknown field \\?"([A-Za-z0-9_.\[\]/-]{1,200})\\?"')
 

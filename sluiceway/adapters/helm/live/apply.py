@@ -34,7 +34,7 @@ _MERGE_KEYS = {
     "ports": ("port", "containerPort"),
     "topologySpreadConstraints": ("topologyKey",),
 }
-"""Lists that may hold the key twice by which a client-side patch tells their items apart."""
+"""The patch merge keys of lists in which two items can have the same one. Managed fields name other keys, or none."""
 
 _HELMS_OWN = frozenset({*MARKS, *(path[:-1] for path in MARKS)})
 """Helm writes its marks there, whatever the chart says."""
@@ -45,7 +45,7 @@ class ObjectApply:
     """One object of the render that is in the cluster. ``before`` is None where the release takes it over.
 
     ``server_side`` tells how helm applies the release. It costs a command, so it is asked last. ``leaves`` tells the
-    paths that the stack leaves to others.
+    paths that the stack ignores.
     """
 
     before: Manifest | None

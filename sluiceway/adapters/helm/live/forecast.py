@@ -9,7 +9,7 @@ from sluiceway.adapters.helm.comparison import ObjectDiff, changed
 from sluiceway.adapters.helm.errors import ERRORS
 from sluiceway.adapters.helm.live.apply import REPLICAS, ObjectApply, as_change, stand_ins, taken_over
 from sluiceway.adapters.helm.live.lookup import ClusterState, deleted_claims
-from sluiceway.adapters.helm.manifests import MARK, POLICY
+from sluiceway.adapters.helm.manifests import MARK, POLICY, says_keep
 from sluiceway.adapters.helm.release import ApplyMethod
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes import object_changes
@@ -231,7 +231,7 @@ def _settled(one: ObjectDiff, live: ClusterState) -> ObjectDiff:
 
 
 def _is_kept(one: ObjectDiff, there: LiveObject) -> bool:
-    return at_path(there.tree, ("metadata", "annotations", POLICY)) == "keep" and not one.for_a_hook
+    return says_keep(there.tree) and not one.for_a_hook
 
 
 def _other_release(there: LiveObject, target: Target) -> str:
