@@ -24,7 +24,7 @@ THERE_TOO = (
     "for it, or rename it"
 )
 NEEDS_CHART = (
-    "is required: the chart: `./path` or `../path` for one of this repo, relative to the stack's directory, else "
+    "is required: a local chart, as `./path` or `../path` from the stack's directory, or a remote one, as "
     "`repo/name` or `oci://host/path`"
 )
 BESIDE = "is an option of the tool: write it under `options` as `options: {chart: …}`"
