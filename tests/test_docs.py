@@ -278,12 +278,13 @@ def test_the_records_are_numbered_on_and_listed() -> None:
 
 
 def test_a_record_says_why_what_and_what_follows() -> None:
+    optional = {"What was tried", "Example"}
     for path in RECORDS:
         text = path.read_text(encoding="utf-8")
         parts = re.findall(r"^## (.+)$", text, re.MULTILINE)
 
         assert text.startswith(f"# {path.name[:4]} · ")
-        assert [part for part in parts if part != "What was tried"] == ["Context", "Decision", "Consequences"], path
+        assert [part for part in parts if part not in optional] == ["Context", "Decision", "Consequences"], path
 
 
 def test_every_record_and_page_that_the_code_names_is_there() -> None:
