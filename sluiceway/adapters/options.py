@@ -1,4 +1,4 @@
-"""What the options of every tool are made of: strict models whose keys an editor completes and checks.
+"""The building blocks of a tool's options: strict pydantic models.
 
 One declaration gives three things: the check of ``sluiceway.yaml``, the words of a problem, and the JSON Schema.
 """
@@ -29,11 +29,11 @@ __all__ = [
 T = TypeVar("T")
 
 Misfits = Callable[[Mapping[str, Any]], Iterable[tuple[str, str]]]
-"""Gives each key of a mapping that does not fit the others, and what is wrong, of the mapping as it is written."""
+"""A function that takes the raw mapping and yields each key that contradicts the others, with the problem."""
 
 
 class Options(BaseModel):
-    """A mapping of ``sluiceway.yaml``: no key but its own, no value of another type. Keys are spelled ``likeThis``.
+    """A mapping of ``sluiceway.yaml``: unknown keys and wrong types are errors. Keys are spelled ``likeThis``.
 
     ``fits`` tells which keys don't fit together; it is asked beside what is wrong with single keys, and hides none.
     """
@@ -62,19 +62,19 @@ class Options(BaseModel):
 
 @dataclass(frozen=True, slots=True)
 class Fitting:
-    """The rule that the keys of a mapping fit together."""
+    """A rule that checks a mapping's keys against each other."""
 
     misfits: Misfits
 
     def __call__(self, data: Any, handler: core_schema.ValidatorFunctionWrapHandler) -> Any:
         """Return the model of ``data``; raise ``ValidationError`` for all that is wrong with it."""
-        told = [_misfit(key, problem) for key, problem in self.misfits(data)] if isinstance(data, Mapping) else []
+        errors = [_misfit(key, problem) for key, problem in self.misfits(data)] if isinstance(data, Mapping) else []
         try:
             model = handler(data)
         except ValidationError as error:
-            told = [*map(_again, error.errors(include_url=False)), *told]
-        if told:
-            raise ValidationError.from_exception_data("Options", told, hide_input=True)
+            errors = [*map(_as_details, error.errors(include_url=False)), *errors]
+        if errors:
+            raise ValidationError.from_exception_data("Options", errors, hide_input=True)
         return model
 
 
@@ -84,8 +84,8 @@ def _misfit(key: str, problem: str) -> InitErrorDetails:
     )
 
 
-def _again(told: Any) -> InitErrorDetails:
-    return InitErrorDetails(type=told["type"], loc=told["loc"], input=told["input"], ctx=told.get("ctx", {}))
+def _as_details(error: Any) -> InitErrorDetails:
+    return InitErrorDetails(type=error["type"], loc=error["loc"], input=error["input"], ctx=error.get("ctx", {}))
 
 
 @dataclass(frozen=True, slots=True)
@@ -175,7 +175,7 @@ Namespace = Annotated[
 
 
 def found(value: Any) -> str:
-    """Say what kind of value stands in the file, never the value itself."""
+    """Describe a value's type for an error message, never the value itself."""
     if value is None:
         return "no value"
     if isinstance(value, bool):

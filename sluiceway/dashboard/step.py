@@ -21,7 +21,7 @@ from sluiceway.runs.job import Job
 
 @dataclass
 class Step:
-    """All that a dashboard command works with. What takes one may raise :class:`DashboardError`."""
+    """All that a dashboard command works with. Any function that takes one may raise :class:`DashboardError`."""
 
     context: CommandContext
     github: GitHub
@@ -56,10 +56,10 @@ class Step:
         return self.context.job()
 
     @cached_property
-    def settings(self) -> body.Settings:
+    def settings(self) -> body.BodySettings:
         """The settings of the issue's body."""
         config = self.config.dashboard
-        return body.Settings(
+        return body.BodySettings(
             repository_url=self.run.repository_url,
             zone=ZoneInfo(config.time_zone),
             redact=config.redact,

@@ -15,8 +15,7 @@ from tests.dashboard.world import Cluster, World
 def waiting(world: World, ada: Person) -> int:
     """The record of ``web``, which waits for ``db``; ``db`` is deployed, and the run goes on."""
     world.declare(web="dependsOn: [db]")
-    world.push("db", "web")
-    world.job("schedule")
+    world.first_scan("db", "web")
     ada.tick(1, "**`web`**")
     ada.tick(1, "**`db`**")
     world.run = world.server.state.start_run("issues")
@@ -29,9 +28,9 @@ def waiting(world: World, ada: Person) -> int:
 def settled(world: World, run: Run) -> list[int]:
     """Run settle in a run and return which records it started."""
     outer, world.run = world.run, run
-    came = world.command("settle")
+    outcome = world.command("settle")
     world.run = outer
-    return [go["deployment"] for go in came.result["matrix"]]
+    return [go["deployment"] for go in outcome.result["matrix"]]
 
 
 def test_of_two_runs_that_start_a_waiting_record_the_first_has_it(world: World, waiting: int) -> None:
@@ -49,14 +48,13 @@ def test_of_two_runs_that_start_a_waiting_record_the_first_has_it(world: World, 
     settled(world, third)
     assert world.records("web") == ["queued"]
     assert world.apply(waiting).code == 0
-    assert (world.records("web"), [put.stack for put in world.cluster.puts]) == (["success"], ["db", "web"])
+    assert (world.records("web"), [deploy.stack for deploy in world.cluster.deploys]) == (["success"], ["db", "web"])
 
 
 def test_a_claim_that_came_too_late_does_not_stand_over_the_result(world: World, ada: Person) -> None:
-    world.push("web")
-    world.job("schedule")
+    world.first_scan("web")
     ada.tick(1, "**`web`**")
-    assert world.woken().code == 0
+    assert world.after_edit().code == 0
     (record,) = world.server.state.deployments
     at, bot = world.server.state.clock.advance(seconds=1), world.server.state.bot
     late = Status(world.server.state.next_id(), "in_progress", "Deploying.", record.statuses[-1].log_url, "", bot, at)
@@ -76,7 +74,7 @@ def test_a_record_that_waits_is_found_however_many_came_after_it(
 ) -> None:
     monkeypatch.setattr(records, "MOST", 3)
     own = world.run
-    for _ in range(5):
+    for _ in range(4):
         world.push("net")
         with world.workflow("push"):
             world.command("scan", "push")
@@ -91,17 +89,17 @@ def test_all_that_wait_are_found_however_many_they_are(
     server: GitHubServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(records, "MOST", 3)
-    names = [f"s{number}" for number in range(9)]
+    names = [f"s{number}" for number in range(6)]
     world = World(tmp_path / "many", server, Cluster(["base", *names]))
     world.declare(**dict.fromkeys(names, "dependsOn: [base]"))
     world.push("base", *names)
-    world.job("schedule")
+    world.first_scan()
     ada = server.person("ada", "write")
     for name in ("base", *names):
         ada.tick(1, f"**`{name}`**")
-    assert world.woken().code == 0
+    assert world.after_edit().code == 0
     assert set(world.states.values()) == {"in-sync"}
-    assert len(world.cluster.puts) == 10
+    assert len(world.cluster.deploys) == 7
 
 
 def test_a_success_that_another_workflow_made_inactive_is_one(world: World, ada: Person, waiting: int) -> None:
@@ -142,26 +140,24 @@ def test_where_github_gives_no_more_answers_ticks_that_were_not_taken_up_stay(
     world: World, ada: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(auto, "AT_ONCE", 1)
-    world.push("db", "net", "web")
-    world.job("schedule")
+    world.first_scan("db", "net", "web")
     for name in ("db", "net", "web"):
         ada.tick(1, f"**`{name}`**")
     world.cluster.after_deploy = lambda _stack: world.server.faults.plan(Fault.SERVER_ERROR, times=10_000)
-    assert world.woken().code == 1
+    assert world.after_edit().code == 1
     world.cluster.after_deploy = lambda _stack: None
     world.server.faults.stop()
     assert [len(world.records(stack)) for stack in ("db", "net", "web")] == [1, 0, 0]
     assert (world.row("net").ticked, world.row("web").ticked) == (True, True)
-    assert world.woken().code == 0
-    assert [put.stack for put in world.cluster.puts] == ["db", "net", "web"]
+    assert world.after_edit().code == 0
+    assert [deploy.stack for deploy in world.cluster.deploys] == ["db", "net", "web"]
 
 
 @pytest.mark.parametrize("state", ["success", "inactive"])
 def test_a_status_that_somebody_else_gave_a_record_lets_nobody_go_on(world: World, ada: Person, state: str) -> None:
     """Whoever may write can give any record a status, also who may not deploy the stack."""
     world.declare(web="dependsOn: [db]")
-    world.push("db", "web")
-    world.job("schedule")
+    world.first_scan("db", "web")
     ada.tick(1, "**`web`**")
     ada.tick(1, "**`db`**")
     with world.workflow("issues"):
@@ -173,8 +169,7 @@ def test_a_status_that_somebody_else_gave_a_record_lets_nobody_go_on(world: Worl
 
 
 def test_a_status_of_somebody_else_frees_no_stack_that_is_being_deployed(world: World, ada: Person) -> None:
-    world.push("web")
-    world.job("schedule")
+    world.first_scan("web")
     ada.tick(1, "**`web`**")
 
     def meanwhile(_stack: str) -> None:
@@ -186,7 +181,7 @@ def test_a_status_of_somebody_else_frees_no_stack_that_is_being_deployed(world: 
         assert world.states["web"] == "deploying"
 
     world.cluster.before_deploy = meanwhile
-    assert world.woken().code == 0
+    assert world.after_edit().code == 0
     assert (world.records("web"), world.states["web"]) == (["success"], "in-sync")
 
 

@@ -4,6 +4,7 @@ import io
 import json
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, redirect_stderr, redirect_stdout
+from copy import copy, deepcopy
 from dataclasses import dataclass, field
 from datetime import datetime
 from pathlib import Path
@@ -24,10 +25,12 @@ from tests.dashboard.github.standin import GitHubServer, InProcess
 from tests.dashboard.github.standin.state import Issue, Run
 from tests.fakes import CONFLICT, FakeAdapter
 
+_FIRST_SCANS: dict[str, Issue] = {}
+
 
 @dataclass
 class Live:
-    """One stack: what its code says, what is in the cluster, and what somebody changed there."""
+    """One stack: what its code says, what is in the cluster (``out``), and what somebody changed there."""
 
     code: int = 0
     out: int = 0
@@ -52,7 +55,7 @@ class Live:
 
 
 @dataclass
-class Put:
+class Deploy:
     """One deploy that reached the cluster. ``records`` are those that said then that they deploy the stack."""
 
     stack: str
@@ -68,7 +71,7 @@ class Cluster:
         self.stacks = {name: Live() for name in names}
         self.code: Callable[[str], int] = lambda stack: self.stacks[stack].code
         """What the code of a stack says in the commit that is checked out."""
-        self.puts: list[Put] = []
+        self.deploys: list[Deploy] = []
         self.records: Callable[[str], tuple[int, ...]] = lambda _stack: ()
         """The records by which a stack is being deployed."""
         self.before_deploy: Callable[[str], None] = lambda _stack: None
@@ -95,7 +98,7 @@ class Cluster:
         stack = place.stack.id
         live, repairs = self.stacks[stack], self.adapter.repairs[-1]
         self.before_deploy(stack)
-        self.puts.append(Put(stack, self.hash(stack, drift=repairs), repairs, self.records(stack)))
+        self.deploys.append(Deploy(stack, self.hash(stack, drift=repairs), repairs, self.records(stack)))
         if live.fails:
             return CONFLICT
         live.out, live.gone = self.code(stack), False
@@ -106,7 +109,7 @@ class Cluster:
 
 @dataclass
 class Outcome:
-    """What one run of a command came to."""
+    """How one command ended."""
 
     code: int
     out: str
@@ -160,6 +163,28 @@ class World:
 
     def _tips_code(self) -> dict[str, int]:
         return {stack: live.code for stack, live in self.cluster.stacks.items()}
+
+    def first_scan(self, *stacks: str) -> None:
+        """Push changes of ``stacks``, and have the dashboard that a first scan makes then.
+
+        Most tests begin so, and in few ways: each way is scanned once, on a copy of GitHub.
+        """
+        if stacks:
+            self.push(*stacks)
+        state = self.server.state
+        key = repr(
+            ((self.root / "sluiceway.yaml").read_text(), self.cluster.stacks, self.tip, self.now(), [*state.accounts])
+        )
+        if key not in _FIRST_SCANS:
+            other = copy(self)
+            other.server = GitHubServer(deepcopy(state))
+            other.github = InProcess(other.server).client()
+            assert (other.job("schedule").code, other.server.violations) == (0, [])
+            _FIRST_SCANS[key] = other.dashboard
+        made = _FIRST_SCANS[key]
+        with self.workflow("schedule"):
+            state.open_issue(state.bot, made.title, made.body, [label.name for label in made.labels])
+        self.cluster.adapter.asked.clear()
 
     # What GitHub's runner does.
 
@@ -246,9 +271,23 @@ class World:
             "sender": {"login": login, "type": kind},
         }
 
-    def woken(self) -> Outcome:
+    def after_edit(self) -> Outcome:
         """Run ``auto`` as an edit of the issue does."""
         return self.job("issues", self.edited(self.dashboard.number))
+
+    def previewed(self) -> set[str]:
+        """The stacks that were previewed since this was last asked."""
+        asked = self.cluster.adapter.asked
+        found = {one.removeprefix("preview ") for one in asked if one.startswith("preview ")}
+        asked.clear()
+        return found
+
+    def previewed_for(self, *files: str) -> set[str]:
+        """Push files, let the workflow run, and return which stacks were previewed."""
+        self.push(files=files)
+        self.previewed()
+        assert self.job("push").code == 0
+        return self.previewed()
 
     # What a person sees.
 

@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from sluiceway.dashboard.body.formatting import Settings, code_span, cut, link
+from sluiceway.dashboard.body.formatting import BodySettings, code_span, cut, link
 from sluiceway.dashboard.body.markers import Marker, stamp
 from sluiceway.dashboard.body.rows import (
     AIM,
@@ -30,8 +30,6 @@ from sluiceway.reports.view import ObjectView, RowView
 
 _MOST_AWAITED = 3
 """Stacks that a queued row names; of more it says how many."""
-_NOTES_ROOM = 2_000
-"""Characters of notes that a summary lists; more would push its deletes out of the issue."""
 _REDACTED: dict[Kind, str] = {
     "tool-error": "The tool ended with an error",
     "timed-out": "The time limit ran out",
@@ -53,7 +51,9 @@ class OpenReason(Reason):
     """A reason that names nothing but stacks, so that a redacted dashboard says it too (decision 0103)."""
 
 
-def draw(row: Row, settings: Settings, *, preview_url: str = "", failed: FailedDeploy | None = None) -> DashboardRow:
+def draw(
+    row: Row, settings: BodySettings, *, preview_url: str = "", failed: FailedDeploy | None = None
+) -> DashboardRow:
     """Return the dashboard's row of a preview or of what a deploy made of one.
 
     ``preview_url`` is where the whole preview stands; ``failed`` the last deploy if that failed. A deploy that went
@@ -66,7 +66,7 @@ def draw(row: Row, settings: Settings, *, preview_url: str = "", failed: FailedD
 
 
 def deploying(
-    stack: str, deployment: Deployment, settings: Settings, *, failed: FailedDeploy | None = None
+    stack: str, deployment: Deployment, settings: BodySettings, *, failed: FailedDeploy | None = None
 ) -> DashboardRow:
     """Return the row of a stack that is being deployed, as its record says."""
     run = f", {settings.run(deployment.run)}" if deployment.run else ""
@@ -74,7 +74,7 @@ def deploying(
 
 
 def queued(
-    stack: str, deployment: Deployment, settings: Settings, *, failed: FailedDeploy | None = None
+    stack: str, deployment: Deployment, settings: BodySettings, *, failed: FailedDeploy | None = None
 ) -> DashboardRow:
     """Return the row of a stack that waits for others to be deployed, as its record says."""
     behind = deployment.behind
@@ -82,13 +82,13 @@ def queued(
     return _open_record("queued", stack, deployment, f", waits for {awaited or 'its turn'}", settings, failed)
 
 
-def failed_why(reason: Reason, settings: Settings) -> str:
+def failed_why(reason: Reason, settings: BodySettings) -> str:
     """Return why a deploy failed, for :class:`FailedDeploy`: without names on a redacted dashboard."""
     return cut(_sentence(reason, settings))
 
 
 def _open_record(  # noqa: PLR0913, PLR0917 - those of its two callers
-    state: str, stack: str, deployment: Deployment, more: str, settings: Settings, failed: FailedDeploy | None
+    state: str, stack: str, deployment: Deployment, more: str, settings: BodySettings, failed: FailedDeploy | None
 ) -> DashboardRow:
     """Return a row whose shorter forms say no more than the state: whatever the record holds is asked from GitHub."""
     own = {"stack": stack, "state": state, "deployment": str(deployment.id)}
@@ -111,7 +111,7 @@ def _after_deploy(row: Row) -> Row:
     return replace(row, hash=None) if row.outcome == "failed" or row.reason else row
 
 
-def _sentence(reason: Reason, settings: Settings) -> str:
+def _sentence(reason: Reason, settings: BodySettings) -> str:
     if not settings.redact or isinstance(reason, OpenReason):
         return reason.text
     exit_code = "" if reason.exit_code is None else f"exit code {reason.exit_code}"
@@ -119,7 +119,7 @@ def _sentence(reason: Reason, settings: Settings) -> str:
     return f"{_REDACTED[reason.kind]}{f' ({known})' if known else ''}."
 
 
-def _redacted(failed: FailedDeploy | None, settings: Settings) -> FailedDeploy | None:
+def _redacted(failed: FailedDeploy | None, settings: BodySettings) -> FailedDeploy | None:
     """Why a deploy failed is carried from row to row, and may have been written before ``redact`` was turned on."""
     if failed and settings.redact and not _IS_REDACTED.fullmatch(failed.why):
         return replace(failed, why="The log of the run says why.")
@@ -129,7 +129,7 @@ def _redacted(failed: FailedDeploy | None, settings: Settings) -> FailedDeploy |
 class _Drawing:
     """The texts of one previewed stack. A method with ``whole`` gives the row in full, else its summary."""
 
-    def __init__(self, view: RowView, settings: Settings, preview_url: str, failed: FailedDeploy | None) -> None:
+    def __init__(self, view: RowView, settings: BodySettings, preview_url: str, failed: FailedDeploy | None) -> None:
         self._view, self._settings, self._preview_url, self._failed = view, settings, preview_url, failed
         self._row = row = view.row
         self._upkeep = row.state == "in-sync" and row.upkeep
@@ -156,9 +156,10 @@ class _Drawing:
         if self._unlisted and not self._failed:
             return (row_text("", marker),)
         line = self._line(*counts, self._link())
-        texts = [row_text(line, self.marker(why=True), list(self._below(whole=True)))]
-        summary = row_text(line, marker, list(self._below(whole=False)), short=True)
-        for text in (summary, row_text(self._line(*counts, FAILED if self._failed else ""), marker, short=True)):
+        texts = [row_text(line, self.marker(why=True), list(self._below(whole=True, notes=True)))]
+        # A summary gives up its notes before its deletes.
+        shorter = [row_text(line, marker, list(self._below(whole=False, notes=it)), short=True) for it in (True, False)]
+        for text in (*shorter, row_text(self._line(*counts, FAILED if self._failed else ""), marker, short=True)):
             if units(text) < units(texts[-1]):
                 texts.append(text)
         return tuple(texts)
@@ -183,7 +184,7 @@ class _Drawing:
             return ""
         return link("log of the run" if self._row.state == "preview-failed" else "full preview", self._preview_url)
 
-    def _below(self, *, whole: bool) -> Iterator[str]:
+    def _below(self, *, whole: bool, notes: bool) -> Iterator[str]:
         view, row = self._view, self._row
         yield from self._warnings(whole=whole)
         for label, reason in view.reasons:
@@ -195,7 +196,7 @@ class _Drawing:
             checked = row.state == "drift" and row.drift_checked and row.outcome in (None, "refused")
             why = "no deploy repairs this" if checked else "there is no whole preview to approve"
             yield f"- No box: {why}. The next scan draws this row anew."
-        yield from self._notes(whole=whole)
+        yield from self._notes(listed=notes and not self._settings.redact)
         if others := len(row.changes) - len(view.destructive):
             title = number(others, "other change" if view.destructive else "change")
             yield from _fold(title, self._others() if whole else None)
@@ -215,9 +216,9 @@ class _Drawing:
             return f"{run or when}."
         return f"{when}{run}: {escaped(failed.why)}" if failed.why else f"{when}{run}."
 
-    def _notes(self, *, whole: bool) -> Iterator[str]:
+    def _notes(self, *, listed: bool) -> Iterator[str]:
         notes = self._row.notes
-        if not self._settings.redact and (whole or sum(map(len, notes)) <= _NOTES_ROOM):
+        if listed:
             yield from (f"- Note: {escaped(note)}" for note in notes)
         elif notes:
             unsealed = " A tick does not cover values." if any(note.startswith(NOT_COVERED) for note in notes) else ""

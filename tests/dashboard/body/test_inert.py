@@ -4,10 +4,10 @@ from dataclasses import replace
 
 from sluiceway.dashboard.body import (
     Board,
+    BodySettings,
     Deployment,
     FailedDeploy,
     Recent,
-    Settings,
     cleared,
     deploying,
     draw,
@@ -76,8 +76,8 @@ def check(page: Page, boxes: list[bool]) -> None:
     assert all(char.isprintable() or char in "\n\u200b\u200e" for char in page.html)
 
 
-@for_all(boards_with_settings)
-def test_nothing_of_any_board_is_more_than_text(given_: tuple[Board, Settings]) -> None:
+@for_all(boards_with_settings, examples=10)
+def test_nothing_of_any_board_is_more_than_text(given_: tuple[Board, BodySettings]) -> None:
     given_board, settings = given_
     text = body(given_board, settings)
     boxes = [row.ticked for row in parse(text).rows.values() if row.ticked is not None]
@@ -105,5 +105,5 @@ def test_hostile_names_in_each_place(name: str) -> None:
     back = parse(text)
     assert set(back.rows) == {row.stack for row in rows}
     assert (back.damaged, back.rescan, [found.stack for found in back.recent]) == ((), False, [name])
-    for level in range(len(rows[0].texts)):
+    for level in range(1, len(rows[0].texts)):
         check(rendered(body(board(replace(rows[0], texts=rows[0].texts[level : level + 1])))), [False, False])

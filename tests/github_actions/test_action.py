@@ -19,11 +19,11 @@ import pytest
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-from tests.action import ACTION, Job, bare, step
 from tests.dashboard.github.standin import GitHubServer
-from tests.expressions import Expressions
+from tests.github_actions.action import ACTION, Job, bare, step
+from tests.github_actions.expressions import Expressions
 
-ROOT = Path(__file__).parents[1]
+ROOT = Path(__file__).parents[2]
 LOCK = (ROOT / "requirements-action.lock").read_text(encoding="utf-8")
 PROJECT: dict[str, Any] = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
 TOKEN = "ghs_c4n4ry-0f-the-action"  # noqa: S105 - it opens nothing but the stand-in
@@ -182,24 +182,36 @@ def test_no_tool_and_no_argument_has_the_token_and_a_repo_gives_no_module(runner
     assert runner.server.exchanges == []
 
 
+def python_that(runner: Runner, script: str) -> None:
+    """Have a shell script in place of Python, where only what it is started with matters."""
+    python = runner.notes.with_name("python")
+    python.write_text(f"#!/bin/sh\n{script}\n")
+    python.chmod(0o755)
+    runner.job.steps["install"] = {"python": str(python)}
+
+
 def test_the_jobs_seal_key_reaches_sluiceway(runner: Runner) -> None:
-    runner.job.environment["SLUICEWAY_SEAL_KEY"] = "too short"
-    used = runner.job.uses(TOKEN, INSTALLED, root="all stacks", command="scan --shard 1/1 --rows rows.json")
+    runner.job.environment["SLUICEWAY_SEAL_KEY"] = "the key"
+    python_that(runner, 'echo "$SLUICEWAY_SEAL_KEY"')
 
-    assert not used.well
-    assert "SLUICEWAY_SEAL_KEY needs 32 characters" in used.log
+    assert runner.job.uses(TOKEN, INSTALLED).log == "the key\n"
 
 
-@pytest.mark.parametrize(
-    "command", ["scan; touch pwned", "$(touch pwned)", "*", "scan --drift && touch pwned", "scan --shard 1/1 --rows"]
-)
-def test_words_of_a_command_are_words_and_a_failure_is_red(runner: Runner, command: str) -> None:
-    runner.kubectl("exit 0")
+@pytest.mark.parametrize("command", ["scan; touch pwned", "$(touch pwned)", "*", "scan --drift && touch pwned"])
+def test_words_of_a_command_are_words(runner: Runner, command: str) -> None:
+    python_that(runner, 'printf "%s\\n" "$@"; exit 2')
     (runner.root.parent / "scan").touch()
     used = runner.job.uses(TOKEN, INSTALLED, root="all stacks", command=command)
 
     assert (used.well, used.outputs["result-file"]) == (False, "")
+    assert [word for word in used.log.splitlines()[3:] if not word.startswith("--r")] == command.split()
     assert not list(runner.root.parents[1].rglob("pwned"))
+
+
+def test_a_command_that_is_refused_is_red_and_swallows_no_option_of_the_action(runner: Runner) -> None:
+    used = runner.job.uses(TOKEN, INSTALLED, root="all stacks", command="scan --shard 1/1 --rows")
+
+    assert (used.well, used.outputs["result-file"]) == (False, "")
     assert runner.server.exchanges == []
 
 
