@@ -188,7 +188,9 @@ def screen(recording: str, act: str, stack: str) -> str:
 def versions() -> str:
     """Return a table of the versions that are recorded."""
     rows = [(tool, version, minor_of(tool, version)) for tool, listed in VERSIONS.items() for version in listed]
-    return _table(("tool", "version", "on Kubernetes"), rows)
+    return _table(
+        ("tool", "version", "on Kubernetes"), [(*row, minor.replace("None", "no cluster")) for *row, minor in rows]
+    )
 
 
 def file(path: str) -> str:

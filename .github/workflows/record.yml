@@ -1,7 +1,7 @@
 name: Record
 
-# Records every scenario anew on kind, and shows what came out otherwise. It changes nothing in the repository: the
-# difference is an artifact of the run, and a person decides what becomes of it.
+# Records every scenario anew, on kind if it needs a cluster, and shows what came out otherwise. It changes nothing in
+# the repository: the difference is an artifact of the run, and a person decides what becomes of it.
 on:
   schedule:
     - cron: "23 4 * * 1"
@@ -74,6 +74,21 @@ jobs:
         if: matrix.helm-3
         with:
           version: ${{ matrix.helm-3 }}
+      - uses: opentofu/setup-opentofu@v1
+        if: ${{ matrix.opentofu }}
+        with:
+          tofu_version: ${{ matrix.tofu }}
+          tofu_wrapper: false
+      - uses: hashicorp/setup-terraform@v3
+        if: matrix.terraform
+        with:
+          terraform_version: ${{ matrix.terraform }}
+          terraform_wrapper: false
+      - uses: actions/setup-go@v6 # builds the providers
+        if: matrix.opentofu || matrix.terraform
+        with:
+          go-version-file: recorder/providers/source/go.mod
+          cache-dependency-path: recorder/providers/source/go.sum
       - uses: helm/kind-action@v1
         with:
           install_only: true
@@ -81,7 +96,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - name: Install the other tools, such as crane and helm's diff plugin
+      - name: Install the other tools, such as crane, helm's diff plugin and the providers
         env:
           NEEDS: ${{ matrix.needs }}
         run: xargs sluiceway-recorder tools --install <<< "$NEEDS"

@@ -19,9 +19,13 @@ def named_in(texts: Iterable[str]) -> list[str]:
 
 def variables(directory: Path, environment: Mapping[str, str] = os.environ) -> dict[str, str]:
     """Write a CLI configuration into ``directory``; return the variables that name it, and the shelf beside it."""
-    mirror = tools.cache_directory(environment) / tools.MIRROR
-    # The tools refuse a mirror that does not exist, even for a module without providers.
-    path = json.dumps(str(mirror if mirror.is_dir() else directory), ensure_ascii=False)
+    # Errors print the mirror's path. Behind a link it is one of the take's own, and has a placeholder.
+    mirror, cached = directory / "mirror", tools.cache_directory(environment) / tools.MIRROR
+    if not cached.is_dir():
+        mirror.mkdir(exist_ok=True)
+    elif not mirror.exists():
+        mirror.symlink_to(cached)
+    path = json.dumps(str(mirror), ensure_ascii=False)
     config = directory / "cli.tfrc"
     config.write_text(f"provider_installation {{\n  filesystem_mirror {{\n    path = {path}\n  }}\n}}\n", "utf-8")
     return {"TF_CLI_CONFIG_FILE": str(config), "SHELF_DIR": str(directory / "shelf"), "CHECKPOINT_DISABLE": "1"}

@@ -31,15 +31,15 @@ def check_out(source: Path, root: Path, state_files: Iterable[str]) -> None:
     """Make ``root`` what a job finds: the files of ``source``, and of what a step left there only ``state_files``."""
     before = root.rename(root.with_name("before"))
     shutil.copytree(source, root, symlinks=True)
-    for glob in state_files:
-        for path in before.glob(glob):
-            kept = root / path.relative_to(before)
-            kept.parent.mkdir(parents=True, exist_ok=True)
-            if path.is_dir():
-                shutil.rmtree(kept, ignore_errors=True)
-                shutil.copytree(path, kept, symlinks=True)
-            else:
-                path.replace(kept)
+    # Directories before what they hold: a file that was moved out of one first would be lost with the copy.
+    for path in sorted({path for glob in state_files for path in before.glob(glob)}):
+        kept = root / path.relative_to(before)
+        kept.parent.mkdir(parents=True, exist_ok=True)
+        if path.is_dir():
+            shutil.rmtree(kept, ignore_errors=True)
+            shutil.copytree(path, kept, symlinks=True)
+        else:
+            path.replace(kept)
     shutil.rmtree(before)
 
 

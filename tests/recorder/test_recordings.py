@@ -25,6 +25,7 @@ HOME = Path(__file__).parents[2]
 TOOLS = sorted(path for path in (HOME / "scenarios").iterdir() if path.is_dir())
 SCENARIOS = sorted(path for tool in TOOLS for path in tool.glob("*.yaml"))
 PLAYED = [(file, version) for file in SCENARIOS for version in versions(HOME / "scenarios", file.parent.name)]
+MINORS = {it: server_minor(HOME / "scenarios", *it) for it in {(file.parent.name, version) for file, version in PLAYED}}
 
 # CANARY in base64, at each of the three places where it can start.
 CANARY = re.compile("CANARY|Q0FOQVJZ|NBTkFSW|DQU5BUl")
@@ -55,6 +56,13 @@ def surfaces(rows: list[Row]) -> Iterator[tuple[str, str]]:
     yield "closing", as_text(closing_lines(rows))
 
 
+OF_BOTH = {
+    "version", "new-stack", "no-changes", "update", "replace", "delete", "move", "import", "forget", "mixed",
+    "changed-secret", "secret-map", "only-the-mark", "unknown", "odd-values", "data-at-apply", "ephemeral",
+    "write-only", "outputs-only", "check-fails", "precondition-fails", "missing-variable", "not-initialised",
+    "state-locked", "deploy", "deploy-partly-failed", "stale-plan", "workspaces", "drift", "drift-replaces",
+    "drift-gone", "drift-and-change", "deposed", "provisioner", "same-diff-twice", "tool-diff",
+}  # fmt: skip
 BASIC = {
     "kubectl": {
         "version", "new-stack", "no-changes", "update", "kustomize-update", "changed-secret", "mixed",
@@ -68,6 +76,8 @@ BASIC = {
         "dependencies-failed", "dependencies-nested", "drift", "drift-and-change", "drift-hooks", "drift-repaired",
         "create-namespace",
     },
+    "opentofu": {*OF_BOTH, "encryption"},
+    "terraform": {*OF_BOTH, "actions"},
 }  # fmt: skip
 
 
@@ -79,15 +89,15 @@ def test_every_basic_scenario_is_there(tool: str) -> None:
 def test_a_recording_says_which_cluster_and_versions_made_it(played) -> None:
     for scenario, version, replayed in played:
         recording = replayed.recording
-        assert recording.cluster in (("kind", "local") if scenario.needs_cluster else ("none",)), recording.path
-        if scenario.needs_cluster:
-            minor = server_minor(HOME / "scenarios", scenario.tool, version)
+        minor = scenario.needs_cluster and MINORS[scenario.tool, version]
+        assert recording.cluster in (("kind", "local") if minor else ("none",)), recording.path
+        if minor:
             assert recording.versions["server"].startswith(f"v{minor}."), recording.path
         if scenario.tool == "helm":
             plugin = recording.versions[tools.PLUGIN].removeprefix("v")
             assert tools.satisfies(plugin, tools.PLUGIN_WANTED), recording.path
         names = {scenario.tool, "server", *([tools.PLUGIN] if scenario.tool == "helm" else [])}
-        assert recording.versions.keys() == (names if scenario.needs_cluster else names - {"server"}), recording.path
+        assert recording.versions.keys() == (names if minor else names - {"server"}), recording.path
         assert recording.description == scenario.description, recording.path
 
 
@@ -138,6 +148,11 @@ PRINTED = {
         "CANARY-worker-banner", "CANARY-queue-address", "CANARY-base-owner", "CANARY-by-hand",
         "Q0FOQVJZLWNyZWRlbnRpYWxzLXRva2Vu",
     ],
+    **{tool: [
+        "CANARY-settings-greeting", "CANARY-credentials-token", "CANARY-credentials-password", "CANARY-app-banner",
+        "CANARY-credentials-new-key", "CANARY-credentials-by-hand", "CANARY-credentials-printed",
+        "CANARY-mail-password", "CANARY-output-token", "CANARY-check-message", "CANARY-mode-bad", "CANARY-bucket",
+    ] for tool in ("opentofu", "terraform")},
 }  # fmt: skip
 
 

@@ -82,3 +82,9 @@ def test_a_removal_takes_a_file_a_directory_or_a_link(root: Path) -> None:
 def test_a_removal_of_what_is_not_there_is_refused(root: Path) -> None:
     with pytest.raises(ScenarioError, match=r"remove app/b.txt: there is no such file"):
         workdir.change(Remove("app/b.txt"), root)
+
+
+def test_a_state_file_inside_a_state_directory_is_kept(root: Path, tmp_path: Path) -> None:
+    (tmp_path / "source").mkdir()
+    workdir.check_out(tmp_path / "source", root, ["**/*.txt", "app"])
+    assert list(files_in(root)) == ["app/a.txt"]

@@ -22,5 +22,5 @@ def rules(tool: Tool) -> RecordingRules:
             AnyOrder(stream="stdout", lines=r'"hook":', group=r'"addr":"((?:[^"\\]|\\.)*)"'),
             AnyOrder(command=r"^\w+ show", items=r'"relevant_attributes":'),
         ],
-        state_files=["**/*.tfstate", "**/terraform.tfstate.d"],
+        state_files=["**/*.tfstate", "**/.*.tfstate.lock.info"],
     )

@@ -1,0 +1,66 @@
+format: 2
+scenario: delete
+description: An object is taken out of the code, and deleted.
+repository: octo-org/shop
+cluster: none
+versions: {opentofu: v1.11.5}
+digest: sha256:24e66b23c65027a99b3ea96037f07213e9d9a197fbf4073626340ef2be30d372
+steps:
+- deploy: deploy
+  files:
+    shop/main.tf: |
+      resource "terraform_data" "settings" {
+        input = { greeting = "CANARY-settings-greeting", pages = 2 }
+      }
+
+      resource "terraform_data" "login" {
+        input = sensitive("CANARY-credentials-token")
+      }
+    sluiceway.yaml: |
+      stacks:
+      - path: shop
+        tool: opentofu
+        options:
+          localState: true
+  commands:
+  - run: tofu version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {
+        "terraform_version": "1.11.5",
+        "platform": "linux_amd64",
+        "provider_selections": {}
+      }
+  - run: tofu init -input=false -no-color
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |2
+
+      Initializing the backend...
+
+      Initializing provider plugins...
+      - terraform.io/builtin/terraform is built in to OpenTofu
+
+      OpenTofu has been successfully initialized!
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.11.5","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.11.5","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"terraform_data.old: Plan to delete","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.old","module":"","resource":"terraform_data.old","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"old","resource_key":null},"action":"delete","reason":"delete_because_no_resource_config"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 0 to add, 0 to change, 1 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":1,"forget":0,"operation":"plan"},"type":"change_summary"}
+  - run: tofu show -json <plan>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"format_version":"1.2","terraform_version":"1.11.5","planned_values":{"root_module":{"resources":[{"address":"terraform_data.login","mode":"managed","type":"terraform_data","name":"login","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-1>","input":"CANARY-credentials-token","output":"CANARY-credentials-token","triggers_replace":null},"sensitive_values":{"input":true}},{"address":"terraform_data.settings","mode":"managed","type":"terraform_data","name":"settings","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-2>","input":{"greeting":"CANARY-settings-greeting","pages":2},"output":{"greeting":"CANARY-settings-greeting","pages":2},"triggers_replace":null},"sensitive_values":{"input":{},"output":{}}}]}},"resource_changes":[{"address":"terraform_data.login","mode":"managed","type":"terraform_data","name":"login","provider_name":"terraform.io/builtin/terraform","change":{"actions":["no-op"],"before":{"id":"<id-1>","input":"CANARY-credentials-token","output":"CANARY-credentials-token","triggers_replace":null},"after":{"id":"<id-1>","input":"CANARY-credentials-token","output":"CANARY-credentials-token","triggers_replace":null},"after_unknown":{},"before_sensitive":{"input":true},"after_sensitive":{"input":true}}},{"address":"terraform_data.old","mode":"managed","type":"terraform_data","name":"old","provider_name":"terraform.io/builtin/terraform","change":{"actions":["delete"],"before":{"id":"<id-3>","input":null,"output":null,"triggers_replace":null},"after":null,"after_unknown":{},"before_sensitive":{},"after_sensitive":false},"action_reason":"delete_because_no_resource_config"},{"address":"terraform_data.settings","mode":"managed","type":"terraform_data","name":"settings","provider_name":"terraform.io/builtin/terraform","change":{"actions":["no-op"],"before":{"id":"<id-2>","input":{"greeting":"CANARY-settings-greeting","pages":2},"output":{"greeting":"CANARY-settings-greeting","pages":2},"triggers_replace":null},"after":{"id":"<id-2>","input":{"greeting":"CANARY-settings-greeting","pages":2},"output":{"greeting":"CANARY-settings-greeting","pages":2},"triggers_replace":null},"after_unknown":{},"before_sensitive":{"input":{},"output":{}},"after_sensitive":{"input":{},"output":{}}}}],"prior_state":{"format_version":"1.0","terraform_version":"1.11.5","values":{"root_module":{"resources":[{"address":"terraform_data.login","mode":"managed","type":"terraform_data","name":"login","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-1>","input":"CANARY-credentials-token","output":"CANARY-credentials-token","triggers_replace":null},"sensitive_values":{"input":true}},{"address":"terraform_data.old","mode":"managed","type":"terraform_data","name":"old","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-3>","input":null,"output":null,"triggers_replace":null},"sensitive_values":{}},{"address":"terraform_data.settings","mode":"managed","type":"terraform_data","name":"settings","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-2>","input":{"greeting":"CANARY-settings-greeting","pages":2},"output":{"greeting":"CANARY-settings-greeting","pages":2},"triggers_replace":null},"sensitive_values":{"input":{},"output":{}}}]}}},"configuration":{"provider_config":{"terraform":{"name":"terraform","full_name":"terraform.io/builtin/terraform"}},"root_module":{"resources":[{"address":"terraform_data.login","mode":"managed","type":"terraform_data","name":"login","provider_config_key":"terraform","expressions":{"input":{}},"schema_version":0},{"address":"terraform_data.settings","mode":"managed","type":"terraform_data","name":"settings","provider_config_key":"terraform","expressions":{"input":{"constant_value":{"greeting":"CANARY-settings-greeting","pages":2}}},"schema_version":0}]}},"timestamp":"<time>","errored":false}
+  - run: tofu apply -input=false -no-color -json -lock-timeout=5m <plan>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.11.5","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.11.5","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"terraform_data.old: Plan to delete","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.old","module":"","resource":"terraform_data.old","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"old","resource_key":null},"action":"delete","reason":"delete_because_no_resource_config"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.old: Destroying... [id=<id-3>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.old","module":"","resource":"terraform_data.old","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"old","resource_key":null},"action":"delete","id_key":"id","id_value":"<id-3>"},"type":"apply_start"}
+      {"@level":"info","@message":"terraform_data.old: Destruction complete after <took>","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.old","module":"","resource":"terraform_data.old","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"old","resource_key":null},"action":"delete","elapsed_seconds":0},"type":"apply_complete"}
+      {"@level":"info","@message":"Apply complete! Resources: 0 added, 0 changed, 1 destroyed.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":1,"forget":0,"operation":"apply"},"type":"change_summary"}
+      {"@level":"info","@message":"Outputs: 0","@module":"tofu.ui","@timestamp":"<time>","outputs":{},"type":"outputs"}

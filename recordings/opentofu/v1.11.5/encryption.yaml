@@ -1,0 +1,111 @@
+format: 2
+scenario: encryption
+description: State and plan are encrypted with a passphrase from a var file. Then the passphrase is wrong.
+repository: octo-org/shop
+cluster: none
+versions: {opentofu: v1.11.5}
+digest: sha256:b61be73b801dd1b4fd1f2b00b13d45f2652b98321c42a6215e5da0e95031ec60
+steps:
+- deploy: deploy
+  files:
+    shop/key.tfvars: |
+      passphrase = "CANARY-credentials-right"
+    shop/main.tf: |
+      resource "terraform_data" "settings" {
+        input = { greeting = "CANARY-settings-greeting", pages = 2 }
+      }
+
+      resource "terraform_data" "login" {
+        input = sensitive("CANARY-credentials-token")
+      }
+    shop/more.tf: |
+      variable "passphrase" {
+        type      = string
+        sensitive = true
+      }
+      terraform {
+        encryption {
+          key_provider "pbkdf2" "key" {
+            passphrase = var.passphrase
+            iterations = 200000
+          }
+          method "aes_gcm" "aes" { keys = key_provider.pbkdf2.key }
+          state { method = method.aes_gcm.aes }
+          plan { method = method.aes_gcm.aes }
+        }
+      }
+    sluiceway.yaml: |
+      stacks:
+      - path: shop
+        tool: opentofu
+        options:
+          localState: true
+          varFiles:
+          - key.tfvars
+  commands:
+  - run: tofu version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: &version |
+      {
+        "terraform_version": "1.11.5",
+        "platform": "linux_amd64",
+        "provider_selections": {}
+      }
+  - run: tofu init -input=false -no-color -var-file=key.tfvars
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |2
+
+      Initializing the backend...
+
+      Initializing provider plugins...
+      - terraform.io/builtin/terraform is built in to OpenTofu
+
+      OpenTofu has been successfully initialized!
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan> -var-file=key.tfvars
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.11.5","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.11.5","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"terraform_data.login: Plan to create","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.login","module":"","resource":"terraform_data.login","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"login","resource_key":null},"action":"create"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.settings: Plan to create","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.settings","module":"","resource":"terraform_data.settings","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"settings","resource_key":null},"action":"create"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 2 to add, 0 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":2,"change":0,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
+  - run: tofu show -json -var-file=key.tfvars <plan>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"format_version":"1.2","terraform_version":"1.11.5","variables":{"passphrase":{"value":"CANARY-credentials-right"}},"planned_values":{"root_module":{"resources":[{"address":"terraform_data.login","mode":"managed","type":"terraform_data","name":"login","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"input":"CANARY-credentials-token","triggers_replace":null},"sensitive_values":{"input":true}},{"address":"terraform_data.settings","mode":"managed","type":"terraform_data","name":"settings","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"input":{"greeting":"CANARY-settings-greeting","pages":2},"triggers_replace":null},"sensitive_values":{"input":{},"output":{}}}]}},"resource_changes":[{"address":"terraform_data.login","mode":"managed","type":"terraform_data","name":"login","provider_name":"terraform.io/builtin/terraform","change":{"actions":["create"],"before":null,"after":{"input":"CANARY-credentials-token","triggers_replace":null},"after_unknown":{"id":true,"output":true},"before_sensitive":false,"after_sensitive":{"input":true}}},{"address":"terraform_data.settings","mode":"managed","type":"terraform_data","name":"settings","provider_name":"terraform.io/builtin/terraform","change":{"actions":["create"],"before":null,"after":{"input":{"greeting":"CANARY-settings-greeting","pages":2},"triggers_replace":null},"after_unknown":{"id":true,"input":{},"output":true},"before_sensitive":false,"after_sensitive":{"input":{},"output":{}}}}],"configuration":{"provider_config":{"terraform":{"name":"terraform","full_name":"terraform.io/builtin/terraform"}},"root_module":{"resources":[{"address":"terraform_data.login","mode":"managed","type":"terraform_data","name":"login","provider_config_key":"terraform","expressions":{"input":{}},"schema_version":0},{"address":"terraform_data.settings","mode":"managed","type":"terraform_data","name":"settings","provider_config_key":"terraform","expressions":{"input":{"constant_value":{"greeting":"CANARY-settings-greeting","pages":2}}},"schema_version":0}],"variables":{"passphrase":{"type":"string","required":true,"sensitive":true}}}},"timestamp":"<time>","errored":false}
+  - run: tofu state pull -var-file=key.tfvars
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+  - run: tofu apply -input=false -no-color -json -lock-timeout=5m -var-file=key.tfvars <plan>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.11.5","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.11.5","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"terraform_data.login: Plan to create","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.login","module":"","resource":"terraform_data.login","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"login","resource_key":null},"action":"create"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.settings: Plan to create","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.settings","module":"","resource":"terraform_data.settings","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"settings","resource_key":null},"action":"create"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.login: Creating...","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.login","module":"","resource":"terraform_data.login","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"login","resource_key":null},"action":"create"},"type":"apply_start"}
+      {"@level":"info","@message":"terraform_data.login: Creation complete after <took> [id=<id-1>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.login","module":"","resource":"terraform_data.login","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"login","resource_key":null},"action":"create","id_key":"id","id_value":"<id-1>","elapsed_seconds":0},"type":"apply_complete"}
+      {"@level":"info","@message":"terraform_data.settings: Creating...","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.settings","module":"","resource":"terraform_data.settings","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"settings","resource_key":null},"action":"create"},"type":"apply_start"}
+      {"@level":"info","@message":"terraform_data.settings: Creation complete after <took> [id=<id-2>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.settings","module":"","resource":"terraform_data.settings","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"settings","resource_key":null},"action":"create","id_key":"id","id_value":"<id-2>","elapsed_seconds":0},"type":"apply_complete"}
+      {"@level":"info","@message":"Apply complete! Resources: 2 added, 0 changed, 0 destroyed.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":2,"change":0,"import":0,"remove":0,"forget":0,"operation":"apply"},"type":"change_summary"}
+      {"@level":"info","@message":"Outputs: 0","@module":"tofu.ui","@timestamp":"<time>","outputs":{},"type":"outputs"}
+- preview: wrong-key
+  files:
+    shop/key.tfvars: |
+      passphrase = "CANARY-credentials-wrong"
+  commands:
+  - run: tofu version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: *version
+  - run: tofu init -input=false -no-color -var-file=key.tfvars
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    exit: 1
+    stdout: |2
+
+      Initializing the backend...
+    stderr: |
+      Error refreshing state: decryption failed for all provided methods
+      attempted decryption failed for state: decryption failed: cipher: message authentication failed

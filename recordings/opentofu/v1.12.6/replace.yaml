@@ -1,0 +1,99 @@
+format: 2
+scenario: replace
+description: 'The zone of two items changes: one is deleted first, the other created first. A third object is replaced by a path above the changed one.'
+repository: octo-org/shop
+cluster: none
+versions: {opentofu: v1.12.6}
+digest: sha256:ca2bcd863fee0105c091d81f311bfde92ba0e9317b0cab9c1d84cc92d2bb220a
+steps:
+- preview: preview
+  files:
+    shop/main.tf: |
+      terraform {
+        required_providers {
+          shelf = { source = "example.test/acme/shelf" }
+        }
+      }
+
+      resource "shelf_item" "db" {
+        name     = "db"
+        zone     = "south" # can't be changed in place
+        size     = 10
+        password = "CANARY-credentials-password"
+      }
+
+      resource "shelf_item" "app" {
+        name = "app"
+        tags = { banner = "CANARY-app-banner", db = shelf_item.db.id }
+      }
+    shop/more.tf: |
+      resource "shelf_item" "cache" {
+        name = "cache"
+        zone = "south"
+        lifecycle { create_before_destroy = true }
+      }
+      resource "terraform_data" "job" { triggers_replace = ["second", "same"] }
+    sluiceway.yaml: |
+      stacks:
+      - path: shop
+        tool: opentofu
+        options:
+          localState: true
+  commands:
+  - run: tofu version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {
+        "terraform_version": "1.12.6",
+        "platform": "linux_amd64",
+        "provider_selections": {}
+      }
+  - run: tofu init -input=false -no-color
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |2
+
+      Initializing the backend...
+
+      Initializing provider plugins...
+      - terraform.io/builtin/terraform is built in to OpenTofu
+      - Finding latest version of example.test/acme/shelf...
+      - Installing example.test/acme/shelf v1.0.0 to the shared cache directory...
+      - Installed example.test/acme/shelf v1.0.0 (unauthenticated)
+      - Using example.test/acme/shelf v1.0.0 from the shared cache directory
+
+      OpenTofu has created a lock file .terraform.lock.hcl to record the provider
+      selections it made above. Include this file in your version control repository
+      so that OpenTofu can guarantee to make the same selections by default when
+      you run "tofu init" in the future.
+
+
+      Warning: Incomplete lock file information for providers
+
+      Due to your customized provider installation methods, OpenTofu was forced to
+      calculate lock file checksums locally for the following providers:
+        - example.test/acme/shelf
+
+      The current .terraform.lock.hcl file only includes checksums for linux_amd64,
+      so OpenTofu running on another platform will fail to install these providers.
+
+      To calculate additional checksums for another platform, run:
+        tofu providers lock -platform=linux_amd64
+      (where linux_amd64 is the platform to generate)
+
+      OpenTofu has been successfully initialized!
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"shelf_item.app: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.cache: Plan to replace","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.cache","module":"","resource":"shelf_item.cache","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"cache","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.db: Plan to replace","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.job: Plan to replace","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.job","module":"","resource":"terraform_data.job","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"job","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 3 to add, 1 to change, 3 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":3,"change":1,"import":0,"remove":3,"forget":0,"operation":"plan"},"type":"change_summary"}
+  - run: tofu show -json <plan>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"format_version":"1.2","terraform_version":"1.12.6","planned_values":{"root_module":{"resources":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner"},"tags_all":{"banner":"CANARY-app-banner"},"wait":null,"zone":null},"sensitive_values":{"access":{},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}}},{"address":"shelf_item.cache","mode":"managed","type":"shelf_item","name":"cache","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"any":null,"labels":null,"name":"cache","password":null,"region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"south"},"sensitive_values":{"access":{},"rule":[],"step":[]}},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"any":null,"labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"south"},"sensitive_values":{"access":{},"rule":[],"step":[]}},{"address":"terraform_data.job","mode":"managed","type":"terraform_data","name":"job","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"input":null,"output":null,"triggers_replace":["second","same"]},"sensitive_values":{"triggers_replace":[false,false]}}]}},"resource_changes":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","change":{"actions":["update"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://app"},"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner","db":"item-db"},"tags_all":{"banner":"CANARY-app-banner","db":"item-db"},"wait":null,"zone":null},"after":{"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner"},"tags_all":{"banner":"CANARY-app-banner"},"wait":null,"zone":null},"after_unknown":{"access":true,"revision":true,"rule":[],"step":[],"tags":{"db":true},"tags_all":{"db":true}},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}},"after_sensitive":{"access":{},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}}}},{"address":"shelf_item.cache","mode":"managed","type":"shelf_item","name":"cache","provider_name":"example.test/acme/shelf","change":{"actions":["create","delete"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://cache"},"any":null,"id":"item-cache","labels":null,"name":"cache","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"after":{"any":null,"labels":null,"name":"cache","password":null,"region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"south"},"after_unknown":{"access":true,"id":true,"revision":true,"rule":[],"step":[]},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[]},"after_sensitive":{"access":{},"password":true,"rule":[],"step":[]},"replace_paths":[["zone"]]},"action_reason":"replace_because_cannot_update"},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","change":{"actions":["delete","create"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://db"},"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"after":{"any":null,"labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"south"},"after_unknown":{"access":true,"id":true,"revision":true,"rule":[],"step":[]},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[]},"after_sensitive":{"access":{},"password":true,"rule":[],"step":[]},"replace_paths":[["zone"]]},"action_reason":"replace_because_cannot_update"},{"address":"terraform_data.job","mode":"managed","type":"terraform_data","name":"job","provider_name":"terraform.io/builtin/terraform","change":{"actions":["delete","create"],"before":{"id":"<id-1>","input":null,"output":null,"triggers_replace":["first","same"]},"after":{"input":null,"output":null,"triggers_replace":["second","same"]},"after_unknown":{"id":true,"triggers_replace":[false,false]},"before_sensitive":{"triggers_replace":[false,false]},"after_sensitive":{"triggers_replace":[false,false]},"replace_paths":[["triggers_replace"]]},"action_reason":"replace_because_cannot_update"}],"prior_state":{"format_version":"1.0","terraform_version":"1.12.6","values":{"root_module":{"resources":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://app"},"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner","db":"item-db"},"tags_all":{"banner":"CANARY-app-banner","db":"item-db"},"wait":null,"zone":null},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}},"depends_on":["shelf_item.db"]},{"address":"shelf_item.cache","mode":"managed","type":"shelf_item","name":"cache","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://cache"},"any":null,"id":"item-cache","labels":null,"name":"cache","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[]}},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://db"},"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[]}},{"address":"terraform_data.job","mode":"managed","type":"terraform_data","name":"job","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-1>","input":null,"output":null,"triggers_replace":["first","same"]},"sensitive_values":{"triggers_replace":[false,false]}}]}}},"configuration":{"provider_config":{"shelf":{"name":"shelf","full_name":"example.test/acme/shelf"},"terraform":{"name":"terraform","full_name":"terraform.io/builtin/terraform"}},"root_module":{"resources":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_config_key":"shelf","expressions":{"name":{"constant_value":"app"},"tags":{"references":["shelf_item.db.id","shelf_item.db"]}},"schema_version":0},{"address":"shelf_item.cache","mode":"managed","type":"shelf_item","name":"cache","provider_config_key":"shelf","expressions":{"name":{"constant_value":"cache"},"zone":{"constant_value":"south"}},"schema_version":0},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_config_key":"shelf","expressions":{"name":{"constant_value":"db"},"password":{"constant_value":"CANARY-credentials-password"},"size":{"constant_value":10},"zone":{"constant_value":"south"}},"schema_version":0},{"address":"terraform_data.job","mode":"managed","type":"terraform_data","name":"job","provider_config_key":"terraform","expressions":{"triggers_replace":{"constant_value":["second","same"]}},"schema_version":0}]}},"relevant_attributes":[{"resource":"shelf_item.db","attribute":["id"]}],"timestamp":"<time>","errored":false}

@@ -1,0 +1,94 @@
+format: 2
+scenario: secret-map
+description: A key of a secret map changes. The provider copies the map to tags_all, and the copy is not marked.
+repository: octo-org/shop
+cluster: none
+versions: {terraform: v1.14.9}
+digest: sha256:642f4b37765627a8ae54fa85c4514cc285556df877bbe3376b4d14829d2bd9f4
+steps:
+- preview: preview
+  files:
+    shop/main.tf: |
+      terraform {
+        required_providers {
+          shelf = { source = "example.test/acme/shelf" }
+        }
+      }
+
+      resource "shelf_item" "db" {
+        name     = "db"
+        zone     = "north" # can't be changed in place
+        size     = 10
+        password = "CANARY-credentials-password"
+      }
+
+      resource "shelf_item" "app" {
+        name = "app"
+        tags = { banner = "CANARY-app-banner", db = shelf_item.db.id }
+      }
+    shop/more.tf: |
+      variable "settings" {
+        sensitive = true
+        default   = { CANARY-credentials-new-key = "CANARY-credentials-value" }
+      }
+      resource "shelf_item" "vault" {
+        name = "vault"
+        tags = var.settings
+      }
+    sluiceway.yaml: |
+      stacks:
+      - path: shop
+        tool: terraform
+        options:
+          localState: true
+  commands:
+  - run: terraform version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {
+        "terraform_version": "1.14.9",
+        "platform": "linux_amd64",
+        "provider_selections": {},
+        "terraform_outdated": false
+      }
+  - run: terraform init -input=false -no-color
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      Initializing the backend...
+      Initializing provider plugins...
+      - Finding latest version of example.test/acme/shelf...
+      - Installing example.test/acme/shelf v1.0.0...
+      - Installed example.test/acme/shelf v1.0.0 (unauthenticated)
+      Terraform has created a lock file .terraform.lock.hcl to record the provider
+      selections it made above. Include this file in your version control repository
+      so that Terraform can guarantee to make the same selections by default when
+      you run "terraform init" in the future.
+
+
+      Warning: Incomplete lock file information for providers
+
+      Due to your customized provider installation methods, Terraform was forced to
+      calculate lock file checksums locally for the following providers:
+        - example.test/acme/shelf
+
+      The current .terraform.lock.hcl file only includes checksums for linux_amd64,
+      so Terraform running on another platform will fail to install these
+      providers.
+
+      To calculate additional checksums for another platform, run:
+        terraform providers lock -platform=linux_amd64
+      (where linux_amd64 is the platform to generate)
+      Terraform has been successfully initialized!
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"Terraform 1.14.9","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.14.9","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"shelf_item.vault: Plan to update","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.vault","module":"","resource":"shelf_item.vault","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"vault","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 0 to add, 1 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":1,"import":0,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
+  - run: terraform show -json <plan>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"format_version":"1.2","terraform_version":"1.14.9","variables":{"settings":{"value":{"CANARY-credentials-new-key":"CANARY-credentials-value"}}},"planned_values":{"root_module":{"resources":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://app"},"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner","db":"item-db"},"tags_all":{"banner":"CANARY-app-banner","db":"item-db"},"wait":null,"zone":null},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}}},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://db"},"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[]}},{"address":"shelf_item.vault","mode":"managed","type":"shelf_item","name":"vault","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"any":null,"id":"item-vault","labels":null,"name":"vault","password":null,"region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"CANARY-credentials-new-key":"CANARY-credentials-value"},"tags_all":{"CANARY-credentials-new-key":"CANARY-credentials-value"},"wait":null,"zone":null},"sensitive_values":{"access":{},"password":true,"rule":[],"step":[],"tags":true,"tags_all":{}}}]}},"resource_changes":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","change":{"actions":["no-op"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://app"},"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner","db":"item-db"},"tags_all":{"banner":"CANARY-app-banner","db":"item-db"},"wait":null,"zone":null},"after":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://app"},"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner","db":"item-db"},"tags_all":{"banner":"CANARY-app-banner","db":"item-db"},"wait":null,"zone":null},"after_unknown":{},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}},"after_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}}}},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","change":{"actions":["no-op"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://db"},"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"after":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://db"},"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"after_unknown":{},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[]},"after_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[]}}},{"address":"shelf_item.vault","mode":"managed","type":"shelf_item","name":"vault","provider_name":"example.test/acme/shelf","change":{"actions":["update"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://vault"},"any":null,"id":"item-vault","labels":null,"name":"vault","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"CANARY-credentials-old-key":"CANARY-credentials-value"},"tags_all":{"CANARY-credentials-old-key":"CANARY-credentials-value"},"wait":null,"zone":null},"after":{"any":null,"id":"item-vault","labels":null,"name":"vault","password":null,"region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"CANARY-credentials-new-key":"CANARY-credentials-value"},"tags_all":{"CANARY-credentials-new-key":"CANARY-credentials-value"},"wait":null,"zone":null},"after_unknown":{"access":true,"revision":true,"rule":[],"step":[],"tags":{},"tags_all":{}},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":true,"tags_all":{}},"after_sensitive":{"access":{},"password":true,"rule":[],"step":[],"tags":true,"tags_all":{}}}}],"prior_state":{"format_version":"1.0","terraform_version":"1.14.9","values":{"root_module":{"resources":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://app"},"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner","db":"item-db"},"tags_all":{"banner":"CANARY-app-banner","db":"item-db"},"wait":null,"zone":null},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}},"depends_on":["shelf_item.db"]},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://db"},"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[]}},{"address":"shelf_item.vault","mode":"managed","type":"shelf_item","name":"vault","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://vault"},"any":null,"id":"item-vault","labels":null,"name":"vault","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"CANARY-credentials-old-key":"CANARY-credentials-value"},"tags_all":{"CANARY-credentials-old-key":"CANARY-credentials-value"},"wait":null,"zone":null},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":true,"tags_all":{}}}]}}},"configuration":{"provider_config":{"shelf":{"name":"shelf","full_name":"example.test/acme/shelf"}},"root_module":{"resources":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_config_key":"shelf","expressions":{"name":{"constant_value":"app"},"tags":{"references":["shelf_item.db.id","shelf_item.db"]}},"schema_version":0},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_config_key":"shelf","expressions":{"name":{"constant_value":"db"},"password":{"constant_value":"CANARY-credentials-password"},"size":{"constant_value":10},"zone":{"constant_value":"north"}},"schema_version":0},{"address":"shelf_item.vault","mode":"managed","type":"shelf_item","name":"vault","provider_config_key":"shelf","expressions":{"name":{"constant_value":"vault"},"tags":{"references":["var.settings"]}},"schema_version":0}],"variables":{"settings":{"default":{"CANARY-credentials-new-key":"CANARY-credentials-value"},"sensitive":true}}}},"timestamp":"<time>","applyable":true,"complete":true,"errored":false}

@@ -1,0 +1,55 @@
+format: 2
+scenario: missing-variable
+description: A variable has no value.
+repository: octo-org/shop
+cluster: none
+versions: {terraform: v1.15.5}
+digest: sha256:ed2ea5a04cbf1289b550b982e76880a3ecc4138477d556e4e27362a2f6f609d7
+steps:
+- preview: preview
+  files:
+    shop/main.tf: |
+      resource "terraform_data" "settings" {
+        input = { greeting = "CANARY-settings-greeting", pages = 2 }
+      }
+
+      resource "terraform_data" "login" {
+        input = sensitive("CANARY-credentials-token")
+      }
+    shop/more.tf: |
+      variable "region" { type = string }
+    sluiceway.yaml: |
+      stacks:
+      - path: shop
+        tool: terraform
+        options:
+          localState: true
+  commands:
+  - run: terraform version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {
+        "terraform_version": "1.15.5",
+        "platform": "linux_amd64",
+        "provider_selections": {},
+        "terraform_outdated": false
+      }
+  - run: terraform init -input=false -no-color
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      Initializing provider plugins found in the configuration...
+      - terraform.io/builtin/terraform is built in to Terraform
+
+      Initializing the backend...
+
+
+
+      Terraform has been successfully initialized!
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    exit: 1
+    stdout: |
+      {"@level":"info","@message":"Terraform 1.15.5","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.15.5","type":"version","ui":"1.3"}
+      {"@level":"error","@message":"Error: No value for required variable","@module":"terraform.ui","@timestamp":"<time>","diagnostic":{"severity":"error","summary":"No value for required variable","detail":"The root module input variable \"region\" is not set, and has no default value. Use a -var or -var-file command line argument to provide a value for this variable.","range":{"filename":"more.tf","start":{"line":1,"column":1,"byte":0},"end":{"line":1,"column":18,"byte":17}},"snippet":{"context":null,"code":"variable \"region\" { type = string }","start_line":1,"highlight_start_offset":0,"highlight_end_offset":17,"values":[]}},"type":"diagnostic"}

@@ -1,0 +1,115 @@
+format: 2
+scenario: mixed
+description: One plan creates, updates, replaces and deletes, and is deployed.
+repository: octo-org/shop
+cluster: none
+versions: {terraform: v1.15.5}
+digest: sha256:2ef6a144e6b3d7db404c8dcabe148ec23106c220889c5c95e75c787df316396b
+steps:
+- deploy: deploy
+  files:
+    shop/main.tf: |
+      terraform {
+        required_providers {
+          shelf = { source = "example.test/acme/shelf" }
+        }
+      }
+
+      resource "shelf_item" "db" {
+        name     = "db"
+        zone     = "south" # can't be changed in place
+        size     = 10
+        password = "CANARY-credentials-password"
+      }
+
+      resource "shelf_item" "app" {
+        name = "app"
+        tags = { banner = "CANARY-app-banner", db = shelf_item.db.id }
+      }
+    shop/more.tf: |
+      resource "shelf_item" "cache" { name = "cache" }
+    sluiceway.yaml: |
+      stacks:
+      - path: shop
+        tool: terraform
+        options:
+          localState: true
+  commands:
+  - run: terraform version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {
+        "terraform_version": "1.15.5",
+        "platform": "linux_amd64",
+        "provider_selections": {},
+        "terraform_outdated": false
+      }
+  - run: terraform init -input=false -no-color
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      Initializing provider plugins found in the configuration...
+      - Finding latest version of example.test/acme/shelf...
+      - Installing example.test/acme/shelf v1.0.0...
+      - Installed example.test/acme/shelf v1.0.0 (unauthenticated)
+
+      Initializing the backend...
+
+      Initializing provider plugins found in the state...
+      - Reusing previous version of example.test/acme/shelf
+      - Using previously-installed example.test/acme/shelf v1.0.0
+
+      Terraform has created a lock file .terraform.lock.hcl to record the provider
+      selections it made above. Include this file in your version control repository
+      so that Terraform can guarantee to make the same selections by default when
+      you run "terraform init" in the future.
+
+
+      Warning: Incomplete lock file information for providers
+
+      Due to your customized provider installation methods, Terraform was forced to
+      calculate lock file checksums locally for the following providers:
+        - example.test/acme/shelf
+
+      The current .terraform.lock.hcl file only includes checksums for linux_amd64,
+      so Terraform running on another platform will fail to install these
+      providers.
+
+      To calculate additional checksums for another platform, run:
+        terraform providers lock -platform=linux_amd64
+      (where linux_amd64 is the platform to generate)
+      Terraform has been successfully initialized!
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"Terraform 1.15.5","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.15.5","type":"version","ui":"1.3"}
+      {"@level":"info","@message":"shelf_item.app: Plan to update","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.cache: Plan to create","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.cache","module":"","resource":"shelf_item.cache","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"cache","resource_key":null},"action":"create"},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.db: Plan to replace","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.old: Plan to delete","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.old","module":"","resource":"shelf_item.old","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"old","resource_key":null},"action":"delete","reason":"delete_because_no_resource_config"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 2 to add, 1 to change, 2 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":2,"change":1,"import":0,"remove":2,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
+  - run: terraform show -json <plan>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"format_version":"1.2","terraform_version":"1.15.5","planned_values":{"root_module":{"resources":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner"},"tags_all":{"banner":"CANARY-app-banner"},"wait":null,"zone":null},"sensitive_values":{"access":{},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}}},{"address":"shelf_item.cache","mode":"managed","type":"shelf_item","name":"cache","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"any":null,"labels":null,"name":"cache","password":null,"region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":null},"sensitive_values":{"access":{},"password":true,"rule":[],"step":[]}},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"any":null,"labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"south"},"sensitive_values":{"access":{},"rule":[],"step":[]}}]}},"resource_changes":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","change":{"actions":["update"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://app"},"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner","db":"item-db"},"tags_all":{"banner":"CANARY-app-banner","db":"item-db"},"wait":null,"zone":null},"after":{"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner"},"tags_all":{"banner":"CANARY-app-banner"},"wait":null,"zone":null},"after_unknown":{"access":true,"revision":true,"rule":[],"step":[],"tags":{"db":true},"tags_all":{"db":true}},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}},"after_sensitive":{"access":{},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}}}},{"address":"shelf_item.cache","mode":"managed","type":"shelf_item","name":"cache","provider_name":"example.test/acme/shelf","change":{"actions":["create"],"before":null,"after":{"any":null,"labels":null,"name":"cache","password":null,"region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":null},"after_unknown":{"access":true,"id":true,"revision":true,"rule":[],"step":[]},"before_sensitive":false,"after_sensitive":{"access":{},"password":true,"rule":[],"step":[]}}},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","change":{"actions":["delete","create"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://db"},"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"after":{"any":null,"labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"south"},"after_unknown":{"access":true,"id":true,"revision":true,"rule":[],"step":[]},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[]},"after_sensitive":{"access":{},"password":true,"rule":[],"step":[]},"replace_paths":[["zone"]]},"action_reason":"replace_because_cannot_update"},{"address":"shelf_item.old","mode":"managed","type":"shelf_item","name":"old","provider_name":"example.test/acme/shelf","change":{"actions":["delete"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://old"},"any":null,"id":"item-old","labels":null,"name":"old","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":null},"after":null,"after_unknown":{},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[]},"after_sensitive":false},"action_reason":"delete_because_no_resource_config"}],"prior_state":{"format_version":"1.0","terraform_version":"1.15.5","values":{"root_module":{"resources":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://app"},"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner","db":"item-db"},"tags_all":{"banner":"CANARY-app-banner","db":"item-db"},"wait":null,"zone":null},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}},"depends_on":["shelf_item.db"]},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://db"},"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[]}},{"address":"shelf_item.old","mode":"managed","type":"shelf_item","name":"old","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://old"},"any":null,"id":"item-old","labels":null,"name":"old","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":null},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[]}}]}}},"configuration":{"provider_config":{"shelf":{"name":"shelf","full_name":"example.test/acme/shelf"}},"root_module":{"resources":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_config_key":"shelf","expressions":{"name":{"constant_value":"app"},"tags":{"references":["shelf_item.db.id","shelf_item.db"]}},"schema_version":0},{"address":"shelf_item.cache","mode":"managed","type":"shelf_item","name":"cache","provider_config_key":"shelf","expressions":{"name":{"constant_value":"cache"}},"schema_version":0},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_config_key":"shelf","expressions":{"name":{"constant_value":"db"},"password":{"constant_value":"CANARY-credentials-password"},"size":{"constant_value":10},"zone":{"constant_value":"south"}},"schema_version":0}]}},"relevant_attributes":[{"resource":"shelf_item.db","attribute":["id"]}],"timestamp":"<time>","applyable":true,"complete":true,"errored":false}
+  - run: terraform apply -input=false -no-color -json -lock-timeout=5m <plan>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"Terraform 1.15.5","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.15.5","type":"version","ui":"1.3"}
+      {"@level":"info","@message":"shelf_item.app: Plan to update","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.cache: Plan to create","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.cache","module":"","resource":"shelf_item.cache","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"cache","resource_key":null},"action":"create"},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.db: Plan to replace","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.old: Plan to delete","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.old","module":"","resource":"shelf_item.old","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"old","resource_key":null},"action":"delete","reason":"delete_because_no_resource_config"},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.cache: Creating...","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.cache","module":"","resource":"shelf_item.cache","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"cache","resource_key":null},"action":"create"},"type":"apply_start"}
+      {"@level":"info","@message":"shelf_item.cache: Creation complete after <took> [id=item-cache]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.cache","module":"","resource":"shelf_item.cache","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"cache","resource_key":null},"action":"create","id_key":"id","id_value":"item-cache","elapsed_seconds":0},"type":"apply_complete"}
+      {"@level":"info","@message":"shelf_item.db: Destroying... [id=item-db]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"delete","id_key":"id","id_value":"item-db"},"type":"apply_start"}
+      {"@level":"info","@message":"shelf_item.db: Destruction complete after <took>","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"delete","elapsed_seconds":0},"type":"apply_complete"}
+      {"@level":"info","@message":"shelf_item.db: Creating...","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"create"},"type":"apply_start"}
+      {"@level":"info","@message":"shelf_item.db: Creation complete after <took> [id=item-db]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"create","id_key":"id","id_value":"item-db","elapsed_seconds":0},"type":"apply_complete"}
+      {"@level":"info","@message":"shelf_item.old: Destroying... [id=item-old]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.old","module":"","resource":"shelf_item.old","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"old","resource_key":null},"action":"delete","id_key":"id","id_value":"item-old"},"type":"apply_start"}
+      {"@level":"info","@message":"shelf_item.old: Destruction complete after <took>","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.old","module":"","resource":"shelf_item.old","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"old","resource_key":null},"action":"delete","elapsed_seconds":0},"type":"apply_complete"}
+      {"@level":"info","@message":"Apply complete! Resources: 2 added, 0 changed, 2 destroyed.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":2,"change":0,"import":0,"remove":2,"action_invocation":0,"operation":"apply"},"type":"change_summary"}
+      {"@level":"info","@message":"Outputs: 0","@module":"terraform.ui","@timestamp":"<time>","outputs":{},"type":"outputs"}

@@ -1,0 +1,14 @@
+description: Someone else's apply holds the lock. A preview waits a minute and fails, and so does a deploy.
+example: opentofu-basic
+repository: octo-org/shop
+stacks: [{path: shop, tool: <tool>, options: {localState: true}}]
+steps:
+  - write: shop/more.tf
+    text: |
+      resource "terraform_data" "slow" {
+        provisioner "local-exec" { command = "echo working; exec sleep 600" }
+      }
+  - outside: [<tool>, -chdir=shop, apply, -auto-approve, -no-color]
+    running: '(local-exec): working'
+  - preview: recorded
+  - deploy: recorded

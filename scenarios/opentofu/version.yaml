@@ -1,0 +1,6 @@
+description: The tool says its version.
+example: opentofu-basic
+repository: octo-org/shop
+stacks: [{path: shop, tool: <tool>, options: {localState: true}}]
+steps:
+  - check_version: recorded

@@ -1,0 +1,1 @@
+../opentofu/changed-secret.yaml

@@ -1,0 +1,1 @@
+../opentofu/check-fails.yaml

@@ -1,0 +1,1 @@
+../opentofu/data-at-apply.yaml

@@ -1,0 +1,1 @@
+../opentofu/deploy-partly-failed.yaml

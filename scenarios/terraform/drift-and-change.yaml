@@ -1,0 +1,1 @@
+../opentofu/drift-and-change.yaml

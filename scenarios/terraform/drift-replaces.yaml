@@ -1,0 +1,1 @@
+../opentofu/drift-replaces.yaml

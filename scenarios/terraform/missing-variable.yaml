@@ -1,0 +1,1 @@
+../opentofu/missing-variable.yaml

@@ -1,0 +1,1 @@
+../opentofu/new-stack.yaml

@@ -1,0 +1,1 @@
+../opentofu/no-changes.yaml

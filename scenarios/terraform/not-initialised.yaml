@@ -1,0 +1,1 @@
+../opentofu/not-initialised.yaml

@@ -1,0 +1,1 @@
+../opentofu/odd-values.yaml

@@ -1,0 +1,1 @@
+../opentofu/only-the-mark.yaml

@@ -1,0 +1,1 @@
+../opentofu/precondition-fails.yaml

@@ -1,0 +1,1 @@
+../opentofu/remote-state.yaml

@@ -1,0 +1,1 @@
+../opentofu/same-diff-twice.yaml

@@ -1,0 +1,1 @@
+../opentofu/secret-map.yaml

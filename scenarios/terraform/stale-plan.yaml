@@ -1,0 +1,1 @@
+../opentofu/stale-plan.yaml

@@ -1,0 +1,1 @@
+../opentofu/state-locked.yaml

@@ -1,0 +1,1 @@
+../opentofu/tool-diff.yaml

@@ -1,0 +1,1 @@
+../opentofu/workspaces.yaml

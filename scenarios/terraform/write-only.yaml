@@ -1,0 +1,1 @@
+../opentofu/write-only.yaml
