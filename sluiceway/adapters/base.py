@@ -17,6 +17,7 @@ from sluiceway.processes import Runner
 __all__ = [
     "Adapter",
     "Builds",
+    "ChecksNeighbours",
     "ChecksPath",
     "FileProblem",
     "LooksAgain",
@@ -61,7 +62,7 @@ class Workplace:
     """Waits until the clock shows another second."""
     environment: Mapping[str, str] = field(default_factory=dict, repr=False, compare=False)
     """That of the stack's tools."""
-    environment_of: Callable[[Stack], Mapping[str, str]] = lambda _stack: {}
+    environment_of: Callable[[Stack], Mapping[str, str] | None] = lambda _stack: {}
     """Gives that of a neighbour's tools."""
     relay: Callable[[str], None] = lambda _text: None
     """Writes a line to the job log as a tool's stderr is written: for a tool that reports on stdout."""
@@ -175,6 +176,15 @@ class ChecksPath(Protocol):
 
         No link on the path leads out of the repo, or to nothing.
         """
+        ...
+
+
+@runtime_checkable
+class ChecksNeighbours(Protocol):
+    """An adapter whose stacks don't go with every other stack of their path."""
+
+    def check_neighbours(self, stack: Stack, earlier: Sequence[Stack]) -> list[FileProblem]:
+        """Return what is wrong with ``stack`` beside the stacks of the same path that are declared before it."""
         ...
 
 

@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 from pathlib import Path
 
-from sluiceway.adapters.base import Adapter, ChecksPath, FileProblem
+from sluiceway.adapters.base import Adapter, ChecksNeighbours, ChecksPath, FileProblem
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.config.document import Finding, problems_of
 from sluiceway.config.model import Config, Entry
@@ -32,9 +32,12 @@ def discover(root: Path, find: Find = find_adapter) -> Discovered | tuple[Proble
     reading = read(root, find)
     config = reading.config
     declared: list[Entry | PartialEntry] = [*config.entries, *reading.partial]
+    by_path: dict[str, list[Stack]] = {}
     for entry in declared:
         if not config.ignores(entry.stack.id):
-            _check_files(reading, entry, root, find)
+            earlier = by_path.setdefault(entry.stack.path, [])
+            _check_files(reading, entry, root, find, earlier)
+            earlier.append(entry.stack)
     if reading.findings:
         return reading.problems
     entries = [entry for entry in config.entries if not config.ignores(entry.stack.id)]
@@ -42,13 +45,15 @@ def discover(root: Path, find: Find = find_adapter) -> Discovered | tuple[Proble
     return Discovered(config, tuple(stacks), (*_idle_globs(reading), *_gone(reading, entries, root)))
 
 
-def _check_files(reading: Reading, entry: Entry | PartialEntry, root: Path, find: Find) -> None:
+def _check_files(reading: Reading, entry: Entry | PartialEntry, root: Path, find: Find, earlier: list[Stack]) -> None:
     at: KeyPath = ("stacks", entry.index)
     moved = entry.moved if isinstance(entry, PartialEntry) else {}
     stack = entry.stack
     if stack.env_file and (wrong := _outside(root, stack.env_file)):
         reading.add((*at, "envFile"), wrong)
-    for problem in _file_problems(stack, root, find(stack.tool)):
+    adapter = find(stack.tool)
+    beside = adapter.check_neighbours(stack, earlier) if earlier and isinstance(adapter, ChecksNeighbours) else []
+    for problem in (*_file_problems(stack, root, adapter), *beside):
         key = key_path(problem.key)
         reading.add((*at, *moved.get(key, key)), problem.problem, problem.file, problem.line)
 

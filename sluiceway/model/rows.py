@@ -35,6 +35,7 @@ class Row:
     ``hash`` is set only with a fresh diff; ``reason`` only with a failure. ``drift`` and ``drift_checked`` are None
     where drift was not asked for. ``seconds`` is wall time. ``done`` holds ``applied <address>`` and
     ``deleted <address>`` of a deploy. ``upkeep``: a deploy has something to put in order even if no object changes.
+    ``refreshed``: the drift check found other changes than the preview did, so only a repair deploys this row.
     """
 
     stack: str
@@ -52,6 +53,7 @@ class Row:
     done: tuple[str, ...] = ()
     upkeep: bool = False
     footprint: Footprint = field(default=Footprint(), repr=False, compare=False)
+    refreshed: bool = False
 
 
 def counts(changes: Iterable[Change]) -> dict[str, int]:

@@ -164,7 +164,7 @@ def deploy_command(*rows: Row, options: Sequence[str] = ()) -> str:
 
 def deploy_options(rows: Sequence[Row], options: Sequence[str]) -> str:
     """Return the end of a command that deploys any of ``rows``, each word behind a blank."""
-    words = [*options, *(["--repair-drift"] if any(row.drift for row in rows) else [])]
+    words = [*options, *(["--repair-drift"] if any(row.drift or row.refreshed for row in rows) else [])]
     return "".join(f" {quote(visible(word))}" for word in words)
 
 

@@ -55,6 +55,7 @@ class Job:
 
     _lock: Lock = field(default_factory=Lock, repr=False)
     _unfit_tools: dict[str, Reason | None] = field(default_factory=dict, repr=False)
+    _set_up: dict[str, Failure | None] = field(default_factory=dict, repr=False)
     _failures: dict[str, Failure | None] = field(default_factory=dict, repr=False)
     _built: dict[str, Path] = field(default_factory=dict, repr=False)
 
@@ -94,11 +95,14 @@ class Job:
                 built=self._built.get(stack.id),
             )
 
-    def _environment_of(self, stack: Stack) -> Mapping[str, str]:
-        """Return the environment of any stack, also of one that this job does not work on."""
-        if stack.env_file is not None and stack.id not in self._failures:
-            self.set_up(stack)
-        return self.environment(stack)
+    def _environment_of(self, stack: Stack) -> Mapping[str, str] | None:
+        """Return the environment of any stack, also of one that this job does not work on; None where it has none."""
+        return self.environment(stack) if self._set_up_once(stack) is None else None
+
+    def _set_up_once(self, stack: Stack) -> Failure | None:
+        if stack.id not in self._set_up:
+            self._set_up[stack.id] = self.set_up(stack)
+        return self._set_up[stack.id]
 
     def make_ready(self, stacks: Sequence[Stack]) -> None:
         """Check the version of each tool once, and prepare the stacks that weren't yet, those of one tool together.
@@ -107,7 +111,7 @@ class Job:
         """
         with self._lock:
             new = [stack for stack in stacks if stack.id not in self._failures]
-            self._failures.update({stack.id: self.set_up(stack) for stack in new})
+            self._failures.update({stack.id: self._set_up_once(stack) for stack in new})
             free = [stack for stack in new if self._failures[stack.id] is None]
             for tool in dict.fromkeys(stack.tool for stack in free):
                 own = [stack for stack in free if stack.tool == tool]

@@ -174,7 +174,8 @@ def _fresh_row(stack: Stack, preview: Preview) -> Row:
 def _in_its_place(stack: Stack, first: Row, found: DriftFound) -> Row:
     """Return the row of the preview that a drift check brought. Changes that only drift calls for are not pending."""
     row = _fresh_row(stack, found.preview)
-    return replace(row, state="in-sync") if found.drift and not first.changes else row
+    state = "in-sync" if found.drift and not first.changes else row.state
+    return replace(row, state=state, refreshed=row.hash != first.hash)
 
 
 def _hash(stack: Stack, preview: Preview, changes: tuple[Change, ...], drift: tuple[Change, ...] = ()) -> str:

@@ -8,9 +8,10 @@ import pytest
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.kubernetes.digests import Stated, seal
 from sluiceway.model.changes import Diff
+from sluiceway.model.results import DriftFound
 from tests.dashboard.github.standin import Person
 from tests.dashboard.world import World
-from tests.fakes import CANARY, UPDATE
+from tests.fakes import CANARY, UPDATE, FakePlan
 
 BOX = "**`web`**"
 UNHELD, KEPT = "not all is held yet", "something is kept"
@@ -151,3 +152,11 @@ def test_shards_pass_the_box_on(world: World, web: Web, tmp_path: Path) -> None:
 def test_a_key_that_is_too_short_is_refused(world: World) -> None:
     outcome = world.job("schedule", SLUICEWAY_SEAL_KEY="too short")
     assert (outcome.code, "SLUICEWAY_SEAL_KEY needs 32 characters" in outcome.log) == (2, True)
+
+
+def test_a_tick_on_changes_that_only_the_drift_check_found_deploys_with_that_check(world: World, ada: Person) -> None:
+    found, adapter = DriftFound(preview=Preview(Diff("web", (UPDATE,)), plan=FakePlan("web"))), world.cluster.adapter
+    world.cluster.adapter = replace(adapter, drifts={**adapter.drifts, "web": found})
+    world.declare(web="drift: {enabled: true}")
+    ticked(world, ada)
+    assert (world.after_edit().code, world.records("web")) == (0, ["success"])

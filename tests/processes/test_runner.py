@@ -281,6 +281,15 @@ class TestTimeLimit:
             clock.ahead = HOUR
             assert running.wait().stdout == said
 
+    def test_waits_for_a_patient_command_while_it_prints(self, bench: Bench, clock: Clock) -> None:
+        program = f"try: {SLEEP}\nexcept KeyboardInterrupt:\n for n in range(12): print(n, flush=True); time.sleep(.05)"
+        watched: list[str] = []
+        with bench.runner(grace=0.4) as runner:
+            running = runner.start(replace(bench.command(program), patient=True, watch=watched.append))
+            wait_for(bench.directory / "began")
+            clock.ahead = HOUR
+            assert (running.wait().exit_code, watched[-1]) == (0, "11")
+
     def test_ends_grandchildren_that_ignore_sigint_and_hold_the_pipes(
         self, bench: Bench, clock: Clock, monkeypatch: pytest.MonkeyPatch
     ) -> None:

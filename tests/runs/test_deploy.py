@@ -24,7 +24,7 @@ from sluiceway.runs.deploy import (
     deploy_stack,
     deploy_stacks,
 )
-from tests.fakes import CANARY, CONFLICT, CREATE, DRIFT, UPDATE, FakeAdapter, World, stack, stacks
+from tests.fakes import CANARY, CONFLICT, CREATE, DRIFT, UPDATE, FakeAdapter, FakePlan, World, stack, stacks
 
 WEB = stack("web")
 HASH = diff_hash(Diff("web", (UPDATE,)))
@@ -360,3 +360,25 @@ def test_code_that_states_something_else_each_time_says_so_and_not_only_that_it_
     assert (row.outcome, row.reason) == ("moved", CONFLICT.reason)
     assert deploy(world, adapter, as_shown).outcome == "deployed"
     assert adapter.asked.count("chance web") == 1
+
+
+@pytest.mark.parametrize(
+    ("first", "drift", "state"), [((), (DRIFT,), "drift"), ((UPDATE,), (DRIFT,), "pending"), ((), (), "pending")]
+)
+def test_the_preview_that_a_drift_check_brings_is_shown_and_deployed(world: World, first, drift, state: str) -> None:
+    repair = FakePlan("web")
+    found = DriftFound(drift, preview=Preview(Diff("web", (CREATE,)), plan=repair))
+    adapter = FakeAdapter(previews={"web": first}, drifts={"web": found})
+    row = deploy(world, adapter, approved(diff_hash(Diff("web", (CREATE,), drift))), repair_drift=True)
+    assert (row.outcome, row.state, row.changes, row.refreshed, repair.left) == (
+        "deployed",
+        state,
+        (CREATE,),
+        True,
+        True,
+    )
+
+
+def test_an_adapter_may_refuse_a_deploy(world: World) -> None:
+    adapter = FakeAdapter(previews={"web": (UPDATE,)}, deploys={"web": Failure(CONFLICT.reason, refused=True)})
+    assert deploy(world, adapter, as_shown).outcome == "refused"

@@ -145,6 +145,7 @@ class _Drawing:
             "deletes": deletes,
             "drift": len(self._view.drift),
             "upkeep": int(self._upkeep),
+            "repair": int(self.has_box and self._row.refreshed and not self._view.drift),
         }
         known = {key: str(value) for key, value in found.items() if value}
         failed = failure_keys(self._failed if failure else None, why=why)

@@ -93,7 +93,7 @@ def ticks(body: str, edits: Sequence[IssueEdit], *, complete: bool) -> Ticks:
 
 
 def _tick(row: DashboardRow, by: IssueEdit | None, why: str) -> Tick:
-    return Tick(row.stack, row.hash or "", row.drift > 0, by, why)
+    return Tick(row.stack, row.hash or "", row.drift > 0 or "repair" in row.marker.keys, by, why)
 
 
 def is_answered(row: DashboardRow, before: DashboardRow | None) -> bool:
