@@ -369,6 +369,21 @@ problems:
     files:
       .github/workflows/sluiceway.yml: "jobs: {}\n"
 
+  - says: "Root modules of OpenTofu and Terraform:"
+    files:
+      sluiceway.yaml: |
+        stacks:
+          - {path: empty, tool: opentofu}
+          - {path: new, tool: terraform}
+          - {path: wrapped, tool: opentofu}
+          - {path: net, name: a, tool: opentofu, options: {varFiles: [prod.tfvars, ../../prod.tfvars]}}
+          - {path: net, name: b, tool: terraform, options: {workspace: eu/prod}}
+          - {path: net, name: c, tool: opentofu, options: {varFiles: [/prod.tfvars], backendConfigFiles: [key=prod]}}
+      empty/notes.txt: ""
+      new/main.tofu: ""
+      wrapped/terragrunt.hcl: ""
+      net/main.tf: ""
+
 unseen: # and why no case can show it
   "as in the colours of a terminal": said of manifests; sluiceway.yaml is refused for it before it is parsed
   "it has no default": every key says what it is for

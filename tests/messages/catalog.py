@@ -29,6 +29,8 @@ PROBLEMS = (
     "adapters/helm/chart/charts.py",
     "adapters/helm/options.py",
     "adapters/kubectl/manifests/paths.py",
+    "adapters/opentofu/code/files.py",
+    "adapters/opentofu/options.py",
     "adapters/options.py",
     "config/*.py",
     "workflows/*.py",

@@ -36,6 +36,12 @@ class OpenTofuAdapter:
 
         return check(stack, root)
 
+    def check_neighbours(self, stack: Stack, earlier: Sequence[Stack]) -> list[FileProblem]:
+        """Return a problem where another stack of the directory has the other one of the two tools."""
+        from sluiceway.adapters.opentofu.code.files import check_tool
+
+        return check_tool(stack, earlier)
+
     def check_version(self, runner: Runner, root: Path) -> Reason | None:
         """Return why the tool can't be used, or None: it can't be started, prints no version, or is too old."""
         tool = TOOLS[self.tool]

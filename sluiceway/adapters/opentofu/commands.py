@@ -1,7 +1,6 @@
 """Every command line of a stack, and the environment that it runs in."""
 
 import hashlib
-import os
 import re
 import shlex
 from collections.abc import Callable
@@ -34,7 +33,7 @@ class Commands:
     def __init__(self, place: Workplace, sieve: Callable[[], Sieve] | None = None) -> None:
         if place.built is None:
             raise TypeError("the stack was not prepared")
-        self.place, self.tool, self._lasting, self._sieve = place, TOOLS[place.stack.tool], place.built, sieve
+        self.place, self.tool, self.lasting, self._sieve = place, TOOLS[place.stack.tool], place.built, sieve
         self.modules = Module(place.directory, self.tool.suffixes).with_local_modules()
         self._variables = tuple(f"-var-file={name}" for name in place.stack.options.get("varFiles", ()))
 
@@ -53,7 +52,7 @@ class Commands:
     @cached_property
     def home(self) -> Path:
         """A private directory for all stacks that one ``init`` serves, inside one for all of their directory."""
-        return self._lasting / _digest(self.place.stack.path) / _init_key(self.place.stack)
+        return self.lasting / _digest(self.place.stack.path) / _init_key(self.place.stack)
 
     @cached_property
     def data(self) -> Path:
@@ -68,13 +67,18 @@ class Commands:
         keys = {_init_key(other) for other in self.place.neighbours if other.path == stack.path and other.tool in TOOLS}
         return Path(".terraform") if keys <= {_init_key(stack)} else Path(".terraform", "sluiceway", _init_key(stack))
 
-    def init(self, *, cached: bool = True) -> Command:
+    @property
+    def providers(self) -> Path:
+        """Where ``init`` installs the providers, or links them."""
+        return self.place.directory / self.data / "providers"
+
+    def init(self) -> Command:
         """Return ``init``. It knows no workspace: one that does not exist yet would fail it."""
         backend = (f"-backend-config={name}" for name in self.place.stack.options.get("backendConfigFiles", ()))
         command = self._only_variables(self._command("init", *_QUIET, *backend, *self._variables))
         # Providers are linked to the cache, which goes with the job: those that a person installed stay as they are.
-        if cached and not os.path.exists(self.place.directory / self.data / "providers"):  # noqa: PTH110 - no raise
-            command = replace(command, tuning={**command.tuning, "TF_PLUGIN_CACHE_DIR": str(self._lasting / "plugins")})
+        if not self.providers.exists():
+            command = replace(command, tuning={**command.tuning, "TF_PLUGIN_CACHE_DIR": str(self.lasting / "plugins")})
         env = {name: value for name, value in command.env.items() if name != "TF_WORKSPACE"}
         return replace(command, env=env, without=(*command.without, "TF_WORKSPACE"))
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from sluiceway.adapters.base import Plan, Workplace
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.opentofu.errors import failure
+from sluiceway.adapters.opentofu.errors import failure, left_behind
 from sluiceway.adapters.opentofu.messages import Heard
 from sluiceway.adapters.opentofu.preview import read_plan
 from sluiceway.adapters.opentofu.saved_plan import SavedPlan, digest_of, new_file
@@ -15,7 +15,21 @@ from sluiceway.model.order import by_code_unit
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
 
-_AGAIN = "Preview again, and approve what it shows."
+_STATE_WOULD_BE_LOST = Reason(
+    "preparation-failed",
+    "Nothing was deployed: there is no backend and CI is set, so the state would be gone with this machine",
+    "Add a backend. If this machine keeps the checkout, set localState: true in the stack's options.",
+)
+_FILE_CHANGED = Reason(
+    "tool-error",
+    "The plan file changed after it was made, so nothing was applied",
+    "Preview again, and approve what it shows.",
+    detail="set-changed",
+)
+_CUT_SHORT = (
+    "the apply was cut short: the state may lack what was done, and its lock may be left behind. The next preview "
+    "names the lock's ID; free it with `{} force-unlock ID`"
+)
 _MOST = 5
 
 
@@ -25,20 +39,21 @@ def deploy(place: Workplace, plan: Plan) -> Deployed | Failure:
     if isinstance(session, Failure):
         return session
     if session.loses_state and place.environment.get("CI", "").lower() not in ("", "0", "false"):
-        what = "Nothing was deployed: there is no backend and CI is set, so the state would be gone with this machine"
-        remedy = "Add a backend. If this machine keeps the checkout, set localState: true in the stack's options."
-        return Failure(Reason("preparation-failed", what, remedy), refused=True)
+        return Failure(_STATE_WOULD_BE_LOST, refused=True)
     if digest_of(saved.file) != saved.digest:
-        what = "The plan file changed after it was made, so nothing was applied"
-        return Failure(Reason("tool-error", what, _AGAIN, detail="set-changed"), moved=True)
+        return Failure(_FILE_CHANGED, moved=True)
     heard = Heard(session.log, "5 minutes")
     command = session.commands.apply(saved.file, heard.take)
-    outcome = place.runner.run(command)
+    try:
+        outcome = place.runner.run(command)
+    except BaseException:  # a second signal: no row is reported any more
+        session.log.say(_CUT_SHORT.format(session.commands.tool.program))
+        raise
     session.log.tell(heard.diagnostics)
     done = tuple(_done(heard.finished, saved.changes))
     # A tool that was asked to end during its last step finishes it, and has then done all.
     if succeeded(outcome) or (outcome.exit_code == 0 and heard.complete):
-        return Deployed(done)
+        return Deployed(done, left_behind(command, heard.diagnostics))
     failed = failure(command, outcome, heard.diagnostics)
     return replace(
         failed,

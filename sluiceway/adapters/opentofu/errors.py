@@ -1,7 +1,7 @@
 """Why a command failed, in our own words: the known errors of ``errors.yaml``, and how else a command can end."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cache
 from pathlib import Path
@@ -16,6 +16,8 @@ from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome
 
 _TAKE_THE_LOCK = ("plan", "apply")
+_PREAMBLE = "encountered problems during initiali"
+"""Terraform's ``init`` announces the errors in the code with one more."""
 
 
 @cache
@@ -29,12 +31,24 @@ def failure(command: Command, outcome: Outcome, said: Sequence[Diagnostic] = ())
     """Return why ``command`` did not end well. ``said`` are the diagnostics on its stdout."""
     program, does = command.argv[:2]
     doing, notes = f"{program} {does}", _lock_left(program, does, outcome)
+    told = (*said, *plain_diagnostics(outcome.stderr))
+    errors = [it for it in told if it.severity == "error" and _PREAMBLE not in it.summary]
     if reason := not_exited(outcome, doing, program):
-        return Failure(reason, notes)
-    errors = [it for it in (*said, *plain_diagnostics(outcome.stderr)) if it.severity == "error"]
-    found = _known(errors, program, does) or Failure(_unknown(errors, outcome, doing))
-    kind = "preparation-failed" if does == "init" else found.reason.kind
-    return replace(found, reason=replace(found.reason, kind=kind, exit_code=outcome.exit_code), notes=notes)
+        if does == "apply" and outcome.ended == "interrupted":
+            reason = replace(reason, next_step="Preview again: that shows what is left.")
+        found = Failure(reason)
+    else:
+        found = next(
+            _known(errors[:1], program, does), Failure(_unknown(errors, outcome, doing, is_init=does == "init"))
+        )
+        found = replace(found, reason=replace(found.reason, exit_code=outcome.exit_code))
+    return replace(found, notes=(*notes, *(it for it in left_behind(command, errors) if it != found.reason.text)))
+
+
+def left_behind(command: Command, said: Sequence[Diagnostic]) -> tuple[str, ...]:
+    """Return a note for a state that was not saved and for a lock that was not given back, whatever else happened."""
+    found = _known(said, *command.argv[:2], only="noted")
+    return tuple(dict.fromkeys(it.reason.text for it in found))
 
 
 def _lock_left(program: str, does: str, outcome: Outcome) -> tuple[str, ...]:
@@ -50,22 +64,21 @@ def _lock_left(program: str, does: str, outcome: Outcome) -> tuple[str, ...]:
     return (note,)
 
 
-def _known(errors: Sequence[Diagnostic], program: str, does: str) -> Failure | None:
-    """Return the entry that fits the first error. One of a state that was not saved goes first, wherever it stands."""
-    for entry in known_errors():
-        for error in errors if entry.get("anywhere") else errors[:1]:
+def _known(errors: Sequence[Diagnostic], program: str, does: str, only: str = "id") -> Iterator[Failure]:
+    """Yield a failure for each entry that fits one of ``errors`` and has the key ``only``."""
+    for entry in known_errors() if errors else ():
+        for error in errors if only in entry else ():
             found = re.match(entry["pattern"], f"{error.summary}\n{error.detail}", re.DOTALL)
             if found and does in entry.get("commands", (does,)):
                 names = {**_place(error), **{key: name for key, name in found.groupdict().items() if name}}
                 words = {"tool": program, "object": "an object", "at": _at(error), **names}
                 what, step = (entry[key].format_map(words) for key in ("what", "next"))
                 reason = Reason(entry.get("kind", "tool-error"), what, step, detail=entry.get("detail"), names=names)
-                return Failure(reason, moved=entry.get("moved", False))
-    return None
+                yield Failure(reason, moved=entry.get("moved", False))
 
 
-def _unknown(errors: Sequence[Diagnostic], outcome: Outcome, doing: str) -> Reason:
-    reason = unexplained(outcome, doing)
+def _unknown(errors: Sequence[Diagnostic], outcome: Outcome, doing: str, *, is_init: bool) -> Reason:
+    reason = replace(unexplained(outcome, doing), kind="preparation-failed" if is_init else "tool-error")
     return replace(reason, what=f"{reason.what}{_at(errors[0])}", names=_place(errors[0])) if errors else reason
 
 

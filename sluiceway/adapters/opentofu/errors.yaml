@@ -2,8 +2,8 @@
 #
 # pattern   matched at the start of the error's summary, a line break, and its detail. Only its named groups are shown.
 # commands  the commands that it holds for; all, if left out
-# anywhere  it counts also where it is not the first error
-# kind      of the reason: tool-error, if left out. Whatever fails `init` is preparation-failed.
+# noted     where it is not the first error, it is a note on the row
+# kind      of the reason: tool-error, if left out.
 # detail    of the reason
 # moved     a deploy ends as moved: nothing was applied
 # what      what happened, and next: what to do. {tool} is the program, {object} the error's address,
@@ -11,7 +11,7 @@
 
 - id: state-not-saved
   pattern: Failed to (?:save|persist) state
-  anywhere: true
+  noted: true
   commands: [apply]
   what: "{tool} changed objects and could not save the state"
   next: >-
@@ -20,7 +20,7 @@
 
 - id: lock-not-released
   pattern: Error releasing the state lock
-  anywhere: true
+  noted: true
   detail: state-locked
   what: "{tool} could not give back the lock on the state"
   next: Free it with `{tool} force-unlock ID`. The next preview names the ID in the job log.
@@ -31,8 +31,32 @@
   what: The state can't be decrypted
   next: Check the encryption key.
 
+- id: state-encrypted
+  pattern: .*?This state file is encrypted
+  detail: state-unreadable
+  what: The state is encrypted, and the code names no key for it
+  next: Add the encryption block, or set TF_ENCRYPTION.
+
+- id: state-newer
+  pattern: .*?The state file uses format version
+  detail: state-unreadable
+  what: The state is in a format that this {tool} does not know
+  next: Use the tool and the version that wrote it.
+
+- id: state-not-json
+  pattern: .*?The state file could not be parsed as JSON
+  detail: state-unreadable
+  what: The state is not JSON
+  next: Nothing was written to it. Restore it from a backup, or from the backend's history.
+
+- id: no-state
+  pattern: .*?Unsupported state file format
+  detail: state-unreadable
+  what: What the backend holds is no state that {tool} can read
+  next: If OpenTofu encrypted it, use that tool and its key. Else restore it from a backup, or from the backend's history.
+
 - id: state-locked
-  pattern: Error acquiring the state lock\n.*?Lock Info:\s+ID:\s+\S
+  pattern: Error acquiring the state lock\n.*?(?:Lock Info:|resource temporarily unavailable)
   detail: state-locked
   what: The state is locked by another run
   next: Wait for that run. If it died, free the lock with `{tool} force-unlock ID`; the job log has the ID and its holder.
@@ -56,14 +80,62 @@
   what: The variable {variable} has no value
   next: Put it into a file of varFiles, or set TF_VAR_{variable}.
 
-- id: not-initialised
-  pattern: Required plugins are not installed|Inconsistent dependency lock file|Backend initialization required
+- id: variable-invalid
+  pattern: Invalid value for (?:input )?variable
+  what: A variable's value{at} does not fit its type or its validation
+  next: Correct the value. The job log says what is wrong with it.
+
+- id: checksum
+  pattern: .*?match any of the checksums (?:previously )?recorded
   kind: preparation-failed
   detail: not-initialised
-  what: What `{tool} init` set up does not fit the code
+  what: A provider does not match the checksums in the lock file
   next: >-
-    The lock file or the backend changed during the run, or the lock file does not fit this platform. Run it again; if
-    that does not help, run `{tool} providers lock -platform=linux_amd64` and commit the lock file.
+    If the lock file was made on another platform, run `{tool} providers lock -platform=linux_amd64` and commit it.
+    Else find out who changed the provider's package.
+
+- id: lock-file-behind
+  pattern: .*?locked provider (?P<provider>[\w.:/-]{1,200}) \S+ does not match configured version
+  kind: preparation-failed
+  detail: not-initialised
+  what: The lock file has a version of {provider} that the code does not allow
+  next: Run `{tool} init -upgrade`, and commit the lock file.
+
+- id: provider-missing
+  pattern: Failed to (?:query available|resolve) provider packages\n.*?provider (?P<provider>[\w.:/-]{1,200}):\s
+  kind: preparation-failed
+  detail: not-initialised
+  what: The provider {provider} can't be found
+  next: Check its source and version in required_providers, and that this machine reaches its registry or mirror.
+
+- id: module-missing
+  pattern: Unreadable module directory
+  kind: preparation-failed
+  what: The directory of a module that the code calls is not there
+  next: Correct its source, or check out the submodule that holds it. The job log names the module.
+
+- id: backend-changed
+  pattern: Backend configuration changed
+  kind: preparation-failed
+  detail: not-initialised
+  what: The stack's .terraform directory was set up for another backend
+  next: Remove that directory. If the state has to move to the new backend, run `{tool} init -migrate-state` instead.
+
+- id: backend-not-initialised
+  pattern: Backend initialization required
+  kind: preparation-failed
+  detail: not-initialised
+  what: The backend is not the one that `{tool} init` set up
+  next: It changed during the run, or TF_CLI_ARGS_init turns it off. Take out -backend=false, and run it again.
+
+- id: not-initialised
+  pattern: Required plugins are not installed|Inconsistent dependency lock file
+  kind: preparation-failed
+  detail: not-initialised
+  what: The providers that `{tool} init` installed do not fit the code
+  next: >-
+    The lock file changed during the run, or does not fit this platform. Run it again; if that does not help,
+    run `{tool} providers lock -platform=linux_amd64` and commit the lock file.
 
 - id: condition-failed
   pattern: (?:Resource (?:pre|post)condition|Module output value precondition) failed
@@ -77,6 +149,12 @@
   what: An object that the code imports does not exist
   next: Check the id in the import block.
 
+- id: remote-state-missing
+  pattern: Unable to find remote state
+  detail: needs-earlier-object
+  what: The state that {object} reads does not exist
+  next: Deploy the stack that writes it, and name that one in dependsOn.
+
 - id: protected
   pattern: (?:Resource i|I)nstance cannot be destroyed\n(?:Resource (?:instance )?(?P<object>[^\n]{1,500}?) has (?:lifecycle\.)?prevent_destroy)?
   detail: protected
@@ -87,7 +165,7 @@
   pattern: Provider produced inconsistent final plan|Error in function call
   commands: [apply]
   detail: changed-while-applying
-  what: A file or a value that the code reads changed since the plan{at}
+  what: A file or a value that the code reads{at} changed since the plan
   next: Preview again. Some objects may be out already.
 
 - id: other-workspace

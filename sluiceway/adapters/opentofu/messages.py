@@ -17,15 +17,14 @@ from sluiceway.model.text import visible
 _QUOTES_VALUES = re.compile(
     r"Check block assertion failed|Mismatch between input and plan variable|Can't change variable when applying"
     r"|Provider produced (?:inconsistent|invalid)|Provider returned invalid|[\w-]+ provisioner error"
-    r"|Failed to serialize state|Failed to persist state to backend.*\bfile\b"
 )
 """The summaries whose detail is made of values, or of what a provisioner printed."""
 
-_READ_AGAIN = re.compile(r"(?s)(function returned an inconsistent result).+")
-"""What OpenTofu says before both texts of a file that changed since the plan."""
+_BEFORE_VALUES = re.compile(r"(?s)(function returned an inconsistent result).+")
+"""The end of what may be told of a detail."""
 
 _SNIPPET = re.compile(r"\s{1,8}(?:[0-9]+:(?: |$)|[├│])")
-_PLAIN = re.compile(r"^(Error|Warning)(?:: | (?=\w))(.*)\n?", re.MULTILINE)
+_PLAIN = re.compile(r"^(Error|Warning)(?:: | (?=refreshing state))(.*)\n?", re.MULTILINE)
 _PLAIN_PLACE = re.compile(r"^  on (.{1,300}?) line ([0-9]{1,9})\b", re.MULTILINE)
 _DOING = {"create": "creating", "update": "updating", "delete": "deleting"}
 _DONE = {"create": "created", "update": "updated", "delete": "deleted"}
@@ -56,7 +55,7 @@ class Log:
         for it in dict.fromkeys(diagnostics):
             where = ", ".join(filter(None, (it.address, it.file and f"{it.file}:{it.line}")))
             lines = [f"{it.severity.capitalize()}: {self._values.clean(it.summary)}{where and f' ({where})'}"]
-            detail = _READ_AGAIN.sub(r"\1.", it.detail)
+            detail = _BEFORE_VALUES.sub(r"\1.", it.detail)
             if detail and _QUOTES_VALUES.match(it.summary):
                 detail = "(the rest is left out: it holds values)"
             lines += [f"  {line}" for line in self._values.clean(detail).split("\n") if line.strip()]

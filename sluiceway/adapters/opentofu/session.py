@@ -1,7 +1,9 @@
 """Makes a stack ready for its tool: checks what must not be, conceals what is known, and runs ``init`` once."""
 
+import shutil
 import threading
 from dataclasses import dataclass, replace
+from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.exits import succeeded
@@ -10,7 +12,7 @@ from sluiceway.adapters.opentofu.code.variables import known_values
 from sluiceway.adapters.opentofu.commands import Commands
 from sluiceway.adapters.opentofu.errors import failure
 from sluiceway.adapters.opentofu.messages import Log
-from sluiceway.adapters.opentofu.tools import LOCK_FILE
+from sluiceway.adapters.opentofu.tools import LOCK_FILE, TOOLS
 from sluiceway.model.results import Failure
 from sluiceway.processes import Outcome
 
@@ -76,8 +78,24 @@ def _initialised(place: Workplace, commands: Commands) -> tuple[str, ...] | Fail
 
 
 def _init(place: Workplace, commands: Commands) -> Outcome:
-    outcome = place.runner.run(commands.init())
-    if not succeeded(outcome) and "text file busy" in outcome.stderr:
-        # The tool writes a provider into the cache anew, and the plan of another stack is running it.
-        return place.runner.run(commands.init(cached=False))
+    is_fresh, command = not commands.providers.exists(), commands.init()
+    outcome = place.runner.run(command)
+    cache = place.environment.get("TF_PLUGIN_CACHE_DIR") or command.tuning.get("TF_PLUGIN_CACHE_DIR")
+    if succeeded(outcome) and is_fresh and cache and any(other.tool in TOOLS for other in place.neighbours):
+        _leave_cache(commands.providers, Path(cache).resolve(), commands.lasting / "providers")
     return outcome
+
+
+def _leave_cache(providers: Path, cache: Path, copies: Path) -> None:
+    """Link the providers to one copy each, which nobody writes to.
+
+    Where a lock file lacks a provider's checksum, Terraform unpacks it over what the cache has, while the plan of
+    another stack reads that.
+    """
+    for link in providers.glob("*/*/*/*/*"):
+        if link.is_symlink() and (package := link.resolve()).is_relative_to(cache):
+            copy = copies / package.relative_to(cache)
+            if not copy.exists():
+                shutil.copytree(package, copy, symlinks=True)
+            link.unlink()
+            link.symlink_to(copy)

@@ -2,7 +2,7 @@
 
 import os
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 from sluiceway.adapters.base import FileProblem
@@ -19,6 +19,15 @@ _UPWARDS = re.compile(r"""(?:^|["'\s=]|\$\{path\.(?:module|root|cwd)\}/)((?:\./)
 def check(stack: Stack, root: Path) -> list[FileProblem]:
     """Return what is wrong with the stack's files."""
     return [*_check_code(stack, root), *_check_named(stack, root)]
+
+
+def check_tool(stack: Stack, earlier: Sequence[Stack]) -> list[FileProblem]:
+    """Return a problem where the stacks of one directory don't agree on the tool."""
+    other = next((it for it in earlier if it.tool in TOOLS and it.tool != stack.tool), None)
+    if other is None:
+        return []
+    problem = f"{other.id} in the same directory has tool: {other.tool}, and they share a lock file: give both one tool"
+    return [FileProblem("tool", problem)]
 
 
 def _check_code(stack: Stack, root: Path) -> Iterator[FileProblem]:

@@ -14,6 +14,7 @@ from sluiceway.adapters.source_tree import directories
 _ALL = TOOLS["opentofu"].suffixes
 _VAR_FILE = re.compile(r"(?!terraform\.tfvars).+(?<!\.auto)\.tfvars(?:\.json)?")
 _BACKEND_FILE = re.compile(r".*\.tfbackend|.*backend.*\.(?:hcl|conf|config|tfvars)")
+_FROM_OPENTOFU = re.compile(r'provider\s+"\w+\.opentofu\.org/')
 _FOLDERS = ("env", "envs", "environments", "vars", "tfvars", "config", "backend", "backends")
 """Where a root module keeps a file for each environment, if not beside its code."""
 
@@ -39,7 +40,7 @@ def propose(root: Path, tool: str) -> list[Proposal]:
 
 def _tool_of(module: Module, names: Sequence[str]) -> str:
     """Return ``terraform`` unless OpenTofu was here: its first apply rewrites the providers' addresses in a state."""
-    is_locked_by_tofu = "registry.opentofu.org" in text_of(module.directory / LOCK_FILE)
+    is_locked_by_tofu = _FROM_OPENTOFU.search(text_of(module.directory / LOCK_FILE))
     has_own_files = bool(code_files(names, (".tofu", ".tofu.json")))
     return "opentofu" if is_locked_by_tofu or has_own_files or module.settings("encryption") else "terraform"
 

@@ -41,7 +41,7 @@ def workspace_of(stack: Stack, environment: Mapping[str, str]) -> str:
 
 
 def clash(place: Workplace) -> Reason | None:
-    """Return why the stack must not be planned beside one of its neighbours, or None."""
+    """Return why the stack must not be planned, if a neighbour has the same state."""
     stack, others = place.stack, [other for other in place.neighbours if other.tool in TOOLS]
     own = _state(place, stack) if others else ""
     if sharing := [other.id for other in others if _state(place, other) == own]:
@@ -54,20 +54,15 @@ def clash(place: Workplace) -> Reason | None:
             detail="state-shared",
             names={"stack": sharing[0]},
         )
-    if other := next((it for it in others if it.path == stack.path and it.tool != stack.tool), None):
-        return Reason(
-            "preparation-failed",
-            f"{stack.id} has tool: {stack.tool}, and {other.id} in the same directory has tool: {other.tool}",
-            "Give both the same tool: each rewrites the lock file of the other.",
-            names={"stack": other.id},
-        )
     return None
 
 
 def _state(place: Workplace, stack: Stack) -> str:
     """Return a digest that is the same for two stacks with one state."""
     if ("state", stack.id) not in place.shared:
-        described = ascii(_described(stack, place.root, place.environment_of(stack)))
+        # Where this job lacks a neighbour's env file, which may name a workspace, its state can't be told.
+        environment = place.environment_of(stack)
+        described = ascii(stack.id if environment is None else _described(stack, place.root, environment))
         place.shared["state", stack.id] = hashlib.sha256(described.encode()).hexdigest()
     return place.shared["state", stack.id]
 

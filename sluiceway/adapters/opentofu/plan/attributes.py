@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 from sluiceway.adapters.opentofu.plan.secrets import ObjectSecrets
 from sluiceway.adapters.opentofu.plan.trees import Tree, canonical, child, holds_true, items, keys, text
 from sluiceway.model.paths import Path
+from sluiceway.model.trees import Float
 
 
 class Sides(NamedTuple):
@@ -98,8 +99,9 @@ def replace_paths(change: Tree, secrets: ObjectSecrets) -> Iterator[Path]:
         sides, path = Sides.of(change), list[str | int]()
         for step in items(written):
             # Only a key or an index that is there counts: an element of a set is named by its value.
-            key = next((it for it in sides.below() if str(it) == step), None if path else text(step) or None)
-            if key is None or (path and (sides.is_closed() or secrets.in_key(key))):
+            key = int(step) if isinstance(step, Float) and step.isdecimal() and not step[9:] else text(step)
+            is_there = any(side is not None for side in sides.at(key)[:3])
+            if path and (not is_there or sides.is_closed() or secrets.in_key(key)):
                 break
             sides = sides.at(key)
             path.append(key)

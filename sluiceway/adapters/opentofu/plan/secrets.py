@@ -1,6 +1,7 @@
 """The secret texts of a plan. A mark gets lost where a provider copies a value, so a text is secret wherever it is."""
 
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
+from functools import cached_property
 from typing import Any
 
 from sluiceway.adapters.opentofu.plan.trees import Tree, child, items, keys, mapping
@@ -14,52 +15,68 @@ class Secrets:
     """All texts at or below a mark of a plan, keys and values, and those of its sensitive variables."""
 
     def __init__(self, plan: Tree) -> None:
-        declared = mapping(mapping(mapping(plan.get("configuration")).get("root_module")).get("variables"))
-        nodes = [
+        root = child(plan.get("configuration"), "root_module")
+        variables = [
             node
-            for name, variable in declared.items()
+            for name, variable in mapping(child(root, "variables")).items()
             if child(variable, "sensitive") is True
             for node in (child(variable, "default"), child(child(plan.get("variables"), name), "value"))
         ]
-        variables = {text for node in nodes for text in _texts(node)}
-        nodes += _all_marked(plan)
-        self.texts = {text for node in nodes for text in _texts(node) if len(text) >= SHORTEST}
-        # The keys inside marked blocks are a provider's names, `port` or `value`: those count in their own object only.
-        values = {text for node in nodes for text in (*_texts(node, with_keys=False), *mapping(node))} | variables
-        self._everywhere = values & self.texts
-        self._in_values, self._in_keys = Concealed(), Concealed()
-        self._in_values.add(self.texts)
-        self._in_keys.add(text for text in self._everywhere if len(text) >= _DISTINCT)
+        self._attributes = set[str | int](_attribute_names(root))
+        found = {text for node in _all_marked(plan) for text in self.texts_in(node)}
+        self.texts = {text for text in found.union(*map(_texts, variables)) if len(text) >= SHORTEST}
+
+    def texts_in(self, marked: Any) -> Iterator[str]:
+        """Return the texts of a marked node. One secret marks a whole set of blocks; its attributes stay public."""
+        return _texts(marked, self._attributes if isinstance(marked, list) else None)
 
     def of(self, change: Tree) -> "ObjectSecrets":
         """Return what is secret in the object whose ``change`` this is."""
-        return ObjectSecrets(self, list(_marked_sides(change)))
+        return ObjectSecrets(self, {text for node in _marked_sides(change) for text in self.texts_in(node)})
 
-    def in_key(self, key: str) -> bool:
-        """Tell whether a key of any object gives a secret away."""
-        return key in self._everywhere or self._in_keys.holds_secret(key)
+    @cached_property
+    def anywhere(self) -> Concealed:
+        """Finds the texts inside others, in each spelling."""
+        found = Concealed()
+        found.add(self.texts)
+        return found
 
-    def in_value(self, value: str) -> bool:
-        """Tell whether a value of any object gives a secret away."""
-        return self._in_values.holds_secret(value)
+    @cached_property
+    def distinct(self) -> Concealed:
+        """Finds those that are long enough to give themselves away inside a key."""
+        found = Concealed()
+        found.add(text for text in self.texts if len(text) >= _DISTINCT)
+        return found
 
 
 class ObjectSecrets:
-    """What is secret in one object. A copy of its own marked map or value is, however short the text."""
+    """What is secret in one object: all that is in the plan, and a copy of its ``own`` marked texts, however short."""
 
-    def __init__(self, plan: Secrets, marked: list[Any]) -> None:
-        self._plan = plan
-        self._keys = {text for node in marked for text in _texts(node) if len(text) >= SHORTEST}
-        self._keys.update(key for node in marked for key in mapping(node))
-        self._values = {text for node in marked for text in _texts(node, with_keys=False)}
+    def __init__(self, plan: Secrets, own: set[str]) -> None:
+        self._plan, self._own = plan, own
 
     def in_key(self, key: str | int) -> bool:
         """Tell whether a path has to end above ``key``."""
-        return isinstance(key, str) and (key in self._keys or self._plan.in_key(key))
+        if not isinstance(key, str):
+            return False
+        return key in self._own or key in self._plan.texts or self._plan.distinct.holds_secret(key)
 
     def in_value(self, value: Any) -> bool:
         """Tell whether a scalar must not be shown."""
-        return isinstance(value, str) and (value in self._values or self._plan.in_value(value))
+        return isinstance(value, str) and (value in self._own or self._plan.anywhere.holds_secret(value))
+
+
+def _attribute_names(root: Any) -> Iterator[str]:
+    """Yield the names that the code gives arguments to in nested blocks. They are the provider's, and no secret."""
+    modules, bodies = [root], list[Any]()
+    while modules:
+        module = modules.pop()
+        modules += [child(call, "module") for call in mapping(child(module, "module_calls")).values()]
+        bodies += [child(resource, "expressions") for resource in items(child(module, "resources"))]
+    while bodies:
+        for node in mapping(bodies.pop()).values():
+            bodies += items(node)
+            yield from (name for block in items(node) for name in mapping(block))
 
 
 def _all_marked(plan: Tree) -> Iterator[Any]:
@@ -95,10 +112,12 @@ def _marked(value: Any, marks: Any) -> Iterator[Any]:
             yield from _marked(child(value, key), marks[key])
 
 
-def _texts(node: Any, *, with_keys: bool = True) -> Iterator[str]:
+def _texts(node: Any, attributes: Container[str | int] | None = None) -> Iterator[str]:
+    """Yield the keys and values of a tree. Of a block: without the names of ``attributes``, and of unset ones."""
     if isinstance(node, str):
         yield str(node)
     for key in keys(node):
-        if with_keys and isinstance(key, str):
+        is_attribute = attributes is not None and (key in attributes or node[key] is None)
+        if isinstance(key, str) and not is_attribute:
             yield key
-        yield from _texts(node[key], with_keys=with_keys)
+        yield from _texts(node[key], attributes if isinstance(node[key], list) or isinstance(key, int) else None)

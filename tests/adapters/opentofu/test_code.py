@@ -1,0 +1,137 @@
+"""What is told from the files alone: problems, inputs, secrets, shared states, and proposals."""
+
+from dataclasses import replace
+
+import pytest
+
+from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.opentofu import opentofu, terraform
+from sluiceway.adapters.opentofu.code.modules import Module
+from sluiceway.adapters.opentofu.code.states import clash
+from sluiceway.adapters.opentofu.code.variables import known_values
+from sluiceway.model.stacks import Stack
+from tests.fakes import FakeRunner
+from tests.messages.catalog import lay
+
+
+def stack(name, path="net", **options):
+    return Stack(name, path, "opentofu", options)
+
+
+def backend(kind, settings=""):
+    return f'terraform {{\n  backend "{kind}" {{\n{settings}\n  }}\n}}\n'
+
+
+def test_a_var_file_behind_a_link_out_of_the_repo_is_a_problem(tmp_path):
+    lay({"far.tfvars": "", "repo/net/a.tf": "", "repo/net/v": {"link": "../../far.tfvars"}, "repo/w": ""}, tmp_path)
+    problems = opentofu.check_files(stack("net", varFiles=["../w", "v", "none"]), tmp_path / "repo")
+    assert [(it.key, "outside" in it.problem) for it in problems] == [
+        ("options.varFiles[1]", True),
+        ("options.varFiles[2]", False),
+    ]
+
+
+def test_a_push_concerns_a_stack_through_modules_var_files_links_and_files(tmp_path):
+    files = {
+        "net/main.tf": 'module "a" { source = "../modules/a" }\n# module "no" { source = "../no" }\n'
+        'module "far" { source = "example.test/acme/far/aws" }\n'
+        'locals {\n  p = file("${path.module}/../policies/${var.name}.json")\n}\n',
+        "net/linked.tf": {"link": "../common/providers.tf"},
+        "common/providers.tf": "",
+        "policies/a.json": "",
+        "modules/a/main.tf.json": '{"module": {"b": {"source": "../b"}, "gone": {"source": "../gone"}}}',
+        "modules/b/main.tf": 'module "circle" { source = "../a" }',
+        "prod.tfvars": "",
+    }
+    lay(files, tmp_path)
+    assert opentofu.reads(stack("net", varFiles=["../prod.tfvars"]), tmp_path) == (
+        "common/providers.tf",
+        "modules/a/**",
+        "modules/b/**",
+        "modules/gone",
+        "modules/gone/**",
+        "policies/**",
+        "prod.tfvars",
+    )
+
+
+def test_secrets_are_known_before_the_tool_runs(tmp_path):
+    marked = "".join(f'variable "{name}" {{ sensitive = true }}\n' for name in "abcd")
+    files = {
+        "main.tf": marked + 'variable "e" { default = "plain" }\nresource "x" "y" {\n password = "written"\n}\n',
+        "x.auto.tfvars.json": '{"a": {"json-key": 1234}}',
+        "v.tfvars": 'b = { hcl_key = "in-file" }',
+    }
+    lay(files, tmp_path)
+    environment = {"TF_VAR_c": '["listed"]', "TF_CLI_ARGS_plan": "-var d=flagged"}
+    secret, plain = known_values(stack("s", varFiles=["v.tfvars"]), [Module(tmp_path, [".tf"])], environment)
+    assert secret >= {"json-key", "1234", "hcl_key", "in-file", "listed", "flagged", "written"}
+    assert plain == {"plain"}
+
+
+A, B = stack("a"), stack("b")
+WITH_FILES = stack("a", varFiles=["a"]), stack("b", varFiles=["b"])
+WITH_BACKENDS = stack("a", backendConfigFiles=["a"]), stack("b", backendConfigFiles=["b"])
+APART = A, stack("b", "db")
+BY_VARIABLE = backend("s3", 'key = "${local.env}/state"') + "locals {\n env = var.env\n}\n"
+BY_FUNCTION = backend("s3", "key = lower(var.env)")
+SETTINGS = {"net/a": 'env = "a"\nkey = "a"\nsize = 1', "net/b": 'env = "b"\nkey = "b"'}
+SAME_SETTINGS = {"net/a": SETTINGS["net/a"], "net/b": 'env = "a"\nkey = "a"\nregion = "x"'}
+
+
+@pytest.mark.parametrize(
+    ("stacks", "files", "shared"),
+    [
+        (WITH_FILES, {"net/a.tf": "", **SETTINGS}, True),
+        ((A, stack("b", workspace="default")), {"net/a.tf": ""}, True),
+        ((A, stack("b", workspace="b")), {"net/a.tf": ""}, False),
+        ((A, replace(B, env_file="TF_WORKSPACE")), {"net/a.tf": ""}, False),
+        ((A, replace(B, env_file="TF_HTTP_ADDRESS")), {"net/a.tf": backend("http")}, False),
+        ((A, replace(B, env_file="TF_HTTP_PASSWORD")), {"net/a.tf": backend("http")}, True),
+        (WITH_BACKENDS, {"net/a.tf": backend("s3"), **SETTINGS}, False),
+        (WITH_BACKENDS, {"net/a.tf": backend("s3"), **SAME_SETTINGS}, True),
+        (WITH_FILES, {"net/a.tf": BY_VARIABLE, **SETTINGS}, False),
+        (WITH_FILES, {"net/a.tf": BY_VARIABLE, **SAME_SETTINGS}, True),
+        (WITH_FILES, {"net/a.tf": BY_FUNCTION, **SETTINGS}, False),
+        (WITH_FILES, {"net/a.tf": BY_FUNCTION, **SAME_SETTINGS}, True),
+        (APART, {"net/a.tf": "", "db/a.tf": ""}, False),
+        (APART, {"net/a.tf": "", "db/a.tf": backend("local", 'path = "../net/terraform.tfstate"')}, True),
+        (APART, dict.fromkeys(("net/a.tf", "db/a.tf"), backend("s3", 'key = "copied"')), True),
+        (APART, dict.fromkeys(("net/a.tf", "db/a.tf"), backend("s3", "key = basename(path.cwd)")), False),
+        (
+            APART,
+            {"net/a.tf": backend("s3", 'key = "k"'), "db/a.tf.json": '{"terraform":{"backend":{"s3":{"key":"k"}}}}'},
+            True,
+        ),
+    ],
+)
+def test_two_stacks_of_one_state_name_each_other(tmp_path, stacks, files, shared):
+    lay(files, tmp_path)
+    for own, other in (stacks, stacks[::-1]):
+        place = Workplace(own, tmp_path, FakeRunner(), tmp_path, neighbours=(other,))
+        reason = clash(replace(place, environment_of=lambda it: {it.env_file: "x"} if it.env_file else {}))
+        assert (reason and reason.names["stack"]) == (other.id if shared else None)
+
+
+def test_init_proposes_root_modules_for_the_tool_that_was_used(tmp_path):
+    files = {
+        "net/main.tf": backend("s3") + 'module "m" { source = "../shared/m" }',
+        "net/prod.tfvars": "",
+        "net/prod.tfbackend": "",
+        "net/.terraform/modules/x/main.tf": backend("s3"),
+        "shared/m/main.tf": backend("s3"),
+        "cloud/main.tf": "terraform {\n cloud {}\n}",
+        "locked/main.tf": "",
+        "locked/.terraform.lock.hcl": 'provider "mirror.opentofu.org/a/b" {}',
+        "own/main.tofu": backend("s3"),
+        "loose/main.tf": '# backend "s3" {}',
+    }
+    lay(files, tmp_path)
+    found = {it.path: it for it in terraform.propose(tmp_path)}
+    assert {path: bool(it.left_out) for path, it in found.items()} == {"cloud": False, "loose": True, "net": False}
+    assert "backendConfigFiles: prod.tfbackend" in found["net"].unsure
+    assert "varFiles names them: prod.tfvars" in found["net"].unsure
+    assert [(it.path, "no backend" in it.unsure) for it in opentofu.propose(tmp_path)] == [
+        ("locked", True),
+        ("own", False),
+    ]

@@ -1,0 +1,185 @@
+"""Previews and deploys with a stand-in that answers what OpenTofu 1.12.6 printed for one update (``update/``)."""
+
+import json
+import stat
+import zipfile
+from contextlib import nullcontext
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+
+import pytest
+
+from sluiceway.adapters.opentofu import opentofu
+from sluiceway.model.stacks import Stack
+from sluiceway.processes import Command, Outcome
+from sluiceway.processes.environment import command_environment
+from sluiceway.runs.deploy import Approved, deploy_stack
+from sluiceway.runs.preview import preview_stack
+from tests.fakes import CONFLICT, World
+
+PRINTED = {path.stem: path.read_text(encoding="utf-8") for path in Path(__file__).with_name("update").iterdir()}
+NET = Stack("net", "net", "opentofu", {"workspace": "prod", "varFiles": ["prod.tfvars"]})
+
+
+@dataclass
+class Tofu:
+    world: World
+    printed: dict[str, str] = field(default_factory=PRINTED.copy)
+    environment: dict[str, str] = field(default_factory=dict)
+    lineage: str = "the-lineage"
+    asked: list[Command] = field(default_factory=list)
+    modes: list[int] = field(default_factory=list)
+
+    def start(self, command):
+        self.asked.append(command)
+        return self
+
+    def run(self, command):
+        return self.start(command).wait()
+
+    def wait(self):
+        command = self.asked[-1]
+        stdout = self.printed.get(command.argv[1], "")
+        for file in (Path(word[5:]) for word in command.argv if word.startswith("-out=")):
+            self.modes.append(stat.S_IMODE(file.stat().st_mode))
+            with zipfile.ZipFile(file, "w") as archive:
+                archive.writestr("tfstate", json.dumps({"serial": 1, "lineage": self.lineage}))
+        for line in stdout.splitlines() if command.watch else ():
+            command.watch(line)
+        return Outcome("exited", 0, stdout.encode())
+
+    def job(self, *stacks):
+        job = self.world.job(opentofu, stacks or [NET], environment=lambda _stack: self.environment)
+        return replace(job, open_runner=lambda *_given: nullcontext(self))
+
+    def preview(self):
+        return preview_stack(self.job(), NET)
+
+    def deploy(self, approve=lambda row: Approved(row.hash), stack=NET):
+        return deploy_stack(self.job(stack), stack, approve=approve)
+
+    @property
+    def does(self):
+        return [command.argv[1] for command in self.asked]
+
+
+@pytest.fixture
+def tofu(tmp_path):
+    (tmp_path / "net").mkdir()
+    (tmp_path / "net/main.tf").write_text('resource "terraform_data" "a" {}')
+    return Tofu(World(tmp_path))
+
+
+def test_a_deploy_applies_the_private_plan_in_its_workspace_and_leaves_no_file(tofu):
+    tofu.environment = {
+        "TF_LOG": "trace",
+        "TF_LOG_PATH": "log",
+        "TF_WORKSPACE": "other",
+        "TF_CLI_ARGS": "-parallelism=2",
+    }
+    row = tofu.deploy()
+    assert (row.outcome, row.done) == ("deployed", ("applied terraform_data.a",))
+    assert tofu.does == ["version", "init", "plan", "show", "apply"]
+    seen = [command_environment(tofu.environment, command) for command in tofu.asked[1:]]
+    assert [it.get("TF_WORKSPACE") for it in seen] == [None, "prod", "prod", "prod"]
+    assert ["TF_CLI_ARGS" in it for it in seen] == [False, True, False, True]
+    assert not [name for it in seen for name in it if name.startswith("TF_LOG")]
+    assert all("-var-file=prod.tfvars" in command.argv for command in tofu.asked[1:])
+    assert f"-out={tofu.asked[-1].argv[-1]}" in tofu.asked[2].argv
+    assert (tofu.modes, Path(tofu.asked[-1].argv[-1]).exists()) == ([0o600], False)
+
+
+def test_the_hash_takes_the_value_and_the_lineage(tofu):
+    first = tofu.preview().hash
+    assert tofu.preview().hash == first
+    assert "the-lineage" in tofu.world.concealed
+    assert replace(tofu, lineage="another").preview().hash != first
+    tofu.printed["show"] = tofu.printed["show"].replace("CANARY-2", "CANARY-3")
+    assert tofu.deploy(lambda _row: Approved(first)).outcome == "moved"
+    assert "apply" not in tofu.does
+
+
+def test_without_a_lineage_no_value_is_in_the_hash(tofu):
+    tofu.lineage = ""
+    first = tofu.preview()
+    tofu.printed["show"] = tofu.printed["show"].replace("CANARY-2", "CANARY-3")
+    assert tofu.preview().hash == first.hash
+    assert "does not cover values" in first.notes[-1]
+
+
+def test_a_plan_file_that_changed_is_not_applied(tofu):
+    def approve(row):
+        Path(tofu.asked[-1].argv[-1]).write_text("another plan")
+        return Approved(row.hash)
+
+    assert (tofu.deploy(approve).outcome, tofu.does[-1]) == ("moved", "show")
+
+
+@pytest.mark.parametrize(("options", "outcome"), [({}, "refused"), ({"localState": True}, "deployed")])
+def test_in_ci_a_stack_without_a_backend_has_to_say_so(tofu, options, outcome):
+    tofu.environment = {"CI": "true"}
+    assert tofu.deploy(stack=replace(NET, options=options)).outcome == outcome
+    assert ("apply" in tofu.does) == (outcome == "deployed")
+
+
+@pytest.mark.parametrize("text", ["-destroy", "-var a=CANARY --target=x.y", "-var='CANARY", "CANARY"])
+@pytest.mark.parametrize("variable", ["TF_CLI_ARGS", "TF_CLI_ARGS_plan"])
+def test_flags_from_the_environment_fail_the_preview(tofu, variable, text):
+    tofu.environment = {variable: text}
+    row = tofu.preview()
+    assert (row.reason.kind, row.reason.names, tofu.does) == ("preparation-failed", {"variable": variable}, ["version"])
+    assert "CANARY" not in repr(row)
+
+
+@pytest.mark.parametrize(
+    ("changed", "kind"),
+    [
+        ({"format_version": "2.0"}, "unreadable-output"),
+        ({"errored": True}, "unreadable-output"),
+        ({"complete": False}, "unreadable-output"),
+        ({"deferred_changes": [{}]}, "unreadable-output"),
+        ({"resource_changes": {}}, "unreadable-output"),
+        ({"resource_changes": [{"address": "a.b", "type": "a", "mode": "managed"}]}, "unreadable-output"),
+        ({"output_changes": {"a": {"actions": ["CANARY"]}}}, "unknown-step"),
+        ({"terraform_version": "1.10.7"}, "tool-too-old"),
+    ],
+)
+def test_a_plan_that_is_not_understood_fails_and_is_removed(tofu, changed, kind):
+    tofu.printed["show"] = json.dumps(json.loads(PRINTED["show"]) | changed)
+    row = tofu.deploy()
+    assert (row.outcome, row.reason.kind) == ("failed", kind)
+    assert "CANARY" not in repr(row)
+    assert not Path(tofu.asked[-1].argv[-1]).exists()
+
+
+def test_one_init_serves_the_workspaces_of_a_directory_but_not_other_var_files(tofu):
+    stacks = [NET, replace(NET, id="b", options={**NET.options, "workspace": "b"}), replace(NET, id="c", options={})]
+    job = tofu.job(*stacks)
+    assert [preview_stack(job, stack).state for stack in stacks] == ["pending"] * 3
+    first, second, third = (it.env["TF_DATA_DIR"] for it in tofu.asked if it.argv[1] == "plan")
+    assert first == second != third
+    assert tofu.does.count("init") == 2
+
+
+def test_a_fetched_module_has_the_same_path_in_each_job(tofu):
+    (tofu.world.root / "net/main.tf").write_text('module "m" { source = "example.test/acme/m/aws" }')
+    tofu.preview()
+    assert {command.env["TF_DATA_DIR"] for command in tofu.asked[1:]} == {".terraform"}
+
+
+@pytest.mark.parametrize(("env_file", "is_shared"), [("TF_WORKSPACE=b", False), ("TOKEN=b", True), ("broken", False)])
+def test_a_stack_that_is_previewed_alone_knows_its_neighbours(tofu, env_file, is_shared):
+    environments = {}
+
+    def set_up(stack):
+        if stack.env_file == "broken":
+            return CONFLICT
+        environments[stack.id] = dict([stack.env_file.split("=")]) if stack.env_file else {}
+        return None
+
+    own = replace(NET, options={})
+    job = tofu.job(own, replace(own, id="other", env_file=env_file))
+    row = preview_stack(replace(job, set_up=set_up, environment=lambda stack: environments[stack.id]), own)
+    assert (row.state, row.reason and row.reason.detail) == (
+        ("preview-failed", "state-shared") if is_shared else ("pending", None)
+    )
