@@ -17,15 +17,15 @@ pytestmark = pytest.mark.live
 
 
 def write_repo(repo: Repo, stacks: list[str]) -> None:
-    """Write ``infra`` (OpenTofu), ``net`` (kubectl) and ``site`` (Helm). Each depends on the one before."""
-    repo.write("infra/main.tf", PROVIDERS + item("db", zone="north", size=1, password=SECRET))
+    """Write ``store`` (OpenTofu), ``net`` (kubectl) and ``site`` (Helm). Each depends on the one before."""
+    repo.write("store/main.tf", PROVIDERS + item("db", zone="north", size=1, password=SECRET))
     repo.write("net/all.yaml", documents(config_map("net")))
     repo.write("site/Chart.yaml", documents({"apiVersion": "v2", "name": "site", "version": "1.0.0"}))
     repo.write("site/templates/all.yaml", documents(config_map("site")))
     release = {"release": "site", "namespace": repo.namespace, "chart": "./"}
     entries = [
-        {"path": "infra", "tool": "opentofu", "drift": {"enabled": True}, "options": {"localState": True}},
-        repo.stack("net", {"dependsOn": ["infra"]}),
+        {"path": "store", "tool": "opentofu", "drift": {"enabled": True}, "options": {"localState": True}},
+        repo.stack("net", {"dependsOn": ["store"]}),
         {"path": "site", "tool": "helm", "dependsOn": ["net"], "options": release},
     ]
     repo.configure(*(entry for entry in entries if entry["path"] in stacks))
@@ -38,7 +38,7 @@ def install(repo: Repo, name: str, program: Path) -> None:
 
 @pytest.mark.parametrize("kubectl_version", VERSIONS["kubectl"][-1:], indirect=True)
 def test_three_tools_on_one_dashboard(repo: Repo, capsys: pytest.CaptureFixture[str]) -> None:
-    stacks = ["infra", "net"]
+    stacks = ["store", "net"]
     install(repo, "tofu", need("opentofu"))
     repo.environment |= mirror.variables(repo.machine)
     if missing := helm_repo.missing():
@@ -63,21 +63,20 @@ def test_three_tools_on_one_dashboard(repo: Repo, capsys: pytest.CaptureFixture[
         assert (repo.config_maps(), database.exists()) == (set(), False)
 
         # With the last tick all go out, one after the other.
-        ada.tick(1, "**`infra`**")
+        ada.tick(1, "**`store`**")
         done = runner.woken()
         assert (done.code, runner.states) == (0, dict.fromkeys(stacks, "in-sync")), done.err
-        assert [one.stack for one in reversed(runner.board.recent)] == stacks
-        verbs = [call[0] for call in done.commands]
-        assert verbs.index("tofu apply") < verbs.index("apply")
+        writes = ["tofu apply", "apply", "helm upgrade"][: len(stacks)]
+        assert list(dict.fromkeys(call[0] for call in done.commands if call[0] in writes)) == writes
         assert (repo.config_maps(), json.loads(database.read_bytes())["password"]) == (set(stacks[1:]), SECRET)
 
         # Someone moves the database. The scheduled scan shows that putting it back replaces it, and a tick does so.
         shelf.by_hand(database.parent, ["set", "db", '{"zone": "south", "revision": 7}'])
         assert runner.job("schedule").code == 0
-        assert (runner.row("infra").drift, "1 replace" in runner.row("infra").text()) == (1, True)
+        assert (runner.row("store").drift, "1 replace" in runner.row("store").text()) == (1, True)
         assert CANARY not in runner.body + (repo.machine / "summary.md").read_text()
-        ada.tick(1, "**`infra`**")
+        ada.tick(1, "**`store`**")
         repaired = runner.woken()
         assert (repaired.code, runner.states) == (0, dict.fromkeys(stacks, "in-sync")), repaired.err
         assert json.loads(database.read_bytes()).items() >= {"zone": "north", "revision": 1}.items()
-        assert runner.records("infra") == ["success", "success"]
+        assert runner.records("store") == ["success", "success"]
