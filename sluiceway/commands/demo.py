@@ -1,4 +1,4 @@
-"""``sluiceway demo``: a tour on an example, answered from recordings by the adapters that serve a real cluster."""
+"""``sluiceway demo``: a tour on an example, answered from recordings by the adapters that run the real tools."""
 
 import re
 from collections.abc import Iterator
@@ -66,6 +66,14 @@ TOUR: Final = (
         _DEPLOY, "drift-repaired", "deploy", "A deploy with --repair-drift restores them.", "charts/web",
         tool="helm", repair_drift=True,
     ),
+    Stop(
+        _PREVIEW, "drift-replaces", "preview", "OpenTofu: the code resizes a database. It looks like a plain update.",
+        "shop", tool="opentofu",
+    ),
+    Stop(
+        _DRIFT, "drift-replaces", "drift", "But someone moved it to another zone: moving it back would replace it.",
+        "shop", tool="opentofu",
+    ),
 )  # fmt: skip
 
 
@@ -122,7 +130,7 @@ def _opening(stop: Stop, *, first: bool) -> Iterator[Line]:
 
 def _closing() -> Iterator[Line]:
     yield line("")
-    words = "# All this was replayed from recordings of a real cluster; only the times are made up. "
+    words = "# All this was replayed from recordings of the real tools; only the times are made up. "
     yield line(f"{words}No tool ran, and nothing changed.", hang=2)
     yield line("# In your own repo, run `sluiceway init` and then `sluiceway preview`.", hang=2)
 

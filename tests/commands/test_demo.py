@@ -84,6 +84,9 @@ def test_the_whole_tour_needs_no_tool(program: Program, monkeypatch: pytest.Monk
         "by kubectl (Update, subresource scale",
         "by kubectl-patch (Update, 2026-11-30T12:30:04Z)",  # the recording holds a stand-in for the time
         "another field manager holds",
+        "update  shelf_item db\n",
+        "REPLACE shelf_item db\n",
+        "~ zone  (forces the replace)\n",
     ):
         assert shown in ended.out
     assert "<time-step" not in ended.out
