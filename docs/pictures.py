@@ -87,6 +87,13 @@ PICTURES = {
         "A terminal with a drift check. Below the three updates that a deploy would make stands who changed the same "
         "fields in the cluster by hand: kubectl-patch, kubectl scale and kubectl-set.",
     ),
+    "replace": Picture(
+        "opentofu/drift-replaces:drift",
+        "drift",
+        "shop",
+        "A terminal with a drift check of an OpenTofu stack. The database db is marked REPLACE in red, and its zone "
+        "forces the replace; below stands that the zone was changed outside the code.",
+    ),
     "failed": Picture(
         "kubectl/immutable-field:preview",
         "preview",

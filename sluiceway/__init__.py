@@ -1,3 +1,3 @@
-"""Preview kubectl and Helm stacks, find drift, and deploy exactly what was approved."""
+"""Preview kubectl, Helm, OpenTofu and Terraform stacks, find drift, and deploy exactly what was approved."""
 
 __version__ = "0.1.0"

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 # ruff: noqa: PLC0415 - see above
 
 app = typer.Typer(
-    help="Preview kubectl and Helm stacks, find drift, and deploy exactly what was approved.",
+    help="Preview kubectl, Helm, OpenTofu and Terraform stacks, find drift, and deploy exactly what was approved.",
     rich_markup_mode=None,
     pretty_exceptions_enable=False,
     no_args_is_help=True,
@@ -263,7 +263,7 @@ def demo(
 ) -> int:
     """Take a tour of an example, without tools or a cluster.
 
-    It runs the real code on recordings of a real cluster, and changes nothing.
+    It runs the real code on recordings of the real tools, and changes nothing.
     """
     from sluiceway.commands import demo
 

@@ -4,7 +4,7 @@
 
 lists every console block of the pages, and who runs it. The line before a block says so:
 
-- nothing: ``tests/live/test_pages.py`` types it and compares the output,
+- nothing: ``tests/live/test_pages.py`` or ``tests/live/opentofu/test_tutorial.py`` types it and compares the output,
 - ``<!-- not run: REASON -->``: nobody does, for that reason,
 - ``<!-- run by .ci/run -->``: it is a step of that script,
 - ``<!-- run by tests/test_adapter_example.py -->``: that test types it, without a cluster; ``…`` is any text,
@@ -80,11 +80,18 @@ def blocks(text: str) -> list[Block]:
 def guides(path: Path) -> dict[str, str]:
     """Return the parts of a page that start from an empty directory and cluster, by heading.
 
-    In a how-to page that is each ``##`` section, and elsewhere the whole page. Parts with nothing to type are left out.
+    In a how-to page that is each ``##`` section, and elsewhere the whole page, up to a section that starts again with
+    another tool. Parts with nothing to type are left out.
     """
     text = path.read_text(encoding="utf-8")
-    parts = re.split(r"^(?=## )", text, flags=re.MULTILINE) if path.parent == HOW_TO else [text]
+    parts = re.split(r"^(?=## )" if path.parent == HOW_TO else r"^(?=## The same with )", text, flags=re.MULTILINE)
     return {part.partition("\n")[0].lstrip("# "): part for part in parts if any(it.is_typed for it in blocks(part))}
+
+
+def cases(*, cluster: bool) -> list[tuple[Path, str]]:
+    """Return the page and heading of each guide that needs a ``cluster``, or of each that needs OpenTofu instead."""
+    found = [(path, heading, guide) for path in PAGES for heading, guide in guides(path).items()]
+    return [(path, heading) for path, heading, guide in found if ("tool: opentofu" not in guide) == cluster]
 
 
 def is_known(block: Block) -> bool:

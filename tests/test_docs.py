@@ -28,7 +28,7 @@ FIRST_RECORD = 71
 PROGRAMS = {
     *("pip", "pytest", "python", "ruff", "mypy", "lint-imports", "mkdocs"),
     *("kubectl", "helm", "helm3", "kind", "jq", "less"),
-    *("cat", "chmod", "echo", "export", "mkdir", "mv", "rm", "touch", "xargs"),
+    *("cat", "chmod", "echo", "export", "ln", "mkdir", "mv", "rm", "touch", "xargs"),
 }
 """What docs may show someone typing, beside what this package brings."""
 

@@ -17,7 +17,7 @@ from recorder.tools import MissingToolError
 from tests.live import helm_repo
 from tests.live.reader import Reader, wants_rewriting
 from tests.live.server import Server
-from tests.pages import PAGES, guides
+from tests.pages import cases, guides
 from tests.recorded import CLIENTS, HELMS, VERSIONS, minor_of
 
 pytestmark = pytest.mark.live
@@ -100,7 +100,7 @@ def guide(path: Path, heading: str) -> str:
 
 
 @pytest.mark.parametrize(
-    ("path", "heading"), [pytest.param(path, heading, id=heading) for path in PAGES for heading in guides(path)]
+    ("path", "heading"), [pytest.param(path, heading, id=heading) for path, heading in cases(cluster=True)]
 )
 def test_a_guide_is_followed_and_shows_what_is_printed(path: Path, guide: str, reader: Reader) -> None:
     followed = reader.follow(guide)

@@ -172,7 +172,7 @@ def _say_dashboard_steps(output: Output, workflow: str, root: Path, *, named: bo
     steps = [
         *([] if named else [f"In {workflow}, put the repository that holds Sluiceway's action in place of {ACTION}."]),
         *([] if branch else [unsure]),
-        f"Give the job in {workflow} its tools and its cluster.",
+        f"Give the job in {workflow} its tools and their credentials.",
         f"Run `sluiceway check{at}`, and commit both files. The first run makes the dashboard issue.",
     ]
     output.text("".join(f"  {number}. {step}\n" for number, step in enumerate(steps, 1)))

@@ -27,7 +27,7 @@ _NO_STACKS = """\
 stacks: []
 """
 _SETTINGS = """\
-# Scans also look for what was changed in the cluster by hand.
+# Scans also look for what was changed by hand.
 drift:
   enabled: true
 

@@ -56,6 +56,6 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      # Here goes what gives the tools their cluster: kubectl or helm in the version that you use, and credentials. Give
+      # Here go the tools (kubectl, helm, tofu or terraform) in the versions that you use, and their credentials. Give
       # them to this job alone, and don't set GITHUB_TOKEN: Sluiceway has its own token, which no tool gets.
       - uses: your-org/sluiceway@main

@@ -1,0 +1,27 @@
+"""The parts of the pages that use OpenTofu are followed word for word. REWRITE_PAGES=1 writes the current output."""
+
+from pathlib import Path
+
+import pytest
+
+from recorder.providers import mirror
+from tests.live.opentofu.repo import need
+from tests.live.reader import Reader, wants_rewriting
+from tests.pages import cases, guides
+
+pytestmark = pytest.mark.live
+
+
+@pytest.mark.parametrize(("path", "heading"), cases(cluster=False), ids=lambda it: getattr(it, "name", it))
+def test_a_guide_is_followed_and_shows_what_is_printed(path: Path, heading: str, tmp_path: Path) -> None:
+    (tmp_path / "home").mkdir()
+    machine = {"HOME": str(tmp_path / "home"), "TMPDIR": str(tmp_path), **mirror.variables(tmp_path)}
+    reader = Reader(tmp_path / "repo", {"tofu": need("opentofu")}, machine, rewrites=wants_rewriting())
+    guide = guides(path)[heading]
+
+    followed = reader.follow(guide)
+
+    if reader.rewrites:
+        path.write_text(path.read_text(encoding="utf-8").replace(guide, followed), encoding="utf-8")
+    else:
+        assert followed == guide
