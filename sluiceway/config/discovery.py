@@ -52,8 +52,10 @@ def _check_files(reading: Reading, entry: Entry | PartialEntry, root: Path, find
     if stack.env_file and (wrong := _outside(root, stack.env_file)):
         reading.add((*at, "envFile"), wrong)
     adapter = find(stack.tool)
-    beside = adapter.check_neighbours(stack, earlier) if earlier and isinstance(adapter, ChecksNeighbours) else []
-    for problem in (*_file_problems(stack, root, adapter), *beside):
+    problems = _file_problems(stack, root, adapter)
+    if earlier and isinstance(adapter, ChecksNeighbours):
+        problems = [*problems, *adapter.check_neighbours(stack, earlier)]
+    for problem in problems:
         key = key_path(problem.key)
         reading.add((*at, *moved.get(key, key)), problem.problem, problem.file, problem.line)
 

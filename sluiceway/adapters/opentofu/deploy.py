@@ -96,7 +96,7 @@ def _with_hint(reason: Reason, saved: SavedPlan) -> Reason:
     updated = {change.address for change in saved.changes if change.op == "update"}
     if saved.refreshed or reason.detail or reason.names.get("object") not in updated:
         return reason
-    hint = "If the object is gone or was changed by hand: check drift, and deploy with --repair-drift."
+    hint = "The object may be gone, or changed by hand. Check drift, and deploy with --repair-drift."
     return replace(reason, next_step=f"{reason.next_step} {hint}")
 
 

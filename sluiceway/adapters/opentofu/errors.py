@@ -47,7 +47,7 @@ def failure(command: Command, outcome: Outcome, said: Sequence[Diagnostic] = ())
 
 def left_behind(command: Command, said: Sequence[Diagnostic]) -> tuple[str, ...]:
     """Return a note for a state that was not saved and for a lock that was not given back, whatever else happened."""
-    found = _known(said, *command.argv[:2], only="noted")
+    found = _known(said, command.argv[0], command.argv[1], only="noted")
     return tuple(dict.fromkeys(it.reason.text for it in found))
 
 

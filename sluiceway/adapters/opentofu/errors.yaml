@@ -121,6 +121,15 @@
   what: The stack's .terraform directory was set up for another backend
   next: Remove that directory. If the state has to move to the new backend, run `{tool} init -migrate-state` instead.
 
+- id: state-to-move
+  pattern: .*?(?:asking for state migration action|Can't ask approval for state migration)
+  kind: preparation-failed
+  detail: not-initialised
+  what: The stack's directory holds a state of its own, and the code names a backend
+  next: >-
+    Nothing was moved. If that state is the real one, move it with `{tool} init -migrate-state`. If it is left over,
+    take terraform.tfstate and terraform.tfstate.d out of the directory.
+
 - id: backend-not-initialised
   pattern: Backend initialization required
   kind: preparation-failed

@@ -8,6 +8,7 @@ import json
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import Any
 
 from sluiceway.adapters.opentofu.plan.trees import mapping, text
@@ -23,7 +24,7 @@ _QUOTES_VALUES = re.compile(
 _BEFORE_VALUES = re.compile(r"(?s)(function returned an inconsistent result).+")
 """The end of what may be told of a detail."""
 
-_SNIPPET = re.compile(r"\s{1,8}(?:[0-9]+:(?: |$)|[├│])")
+_SNIPPET = re.compile(r" {0,8}(?:[0-9]+:(?: |$)|[├│])")
 _PLAIN = re.compile(r"^(Error|Warning)(?:: | (?=refreshing state))(.*)\n?", re.MULTILINE)
 _PLAIN_PLACE = re.compile(r"^  on (.{1,300}?) line ([0-9]{1,9})\b", re.MULTILINE)
 _DOING = {"create": "creating", "update": "updating", "delete": "deleting"}
@@ -47,8 +48,13 @@ class Log:
 
     def __init__(self, relay: Callable[[str], None], values: Iterable[str]) -> None:
         self.say = relay
-        self._values = Concealed()
-        self._values.add(values)
+        self._given = values
+
+    @cached_property
+    def _values(self) -> Concealed:
+        found = Concealed()
+        found.add(self._given)
+        return found
 
     def tell(self, diagnostics: Iterable[Diagnostic]) -> None:
         """Write diagnostics to the job log, equal ones once."""

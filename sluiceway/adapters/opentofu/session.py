@@ -1,5 +1,7 @@
 """Makes a stack ready for its tool: checks what must not be, conceals what is known, and runs ``init`` once."""
 
+import json
+import os
 import shutil
 import threading
 from dataclasses import dataclass, replace
@@ -8,6 +10,7 @@ from pathlib import Path
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.opentofu.code import states
+from sluiceway.adapters.opentofu.code.modules import text_of
 from sluiceway.adapters.opentofu.code.variables import known_values
 from sluiceway.adapters.opentofu.commands import Commands
 from sluiceway.adapters.opentofu.errors import failure
@@ -20,6 +23,7 @@ _ONE_INIT = threading.Lock()
 """Two at a time break the plugin cache that they share."""
 
 _WROTE_LOCK_FILE = (b"has created a lock file", b"has made some changes to the provider dependency selections")
+_WORKSPACES = "terraform.tfstate.d"
 _NOT_FIXED = f"provider versions are not fixed: commit the lock file, {LOCK_FILE}"
 _NO_BACKEND = (
     "there is no backend, so the state is a file on this machine: in a fresh checkout everything is created again. "
@@ -79,11 +83,31 @@ def _initialised(place: Workplace, commands: Commands) -> tuple[str, ...] | Fail
 
 def _init(place: Workplace, commands: Commands) -> Outcome:
     is_fresh, command = not commands.providers.exists(), commands.init()
+    _keep_local_workspaces(place, commands)
     outcome = place.runner.run(command)
     cache = place.environment.get("TF_PLUGIN_CACHE_DIR") or command.tuning.get("TF_PLUGIN_CACHE_DIR")
     if succeeded(outcome) and is_fresh and cache and any(other.tool in TOOLS for other in place.neighbours):
         _leave_cache(commands.providers, Path(cache).resolve(), commands.lasting / "providers")
     return outcome
+
+
+def _keep_local_workspaces(place: Workplace, commands: Commands) -> None:
+    """Tell a new data directory that its local backend is not new, as an earlier ``init`` would have left it.
+
+    Else ``init`` takes the backend's own workspaces for states from before there was one, and wants to move them. If
+    we get a setting wrong, it fails as it does for any backend that changed.
+    """
+    module, directory = commands.modules[0], place.directory
+    file = directory / commands.data / "terraform.tfstate"
+    if module.backend is None or file.exists() or not (directory / _WORKSPACES).is_dir():
+        return
+    kind, settings = states.backend_of(place.stack, module, place.environment)
+    config = {name: settings.get(name) for name in ("path", "workspace_dir")}
+    is_elsewhere = os.path.normpath(config["path"] or "terraform.tfstate") != "terraform.tfstate"
+    has_moved = is_elsewhere and bool(text_of(directory / "terraform.tfstate").strip())
+    if kind == "local" and os.path.normpath(config["workspace_dir"] or _WORKSPACES) == _WORKSPACES and not has_moved:
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_text(json.dumps({"version": 3, "backend": {"type": "local", "config": config, "hash": 0}}), "utf-8")
 
 
 def _leave_cache(providers: Path, cache: Path, copies: Path) -> None:

@@ -67,11 +67,16 @@ def _state(place: Workplace, stack: Stack) -> str:
     return place.shared["state", stack.id]
 
 
-def _described(stack: Stack, root: Path, environment: Mapping[str, str]) -> object:
-    module = Module(root / stack.path, TOOLS[stack.tool].suffixes)
+def backend_of(stack: Stack, module: Module, environment: Mapping[str, str]) -> tuple[str, dict[str, str]]:
+    """Return the type of a stack's backend, and its settings as far as they can be worked out."""
     kind = (*module.backend.labels, module.backend.type)[0] if module.backend else "local"
     values = _Values(stack, module, environment)
-    settings = {name: values.settled(value) for name, value in _settings(stack, module, environment)}
+    return kind, {name: values.settled(value) for name, value in _settings(stack, module, environment)}
+
+
+def _described(stack: Stack, root: Path, environment: Mapping[str, str]) -> object:
+    module = Module(root / stack.path, TOOLS[stack.tool].suffixes)
+    kind, settings = backend_of(stack, module, environment)
     workspace = workspace_of(stack, environment)
     if kind == "local":
         path = settings.get("path") or "terraform.tfstate"
