@@ -183,3 +183,16 @@ def test_a_stack_that_is_previewed_alone_knows_its_neighbours(tofu, env_file, is
     assert (row.state, row.reason and row.reason.detail) == (
         ("preview-failed", "state-shared") if is_shared else ("pending", None)
     )
+
+
+@pytest.mark.parametrize(("references", "counts"), [([], True), (["var.a"], True), (["terraform_data.b.id"], False)])
+def test_an_output_beside_an_object_counts_unless_a_refresh_could_move_it(tofu, references, counts):
+    def row(value):
+        plan = json.loads(PRINTED["show"]) | {"output_changes": {"o": {"actions": ["update"], "after": value}}}
+        plan["configuration"]["root_module"]["outputs"] = {"o": {"expression": {"references": references}}}
+        tofu.printed["show"] = json.dumps(plan)
+        return tofu.preview()
+
+    one, other = row("one"), row("other")
+    assert [it.address for it in one.changes] == ["terraform_data.a"]
+    assert (one.hash != other.hash) == counts

@@ -8,7 +8,7 @@ from typing import Any
 
 from sluiceway.adapters.opentofu.plan.attributes import Changed, Sides, changed, replace_paths
 from sluiceway.adapters.opentofu.plan.secrets import ObjectSecrets, Secrets
-from sluiceway.adapters.opentofu.plan.trees import Tree, Unreadable, canonical, child, holds_true, mapping, text
+from sluiceway.adapters.opentofu.plan.trees import Tree, Unreadable, canonical, child, holds_true, items, mapping, text
 from sluiceway.model.changes import Change, Edit, EditOp, Op, ShownValue, Tracking
 from sluiceway.model.order import naturally, sorted_unique
 from sluiceway.model.paths import Path, write_path
@@ -51,7 +51,10 @@ def planned_changes(plan: Tree, secrets: Secrets, shows: Callable[[str], bool]) 
     """Return all that applying ``plan`` does. Raises :class:`Unreadable` and :class:`UnknownStep`."""
     found = [it for entry in managed(plan, "resource_changes") if (it := _object(entry, secrets, shows))]
     outputs = list(_outputs(plan))
-    # Beside changes of objects, outputs follow. Alone they are what other stacks wait for.
+    # Beside changes of objects outputs follow, and only the approval covers them. Alone, other stacks wait for them.
+    if found:
+        at = min(range(len(found)), key=lambda at: found[at].change.address)
+        found[at] = replace(found[at], stated=found[at].stated + "".join(sorted(_stated_by_code(outputs, plan))))
     return [*(found or outputs), *_actions(plan)]
 
 
@@ -186,6 +189,15 @@ def _outputs(plan: Tree) -> Iterator[Planned]:
             sides = Sides.of(change)
             stated = canonical([sides.after, _unknowns(sides.unknown), sides.is_marked is True])
             yield Planned(Change(address, "output", name, _STEPS[steps]), stated, {"change": change})
+
+
+def _stated_by_code(outputs: list[Planned], plan: Tree) -> Iterator[str]:
+    """Yield what the code says of changed outputs. Not a value that comes from an object: a refresh may move that."""
+    declared = child(child(plan.get("configuration"), "root_module"), "outputs")
+    for it in outputs:
+        references = items(child(child(child(declared, it.change.name), "expression"), "references"))
+        if all(text(name).startswith("var.") for name in references):
+            yield canonical([it.change.address, it.change.op]) + it.stated
 
 
 def _actions(plan: Tree) -> Iterator[Planned]:
