@@ -139,3 +139,15 @@ def test_sigterm_in_the_middle_of_an_apply(repo: TofuRepo) -> None:
     assert made == set(repo.state()) == set(ended.row["done"]["applied"])
     assert (repo.locks(), running(sessions)) == ([], [])
     assert repo.preview().changes.keys() == {"shelf_item.slow", "shelf_item.last"} - made != set()
+
+
+def test_a_tool_that_dies_in_an_apply_leaves_its_lock_and_the_row_says_so(repo: TofuRepo) -> None:
+    # As when the machine runs out of memory.
+    repo.write(
+        "app/main.tf", 'resource "terraform_data" "a" {\nprovisioner "local-exec" { command = "kill -9 $PPID" }\n}'
+    )
+
+    died = repo.deploy(repo.preview().row["hash"])
+
+    assert (died.code, died.row["outcome"], len(repo.locks())) == (1, "failed", 1)
+    assert "force-unlock" in died.notes

@@ -1,0 +1,41 @@
+"""The mirror that OpenTofu and Terraform are given, and changes by hand to the items of the provider shelf."""
+
+import json
+from pathlib import Path
+
+import pytest
+
+from recorder import required_tools
+from recorder.providers import mirror, shelf
+from recorder.scenarios.model import Scenario, ScenarioError
+
+SCENARIOS = Path(__file__).parents[2] / "scenarios"
+
+
+@pytest.mark.parametrize(
+    ("name", "helpers"),
+    [("update", []), ("drift", ["provider-shelf"]), ("drift-gone", ["provider-time"]), ("remote-state", ["rclone"])],
+)
+def test_a_scenario_needs_only_what_it_names_and_no_cluster(name: str, helpers: list[str]) -> None:
+    needed = required_tools.to_record(Scenario.load(SCENARIOS / "terraform" / f"{name}.yaml"), "v1.0.0", "kind")
+    assert [tool for tool, _ in needed] == ["terraform", *helpers]
+
+
+@pytest.mark.parametrize("installed", [True, False])
+def test_the_tools_get_a_mirror_and_no_registry(tmp_path: Path, installed: bool) -> None:
+    if installed:
+        (tmp_path / "sluiceway/assets/terraform-providers/example.test").mkdir(parents=True)
+    for _ in range(2):  # once for each step
+        variables = mirror.variables(tmp_path, {"XDG_CACHE_HOME": str(tmp_path)})
+    config = "".join(Path(variables["TF_CLI_CONFIG_FILE"]).read_text().split())
+    assert config == f'provider_installation{{filesystem_mirror{{path="{tmp_path}/mirror"}}}}'
+    assert [path.name for path in (tmp_path / "mirror").iterdir()] == ["example.test"] * installed
+
+
+def test_an_item_is_made_changed_and_removed_by_hand(tmp_path: Path) -> None:
+    shelf.by_hand(tmp_path, ["set", "db", '{"size": 1, "zone": "north"}'])
+    shelf.by_hand(tmp_path, ["set", "db", '{"size": 2}'])
+    assert json.loads((tmp_path / "db.json").read_bytes()) == {"revision": 1, "size": 2, "zone": "north"}
+    shelf.by_hand(tmp_path, ["remove", "db"])
+    with pytest.raises(ScenarioError, match="shelf remove db: there is no such item"):
+        shelf.by_hand(tmp_path, ["remove", "db"])
