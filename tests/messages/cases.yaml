@@ -379,6 +379,8 @@ problems:
           - {path: net, name: a, tool: opentofu, options: {varFiles: [prod.tfvars, ../../prod.tfvars]}}
           - {path: net, name: b, tool: terraform, options: {workspace: eu/prod}}
           - {path: net, name: c, tool: opentofu, options: {varFiles: [/prod.tfvars], backendConfigFiles: [key=prod]}}
+          - {path: huge, tool: opentofu}
+      huge/main.tf: {repeat: ["########", 4194305]}
       empty/notes.txt: ""
       new/main.tofu: ""
       wrapped/terragrunt.hcl: ""

@@ -21,6 +21,8 @@ _QUOTES_VALUES = re.compile(
 )
 """The summaries whose detail is made of values, or of what a provisioner printed."""
 
+_EXIT_STATUS = re.compile(r"(?:exit|exited with) status [0-9]{1,3}\b")
+
 _BEFORE_VALUES = re.compile(r"(?s)(function returned an inconsistent result).+")
 """The end of what may be told of a detail."""
 
@@ -63,7 +65,7 @@ class Log:
             lines = [f"{it.severity.capitalize()}: {self._values.clean(it.summary)}{where and f' ({where})'}"]
             detail = _BEFORE_VALUES.sub(r"\1.", it.detail)
             if detail and _QUOTES_VALUES.match(it.summary):
-                detail = "(the rest is left out: it holds values)"
+                detail = " ".join([*_EXIT_STATUS.findall(detail)[:1], "(the rest is left out: it holds values)"])
             lines += [f"  {line}" for line in self._values.clean(detail).split("\n") if line.strip()]
             self.say("\n".join(lines))
 

@@ -42,6 +42,7 @@ def test_the_job_log_gets_the_errors_without_values_that_nobody_knew():
     assert "Error: Resource precondition failed (main.tf:4)\n  Only in prod." in said
     assert "Expected the start of an expression" in said
     assert "waiting for the lock on the state" in said
+    assert "  exit status 1 (the rest is left out" in said
     assert "CANARY" not in said
 
 

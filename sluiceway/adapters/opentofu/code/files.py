@@ -7,7 +7,7 @@ from pathlib import Path
 
 from sluiceway.adapters.base import FileProblem
 from sluiceway.adapters.opentofu.code.hcl import Quoted
-from sluiceway.adapters.opentofu.code.modules import Module, code_files, names_in
+from sluiceway.adapters.opentofu.code.modules import LARGEST, Module, code_files, names_in
 from sluiceway.adapters.opentofu.tools import TOOLS
 from sluiceway.model.stacks import Stack
 
@@ -32,7 +32,9 @@ def check_tool(stack: Stack, earlier: Sequence[Stack]) -> list[FileProblem]:
 
 def _check_code(stack: Stack, root: Path) -> Iterator[FileProblem]:
     suffixes, names = TOOLS[stack.tool].suffixes, names_in(root / stack.path)
-    if code_files(names, suffixes):
+    if files := [root / stack.path / name for name in code_files(names, suffixes)]:
+        for file in (it for it in files if os.path.isfile(it) and it.stat().st_size > LARGEST):  # noqa: PTH113 - no raise
+            yield FileProblem("path", f"{file.name} is larger than {LARGEST >> 20} MiB, and is not read: split it")
         return
     wanted = ", ".join(f"*{suffix}" for suffix in suffixes)
     remedy = "name the directory of a root module"

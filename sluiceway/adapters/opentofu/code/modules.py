@@ -11,7 +11,7 @@ from sluiceway.adapters.opentofu.code import hcl
 from sluiceway.adapters.opentofu.code.hcl import Block, Expression, Quoted
 
 LARGEST = 32 << 20
-"""Bytes. A larger file is left to the tool."""
+"""Bytes. A larger file is not read; in a root module it is a problem."""
 
 _LABELS = {
     "terraform": 0,
