@@ -1,10 +1,10 @@
 """Reads the plugin's ``--output=structured``: which objects and fields change, without their values."""
 
-import json
 import re
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
-from typing import Any, Literal, TypeVar, cast, get_args
+from json import JSONDecoder
+from typing import Any, Literal, NoReturn, TypeVar, cast, get_args
 
 from sluiceway.adapters.helm.diff_plugin.names import from_text, named
 from sluiceway.adapters.kubernetes.objects import LiveObject
@@ -90,9 +90,20 @@ def unknown_step(found: str, address: str) -> RefusedOutput:
     )
 
 
+def _no_value(_digits: str) -> None:
+    """Read no number: none is needed, and one can be longer than Python reads."""
+
+
+def _no_constant(_word: str) -> NoReturn:
+    raise ValueError
+
+
+_DECODER = JSONDecoder(parse_int=_no_value, parse_float=_no_value, parse_constant=_no_constant)
+
+
 def _parsed(stdout: bytes) -> list[Any]:
     try:
-        printed = json.loads(stdout.decode("utf-8"))
+        printed = _DECODER.decode(stdout.decode("utf-8"))
     except (ValueError, RecursionError):
         printed = None
     if not isinstance(printed, list):

@@ -293,11 +293,16 @@ def test_a_secret_whose_error_was_printed_as_a_field_is_not_read() -> None:
     assert CANARY not in repr(found)
 
 
-@for_each(["1" * 300, "-1.5e999999", "1e5", "0." + "1" * 10_000])
+@for_each(["1" * 10_000, "-1.5e999999", "1e5", "0." + "1" * 10_000])
 def test_any_number_is_read(number: str) -> None:
     printed = output(entry()).replace(f'"newValue": "{CANARY}"'.encode(), f'"newValue": {number}'.encode())
     assert number.encode() in printed
     assert one(printed).fields == (Field("data", "k"),)
+
+
+@for_each(["NaN", "Infinity", "-Infinity"])
+def test_a_number_that_go_never_prints_is_refused(word: str) -> None:
+    assert "a list in JSON" in refusal(output(entry()).replace(f'"{CANARY}"'.encode(), word.encode())).text
 
 
 _JSON = trees(one_of(None, True, between(-9, 9), 1.5, float("nan"), any_unicode), sorted(entry()))
