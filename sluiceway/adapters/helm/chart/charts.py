@@ -4,7 +4,7 @@ import os
 import re
 import stat
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
@@ -170,22 +170,22 @@ def tree(directory: Path, root: Path) -> dict[str, Chart]:
     left to helm. A chart that can't be read itself has an empty tree.
     """
     done: dict[str, Chart] = {}
-
-    def follow(place: Path, above: tuple[str, ...]) -> Chart | None:
+    opened: dict[str, tuple[Chart, list[Path]]] = {}
+    ahead = [(directory, False)]  # a stack of our own: a chain of charts may be longer than Python's
+    while ahead:
+        place, is_followed = ahead.pop()
         path = within(place, root)
-        if path is None or path in above or path in done:
-            return done.get(path or "")
-        says = read(place, root)
-        if isinstance(says, Unread):
-            return None
-        dependencies = _dependencies(mapping_of(place / OLDER_FILE, root), says)
-        found = [follow(there, (*above, path)) for it in dependencies if (there := it.place(root / path))]
-        needs = {it.path: it.level for it in found if it}
-        level = 1 + max(needs.values(), default=0)
-        done[path] = Chart(path, text(_value(says, "name")), bool(dependencies), tuple(needs), level)
-        return done[path]
-
-    follow(directory, ())
+        if path is None or path in done:
+            continue
+        if is_followed:
+            chart, places = opened[path]
+            needs = {found.path: found.level for it in places if (found := done.get(within(it, root) or ""))}
+            done[path] = replace(chart, needs=tuple(needs), level=1 + max(needs.values(), default=0))
+        elif path not in opened and not isinstance(says := read(place, root), Unread):
+            dependencies = _dependencies(mapping_of(place / OLDER_FILE, root), says)
+            places = [there for it in dependencies if (there := it.place(root / path))]
+            opened[path] = Chart(path, text(_value(says, "name")), bool(dependencies)), places
+            ahead += [(place, True), *((it, False) for it in reversed(places))]
     return done
 
 

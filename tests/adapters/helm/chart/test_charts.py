@@ -174,11 +174,12 @@ def test_a_chart_that_many_need_is_read_once(root: Path, monkeypatch: pytest.Mon
     assert asked == ["Chart.yaml"] * 31
 
 
-def test_a_long_chain_is_followed_to_its_end(root: Path) -> None:
-    for at in range(30):
+@pytest.mark.parametrize("length", [30, pytest.param(1200, marks=pytest.mark.slow)])
+def test_a_long_chain_is_followed_to_its_end(root: Path, length: int) -> None:
+    for at in range(length):
         chart(root, f"c{at}", f"file://../c{at + 1}")
-    chart(root, "c30")
-    assert tree(root / "c0", root)["c0"].level == 31
+    chart(root, f"c{length}")
+    assert tree(root / "c0", root)["c0"].level == length + 1
 
 
 def test_a_chart_in_the_charts_directory_is_used_as_it_is(root: Path) -> None:
