@@ -19,7 +19,10 @@ _CORE_VERSION = re.compile(r"v[0-9]+(?:(?:alpha|beta)[0-9]+)?")
 
 _DIGITS = re.compile(r"[0-9]+")
 _INDEX = re.compile(r"\[([0-9]+)\]")
+_KEY_END = re.compile(r"[.\[]|\Z")
 _LONGEST_INDEX = 9
+_MOST_TRIES = 20_000
+"""How many keys are tried for one path. Keys with dots or without a name can be put together in countless ways."""
 
 
 def named(api_version: str, kind: str, namespace: str, name: str) -> LiveObject | None:
@@ -65,28 +68,33 @@ def resolve(path_text: str, field: str, before: Any, after: Any) -> Path:
     Of several it is the first whose nodes differ and are not both maps or lists: of such two the plugin prints what is
     below. Where the object is not known (an empty map), or has no such path, the text is split at its dots.
     """
-    found = list(_matches(path_text, field, before, after, ()))
+    found = list(_matches(path_text, field, before, after))
     return min(found, key=_rank)[0] if found else _split(path_text, field)
 
 
-def _matches(text: str, field: str, before: Any, after: Any, at: Path) -> Iterator[tuple[Path, Any, Any]]:
-    """Yield each path below ``at`` that the plugin writes as ``text`` and ``field``, with its node on both sides."""
-    if not text:
-        yield from (((*at, step), old, new) for step, old, new in _children(field, before, after))
-    for key, rest in _first_keys(text, dotted=any(step != "" for step in at)):
-        for step, old, new in _children(key, before, after):
-            yield from _matches(rest, field, old, new, (*at, step))
+def _matches(text: str, field: str, before: Any, after: Any) -> Iterator[tuple[Path, Any, Any]]:
+    """Yield each path that the plugin writes as ``text`` and ``field``, with its node on both sides."""
+    tries = iter(range(_MOST_TRIES))
+
+    def below(start: int, at: Path, before: Any, after: Any) -> Iterator[tuple[Path, Any, Any]]:
+        if start == len(text):
+            yield from (((*at, step), old, new) for step, old, new in _children(field, before, after))
+        for _, (key, end) in zip(tries, _next_keys(text, start), strict=False):
+            for step, old, new in _children(key, before, after):
+                yield from below(end, (*at, step), old, new)
+
+    return below(0, (), before, after)
 
 
-def _first_keys(text: str, *, dotted: bool) -> Iterator[tuple[str, str]]:
-    """Yield each key that a printed path may begin with, and the rest. A dot precedes all but the first written one."""
-    yield "", text
-    if index := _INDEX.match(text):
-        yield index[1], text[index.end() :]
-    if text.startswith(".") or not dotted:
-        ends = (*(mark.start() for mark in re.finditer(r"[.\[]", text)), len(text))
-        keys = ((text[int(dotted) : end], text[end:]) for end in ends)
-        yield from ((key, rest) for key, rest in keys if key and not _DIGITS.fullmatch(key))
+def _next_keys(text: str, start: int) -> Iterator[tuple[str, int]]:
+    """Yield each key that a printed path may go on with, and its end. A dot precedes all but the first written one."""
+    yield "", start
+    if index := _INDEX.match(text, start):
+        yield index[1], index.end()
+    if not start or text.startswith(".", start):
+        first = start + 1 if start else 0
+        keys = ((text[first : mark.start()], mark.start()) for mark in _KEY_END.finditer(text, first))
+        yield from ((key, end) for key, end in keys if key and not _DIGITS.fullmatch(key))
 
 
 def _children(key: str, before: Any, after: Any) -> Iterator[tuple[Segment, Any, Any]]:

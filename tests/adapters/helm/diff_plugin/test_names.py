@@ -222,6 +222,27 @@ def test_the_text_alone_is_split(path: str, field: str, expected: Path) -> None:
 
 
 @pytest.mark.slow
+def test_work_is_bounded() -> None:
+    deep: Any = {"x": 1}
+    for _ in range(150):
+        deep = {"": deep, "a": deep, "a.a": deep, "0": deep}
+    hostile = [
+        ("a." * 50_000, "x"),
+        ("." * 100_000, "x"),
+        ("[0]" * 50_000, "x"),
+        ("[0]" * 60, "y"),
+        ("a[0" * 50_000, "1"),
+        ("]" * 100_000, "x"),
+        ("a" + ".a" * 149, "y"),
+        ("", "y"),
+    ]
+    begun = time.process_time()
+    for path, field in hostile:
+        assert resolve(path, field, deep, deep)
+    assert time.process_time() - begun < 10
+
+
+@pytest.mark.slow
 def test_many_paths_of_one_object_are_quick() -> None:
     before, after = ({"data": {f"k.{n}": value for n in range(20_000)}} for value in (1, 2))
     begun = time.process_time()
