@@ -40,7 +40,7 @@ def _as_python(word: str, event: str) -> str:
     if word in _OPERATORS:
         return _OPERATORS[word]
     if re.fullmatch("'.*'", word, re.DOTALL):
-        return repr(word[1:-1])
+        return f"({word[1:-1]!r})"  # in brackets, or Python would join two strings that stand side by side
     if not re.match(r"\w", word):
         raise SyntaxError
     return repr(event if word == "github.event_name" else _KNOWN.get("".join(word.split())))

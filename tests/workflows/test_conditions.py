@@ -34,6 +34,10 @@ EVENTS = ("push", "pull_request", "issues", "schedule")
         ("github.event_name == 'push' )", [None] * 4),
         ("github['event_name'] == 'push'", [None] * 4),
         ("'", [None] * 4),
+        ("github.event_name 'push'", [None] * 4),
+        ("\0", [None] * 4),
+        ("'\0\\d\ud800' != ''", [True] * 4),
+        ("f" + "(a)" * 3_000, [None] * 4),
         ("(" * 10_000, [None] * 4),
         ("!" * 10_000 + "true", [None] * 4),
     ]
