@@ -25,7 +25,7 @@ from sluiceway.adapters.helm.manifests import (
 from sluiceway.adapters.helm.release import Release
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes import object_changes
-from sluiceway.adapters.kubernetes.helm_ownership import annotations, by_hand, is_applied, release_of
+from sluiceway.adapters.kubernetes.helm_ownership import annotations, by_hand, release_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping, text
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change, sort_changes
@@ -212,7 +212,7 @@ class Hooks:
                     again=hook.address in earlier,
                     was_plain=plain in stored,
                     is_plain=plain in rendered,
-                    server_side=not self.helm_3 and (self.start is None or there is None or is_applied(there)),
+                    server_side=not self.helm_3 and (self.start is None or there is None or _was_applied(there)),
                 )
 
 
@@ -358,6 +358,11 @@ def _revisions(client: HelmClient, last: Release | None) -> Iterator[Release]:
     for number in range(last.revision - 1, max(0, last.revision - _KEPT_REVISIONS), -1):
         if isinstance(read := release.read_revision(client, number), Release):
             yield read
+
+
+def _was_applied(found: LiveObject) -> bool:
+    """Tell whether helm, by whatever name, made the object server-side, as it then does with all of its release."""
+    return any(entry.get("operation") == "Apply" for entry in _of_helm(found))
 
 
 def _of_helm(found: LiveObject) -> Iterator[Tree]:

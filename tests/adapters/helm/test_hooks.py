@@ -169,6 +169,7 @@ def test_helm_4_does_not_run_a_job_that_is_left_over(tmp_path: Path) -> None:
         (False, left(KEPT_JOB, operation="Update"), "existing already"),
         (False, left(KEPT_JOB) | {"status": {"conditions": [{"type": "Failed", "status": "True"}]}}, "it has failed"),
         (False, left(hook(job("migrate:0"), FAILED)), "changes its pod template"),
+        (False, left(hook(job("migrate:0"), FAILED), manager="helm4"), "changes its pod template"),
     ],
 )
 def test_what_helm_would_fail_on_is_refused(tmp_path: Path, helm_3: bool, there: Tree, why: str) -> None:
