@@ -1,4 +1,4 @@
-"""Fixtures that any test may use, and terms for tests that draw their input."""
+"""Fixtures that any test may use, and what keeps the run short."""
 
 import gc
 import os
@@ -8,14 +8,9 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from hypothesis import HealthCheck, settings
 
 from sluiceway.adapters.registry import BUILT_IN, find_adapter
 from tests.fakes import World
-
-# A busy machine is slow, not wrong: how long an example takes says nothing about what is tested.
-settings.register_profile("sluiceway", deadline=None, suppress_health_check=[HealthCheck.too_slow], max_examples=20)
-settings.load_profile("sluiceway")
 
 # A script's `pytest &` ignores the one, `nohup pytest` the other, and so would each program that a test sends them to.
 if signal.getsignal(signal.SIGINT) == signal.SIG_IGN:

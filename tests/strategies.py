@@ -89,7 +89,9 @@ def _each(check, table):
 def _explore(once, examples):
     from hypothesis import HealthCheck, given, settings, strategies  # noqa: PLC0415 - the plain run does without
 
-    @settings(max_examples=examples, suppress_health_check=list(HealthCheck), deadline=None, database=None)
+    @settings(
+        max_examples=examples, suppress_health_check=list(HealthCheck), deadline=None, database=None, derandomize=True
+    )
     @given(strategies.randoms(use_true_random=False))
     def explored(dice):
         once(dice)

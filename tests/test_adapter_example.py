@@ -82,6 +82,7 @@ def test_its_scenarios_are_replayed_without_the_tool(installed: dict[str, str]) 
     assert "2 passed" in done.stdout
 
 
+@pytest.mark.slow
 def test_recording_it_anew_gives_the_same_bytes(installed: dict[str, str], tmp_path: Path) -> None:
     copy = tmp_path / "copy"
     shutil.copytree(EXAMPLE, copy, ignore=shutil.ignore_patterns("__pycache__", "recordings", "snapshots"))

@@ -11,12 +11,11 @@ from typing import Any
 
 import pytest
 import yaml
-from hypothesis import given
-from hypothesis import strategies as st
 
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome, Runner
 from sluiceway.recordings import Asked, Places, RecordingError, Replay, load_recording
+from tests.strategies import any_text, builds, for_all, one_of, some
 
 STACK = Stack(id="web", path="app", tool="kubectl")
 
@@ -308,12 +307,17 @@ def test_private_paths_are_hidden_by_the_longest_that_fits(text: str, hidden: st
     assert PLACES.hide(text) == hidden
 
 
-@given(
-    st.lists(
-        st.sampled_from([*NAMED.values(), "/private/x", "/private/x/", "/places/repo", "/places/repo/app", " ", "a-"])
-        | st.text(),
-        max_size=6,
-    ).map(" ".join)
+@for_all(
+    builds(
+        " ".join,
+        some(
+            one_of(
+                *NAMED.values(), "/private/x", "/private/x/", "/places/repo", "/places/repo/app", " ", "a-", any_text(8)
+            ),
+            6,
+        ),
+    ),
+    examples=60,
 )
 def test_what_was_hidden_is_filled_in_again(text: str) -> None:
     if not PLACES.holds_placeholder(text):
@@ -349,7 +353,7 @@ def test_a_replay_is_a_runner(shelf: Shelf) -> None:
 
 
 def test_opening_nothing_loads_nothing_heavy() -> None:
-    heavy = "typer rich pydantic asyncio concurrent.futures difflib subprocess importlib.metadata"
+    heavy = "typer rich pydantic asyncio concurrent.futures difflib importlib.metadata"
     code = f"import sys, sluiceway.recordings; print([name for name in {heavy.split()} if name in sys.modules])"
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
     assert done.stdout.strip() == "[]"

@@ -10,14 +10,16 @@ import sys
 import time
 from pathlib import Path
 
-import yaml
-
-from recorder import tools
 from recorder.clusters import identity
-from recorder.clusters.local import free_port
 
 
 def up(name: str, file: Path, project: Path) -> None:
+    # The other verbs start much faster without these.
+    import yaml  # noqa: PLC0415
+
+    from recorder import tools  # noqa: PLC0415
+    from recorder.clusters.local import free_port  # noqa: PLC0415
+
     service = yaml.safe_load(file.read_bytes())["services"][name]
     host, published, inner = service["ports"][0].split(":")
     assert (host, published) == ("127.0.0.1", "")

@@ -100,8 +100,10 @@ def test_nothing_in_a_recording_is_of_one_run_or_one_machine(played) -> None:
         asked = repr([command.asked for step in recording.steps for command in step.commands])
         for place, text in [("commands", asked), *((place, data.decode()) for place, data in recording.printed())]:
             texts.setdefault(text, []).append((recording.path, place, files))
+    lines = {line for text in texts for line in text.split("\n")}  # most are in many texts
+    suspects = [line for line in lines if any(volatile.find(line))]
     for text, places in texts.items():
-        if any(volatile.find(text)):
+        if any(line in text for line in suspects):
             assert [place for *place, files in places if any(volatile.find(text, stated=files))] == []
         for name in (name for name in here if name in text):
             assert not re.search(rf"(?<![\w-]){re.escape(name)}(?![\w-])", text), places[0][:2]

@@ -27,6 +27,7 @@ steps:
   - preview: recorded
     name: after
 """
+RECORDED = []  # for the first test; the others get a copy
 
 
 @pytest.fixture
@@ -34,11 +35,12 @@ def repo(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Repo:
     made = Repo(tmp_path / "repo", tmp_path / "cache")
     made.set_up()
     made.kubectl(script="[ $1 = diff ] && echo a warning with CANARY >&2 || :")
-    monkeypatch.setattr(takes, "Timeline", Clock().timeline)
     scenario = Scenario.load(made.scenario("a", TEXT))
-    with SaidStage(need=in_cache(made.cache)) as stage:
-        finished = record(Setup(scenario, VERSION, stage, "local"))
-    store.save(finished.recording)
+    if not RECORDED:
+        monkeypatch.setattr(takes, "Timeline", Clock().timeline)
+        with SaidStage(need=in_cache(made.cache)) as stage:
+            RECORDED.append(record(Setup(scenario, VERSION, stage, "local")).recording)
+    store.save(replace(RECORDED[0], path=store.place(scenario, VERSION)))
     return made
 
 

@@ -1,14 +1,14 @@
 import json
 from datetime import UTC, datetime
+from uuid import UUID
 
 import pytest
 import yaml
-from hypothesis import given
-from hypothesis import strategies as st
 
 from recorder.record import volatile
 from recorder.record.pace import Timeline
 from recorder.record.standins import StandIns
+from tests.strategies import between, flags, for_all, one_of
 
 START = datetime(2026, 11, 30, 12, 30, 0, tzinfo=UTC).timestamp()
 ONE = "2f1a7f0e-9d6c-4d1b-8a57-0c2a4f0e1b11"
@@ -113,7 +113,9 @@ def a_document(uid: str, version: int, second: int) -> dict[str, object]:
     }
 
 
-@given(uid=st.uuids().map(str), version=st.integers(1, 10**9), second=st.integers(0, 1000), write=st.booleans())
+@for_all(
+    lambda dice: str(UUID(int=dice.getrandbits(128))), between(1, 10**9), one_of(between(0, 9), between(0, 1000)), flags
+)
 def test_a_document_stays_what_it_was_and_runs_of_one_behaviour_become_the_same(
     uid: str, version: int, second: int, write: bool
 ) -> None:

@@ -6,23 +6,23 @@ from pathlib import Path
 
 import pytest
 import yaml
-from hypothesis import given
-from hypothesis import strategies as st
 
 from recorder.writing import block, dump, inline
 from sluiceway.recordings import Asked, RecordedCommand, RecordedStep, Recording, RecordingError
 from sluiceway.recordings.format import as_bytes, as_text
 from sluiceway.recordings.reading import parse
+from tests.strategies import any_text, between, builds, for_all, one_of, some, text_of
 
 FILE = Path("update.yaml")
 PIECES = [*"\n\n  \t\r\x85\xa0\u2028\ufeff\x1b\0\udcff#:-'\"\\,{}?*&!|<=~aé😀", "---", "...", "off", "null", "1"]
-texts = st.lists(st.sampled_from(PIECES), max_size=8).map("".join) | st.text()
-contents = texts.map(as_bytes) | st.binary()
-pairs = st.dictionaries(texts, texts, max_size=2)
-asked = st.builds(Asked, st.lists(texts, max_size=3).map(tuple), texts, pairs)
-commands = st.builds(RecordedCommand, asked, st.none() | st.integers(-9, 255), contents, contents)
-files = st.dictionaries(st.sampled_from(["a", "no", "ö d/#x: y", "\udcff", "<<"]), contents)
-steps = st.builds(RecordedStep, texts, st.just("preview"), st.lists(commands, max_size=3).map(tuple), files)
+texts = one_of(text_of(PIECES, 8), builds(lambda text: text.encode(errors="replace").decode(), any_text(8)))
+contents = one_of(builds(as_bytes, texts), builds(bytes, some(between(0, 255), 8)))
+pairs = builds(dict, some(some(texts, 2, 2), 2))
+asked = builds(Asked, some(texts, 3), texts, pairs)
+commands = builds(RecordedCommand, asked, one_of(None, between(-9, 255)), contents, contents)
+names = one_of("a", "no", "ö d/#x: y", "\udcff", "<<")
+files = builds(dict, some(lambda dice: (names(dice), contents(dice)), 3))
+steps = builds(RecordedStep, texts, one_of("preview"), some(commands, 3), files)
 
 
 def sample(printed=b" a\n-b \n+\tc\n", path=FILE):
@@ -74,7 +74,7 @@ def test_a_file_holds_each_text_once_and_as_it_was_printed():
     assert dump(sample()) == WRITTEN
 
 
-@given(contents, st.sampled_from([yaml.SafeLoader, yaml.CSafeLoader]))
+@for_all(contents, lambda dice: dice.choice([yaml.SafeLoader, yaml.CSafeLoader]), examples=100)
 def test_any_bytes_read_back_the_same(data, loader):
     text = as_text(data)
     written = f"a: {block(data, 0)}\nb: {inline(text)}\nc: [{inline(text, in_braces=True)}]\nd: {block(data, 0)}\n"
@@ -82,9 +82,9 @@ def test_any_bytes_read_back_the_same(data, loader):
     assert {each if isinstance(each, bytes) else each.encode() for each in (a, b, c, d)} == {data}
 
 
-@given(st.lists(steps, min_size=1, max_size=3), texts)
-def test_any_recording_reads_back_the_same(some, description):
-    recording = replace(sample(), steps=tuple(some), description=description)
+@for_all(some(steps, 3, 1), texts, examples=40)
+def test_any_recording_reads_back_the_same(drawn, description):
+    recording = replace(sample(), steps=drawn, description=description)
     assert parse(dump(recording).encode(), FILE) == recording
 
 

@@ -2,13 +2,12 @@ import json
 from pathlib import Path
 from typing import Any
 
-from hypothesis import given
-from hypothesis import strategies as st
-
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.digests import NO_KEY, Stated, cluster_of, seal
+from tests.adapters.kubernetes import random_trees
 from tests.fakes import FakeRunner, stack
+from tests.strategies import any_text, between, for_all, one_of
 
 
 def cluster(path: str, context: str | None = None, **environment: str) -> str:
@@ -57,14 +56,12 @@ def test_types_are_values_too() -> None:
     assert len({digest(read(f"a: {text}")) for text in written}) == len(written)
 
 
-trees = st.recursive(
-    st.none() | st.booleans() | st.integers() | st.text(max_size=3),
-    lambda below: st.lists(below, max_size=3) | st.dictionaries(st.text(max_size=2), below, max_size=3),
-    max_leaves=6,
-)
+def trees(dice):
+    leaves = one_of(None, True, False, 0, 1, "", "1", between(-(2**70), 2**70), any_text(3))
+    return random_trees.tree(dice, lambda: leaves(dice), ["", "a", "b"])
 
 
-@given(trees, trees)
+@for_all(trees, trees, examples=100)
 def test_two_trees_have_one_digest_only_where_they_are_the_same(one: Any, other: Any) -> None:
     same = json.dumps(one, sort_keys=True) == json.dumps(other, sort_keys=True)
     assert (digest(one) == digest(other)) is same

@@ -3,11 +3,10 @@ import math
 import struct
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
 
 from sluiceway.adapters.kubernetes.goscalars import JSON, json_value, key_text, resolve
 from sluiceway.model.trees import Float
+from tests.strategies import between, for_all, one_of, text_of
 
 
 @pytest.mark.parametrize("text", ["1", "-1", "0", "9007199254740993", "-9223372036854775808", "18446744073709551615"])
@@ -16,16 +15,24 @@ def test_a_whole_number_is_exact(text: str) -> None:
     assert JSON.decode(text) == int(text)
 
 
-@settings(max_examples=60)
-@given(st.integers(-(2**63), 2**64 - 1))
+def floats(form):
+    """Draw finite floats by their bits, and those at which the way to write them changes."""
+
+    def drawn(dice):
+        (number,) = struct.unpack(form, dice.randbytes(struct.calcsize(form)))
+        return number if math.isfinite(number) else 0.0
+
+    return one_of(drawn, drawn, one_of(0.0, -0.0, 1.0, 0.5, 2.0**-20, 2.0**53, 2.0**63, 2.0**64, 2.0**70))
+
+
+@for_all(one_of(between(-(2**63), 2**64 - 1), between(-9, 9), one_of(-(2**63), 2**64 - 1, 2**63)), examples=60)
 def test_whole_numbers_of_64_bits_are_the_same_in_yaml_and_json(number: int) -> None:
     for read in (json_value(resolve(str(number))), JSON.decode(str(number))):
         assert type(read) is int
         assert read == number
 
 
-@settings(max_examples=60)
-@given(st.floats(allow_nan=False, allow_infinity=False))
+@for_all(floats("d"), examples=60)
 def test_a_float_is_the_same_in_yaml_and_json_and_reads_back(number: float) -> None:
     in_yaml, in_json = json_value(resolve(repr(number))), JSON.decode(repr(number))
     assert (type(in_yaml), in_yaml) == (type(in_json), in_json)
@@ -33,8 +40,7 @@ def test_a_float_is_the_same_in_yaml_and_json_and_reads_back(number: float) -> N
     assert float(in_yaml) == number  # type: ignore[arg-type]
 
 
-@settings(max_examples=60)
-@given(st.floats(allow_nan=False, allow_infinity=False), st.floats(allow_nan=False, allow_infinity=False))
+@for_all(floats("d"), floats("d"), examples=60)
 def test_two_different_floats_never_become_equal(one: float, other: float) -> None:
     assert (json_value(one) == json_value(other)) is (one == other)
 
@@ -63,8 +69,7 @@ def test_what_is_no_key(value: int | None) -> None:
         key_text(value)
 
 
-@settings(max_examples=60)
-@given(st.floats(width=32, allow_nan=False, allow_infinity=False))
+@for_all(floats("f"), examples=60)
 def test_a_float_key_is_the_shortest_text_of_its_32_bits(number: float) -> None:
     written = key_text(number)
     assert struct.pack("f", float(written)) == struct.pack("f", number)
@@ -74,8 +79,7 @@ def test_a_float_key_is_the_shortest_text_of_its_32_bits(number: float) -> None:
     assert struct.pack("f", number) not in shorter
 
 
-@settings(max_examples=60)
-@given(st.text(max_size=8))
+@for_all(one_of(text_of("01.eE+-_:xob~ ", 8), text_of('ay"\\\né😀\x00', 8)), examples=60)
 def test_any_text_resolves_to_something_and_quoted_json_to_itself(text: str) -> None:
     resolve(text)
     assert JSON.decode(json.dumps(text)) == text

@@ -1,8 +1,6 @@
 from typing import Any
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 from pydantic import ValidationError
 from yaml import safe_load as tree
 
@@ -18,12 +16,13 @@ from sluiceway.adapters.kubernetes.ignore_differences import (
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import Path, write_path
+from tests.strategies import between, for_all, one_of, some, text_of
 
 WEB = LiveObject({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web", "namespace": "shop"}})
-KEYS = st.text('ab0.-/[]"? é', max_size=6)
+KEYS = text_of('ab0.-/[]"? é', 6)
 
 
-@given(KEYS, st.lists(KEYS | st.integers(0, 99), max_size=4))
+@for_all(KEYS, some(one_of(KEYS, between(0, 99)), 4), examples=60)
 def test_a_path_can_be_copied_from_a_row(first: str, rest: list[str | int]) -> None:
     path = (first, *rest)
     glob = PathGlob.read(write_path(path))

@@ -3,8 +3,6 @@ import time
 from typing import Any
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from sluiceway.adapters.kubernetes.managed_fields import (
     Children,
@@ -22,6 +20,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, Float
 from tests.adapters.kubectl.made import applied, entry, held_by, live
+from tests.strategies import any_text, between, builds, for_all, some
 
 CANARY = "c4n4ry-v4lue"
 NAME_A, NAME_B = 'k:{"name":"A"}', 'k:{"name":"B"}'
@@ -366,14 +365,14 @@ def test_a_node_that_is_missing_or_null_is_not_stated() -> None:
     assert Counterparts([], {"a": {"b": 1}}, {"a": {"b": 0}}).find(("a", "b")) == 0
 
 
-@given(st.permutations(["A", "B", "C", "D"]), st.permutations(["A", "B", "C", "D"]), st.integers(0, 3))
+@for_all(lambda dice: dice.sample("ABCD", 4), lambda dice: dice.sample("ABCD", 4), between(0, 3))
 def test_a_keyed_item_is_itself_wherever_it_stands(before: list[str], after: list[str], index: int) -> None:
     fields: dict[str, Any] = {"f:env": {f"k:{json.dumps({'name': name})}": {"f:value": {}} for name in before}}
     trees = [{"env": [{"name": name, "value": name} for name in names]} for names in (before, after)]
     assert Counterparts([fields], *trees).find(("env", index, "value")) == before[index]
 
 
-@given(st.dictionaries(st.text(max_size=3), st.integers(), max_size=4))
+@for_all(builds(lambda keys: dict.fromkeys(keys, 1), some(any_text(3), 4)))
 def test_every_field_that_is_written_is_held(tree: dict[str, int]) -> None:
     fields: dict[str, Any] = {f"f:{key}": {} for key in tree}
     assert list(nodes_of(fields, tree)) == [Node((key,), leaf=True, explicit=True) for key in tree]

@@ -163,5 +163,5 @@ a wrong key and a wrong combination do not hide each other:
         - 'version: is required for a chart that is not of this repo: write one exact version'
     - values:
         - {release: web, namespace: shop}
-      problem: "chart: is required: the chart: `./path` or `../path` for one of this repo, relative to the stack's directory,\
-        \ else `repo/name` or `oci://host/path`"
+      problem: "chart: is required: a local chart, as `./path` or `../path` from the stack's directory,\
+          \ or a remote one, as `repo/name` or `oci://host/path`"

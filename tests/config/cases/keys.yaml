@@ -35,7 +35,7 @@ keys of the file:
     - values: ['ignore: [[a]]']
       problem: 'ignore[0]: expected text, found a list'
     - values: ['ignore: [{glob: a}]']
-      problem: 'ignore[0].reason: is required: why they are left out'
+      problem: 'ignore[0].reason: is required: why they are skipped'
     - values: ["ignore: [{glob: a, reason: ''}]"]
       problem: 'ignore[0].reason: expected text of one line, not empty and without control characters'
     - values: ['ignore: [{glob: a, reason: b, why: c}]']
@@ -176,8 +176,7 @@ an entry has a path and a tool:
   invalid:
     - values:
         - {path: web}
-      problem: 'tool: is required: the tool that deploys the stack. No tool finds stacks by itself yet, so each entry
-        names one'
+      problem: 'tool: is required: the tool that deploys the stack'
     - values:
         - {tool: kubectl}
       problem: "path: is required: the stack's directory (for kubectl also a single file), relative to the root of the\
@@ -185,16 +184,15 @@ an entry has a path and a tool:
     - values:
         - {path: web, options: {prune: true}}
       problem:
-        - 'tool: is required: the tool that deploys the stack. No tool finds stacks by itself yet, so each entry names
-          one'
+        - 'tool: is required: the tool that deploys the stack'
         - "options: options are a tool's: they need `tool` beside them"
     - values:
         - {path: web, tool: helm}
       problem:
         - 'options.release: is required: the name of the release'
         - 'options.namespace: is required: the namespace of the release (`--namespace`)'
-        - "options.chart: is required: the chart: `./path` or `../path` for one of this repo, relative to the stack's\
-          \ directory, else `repo/name` or `oci://host/path`"
+        - "options.chart: is required: a local chart, as `./path` or `../path` from the stack's directory,\
+          \ or a remote one, as `repo/name` or `oci://host/path`"
 
 whole files:
   file: $value
