@@ -1,5 +1,6 @@
 """A tick covers values, and a stack in sync that has something to put in order can be ticked."""
 
+import json
 from dataclasses import dataclass, replace
 from pathlib import Path
 
@@ -141,9 +142,12 @@ def test_nobody_waits_for_what_is_only_to_be_put_in_order(world: World, ada: Per
     assert (world.after_edit().code, world.records("db"), world.row("web").ticked) == (0, ["success"], False)
 
 
-def test_shards_pass_the_box_on(world: World, web: Web, tmp_path: Path) -> None:
+def test_shards_pass_the_box_on_and_earlier_ones_are_read(world: World, web: Web, tmp_path: Path) -> None:
     web.value, web.upkeep, file = None, True, tmp_path / "rows"
     world.command("scan", shard="1/1", rows=file)
+    part = json.loads(file.read_text())
+    del part["rows"][0]["upkeep"]
+    file.write_text(json.dumps(part))
     assert world.command("scan", merge=(str(file),)).code == 0
     assert [stack for stack, row in world.board.rows.items() if row.deployable] == ["web"]
 
