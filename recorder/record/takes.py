@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Final
 
 from recorder import store
+from recorder.clusters.admin import Admin, wait_until
 from recorder.clusters.client import AdminError
 from recorder.record.differences import difference
 from recorder.record.pace import Pace, Timeline
@@ -232,7 +233,8 @@ class _Taking:
     def _outside(self, step: Outside, number: int, advice: str = _MAY_FAIL) -> None:
         tool, version = self.tools[step.argv[0]]
         environment = self._environment(tool, version, number)
-        done = _run_outside(step, described(tool).program, self.root, environment)
+        admin = self.standing.admin if self.standing else None
+        done = _run_outside(step, described(tool).program, self.root, environment, admin)
         if done is None:
             return
         for line in done.stderr.decode("utf-8", "replace").splitlines():
@@ -260,27 +262,30 @@ class _Taking:
 
 
 def _run_outside(
-    step: Outside, program: str, directory: Path, environment: Mapping[str, str]
+    step: Outside, program: str, directory: Path, environment: Mapping[str, str], admin: Admin | None
 ) -> subprocess.CompletedProcess[bytes] | None:
     """Run ``step``; return how it ended, None when it was killed as it says."""
-    seconds = step.killed_after or OUTSIDE_SECONDS
-    try:
-        done = subprocess.run(
-            [program, *step.argv[1:]],
-            cwd=directory,
-            env=environment,
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            timeout=seconds,
-            check=False,
-        )
-    except subprocess.TimeoutExpired:
-        if step.killed_after:
+    argv, seconds, pipe = [program, *step.argv[1:]], step.killed_after or OUTSIDE_SECONDS, subprocess.PIPE
+    with subprocess.Popen(
+        argv, cwd=directory, env=environment, stdin=subprocess.DEVNULL, stdout=pipe, stderr=pipe
+    ) as it:
+        try:
+            stdout, stderr = it.communicate(timeout=seconds)
+        except subprocess.TimeoutExpired:
+            if not step.killed_after:
+                raise ScenarioError(f"{step.argv[0]}: not within {seconds:g} seconds") from None
+            if step.not_before and admin:
+                wait_until(f"waiting for {step.not_before}", lambda: step.not_before in _names(admin))
             return None
-        raise ScenarioError(f"{step.argv[0]}: not within {seconds:g} seconds") from None
+        finally:
+            it.kill()
     if step.killed_after:
         raise ScenarioError(f"{step.argv[0]} ended before it was killed, after {seconds:g} seconds")
-    return done
+    return subprocess.CompletedProcess(argv, it.returncode, stdout, stderr)
+
+
+def _names(admin: Admin) -> set[str]:
+    return {f"{item['kind']}/{item['metadata']['name']}" for item in admin.objects().values()}
 
 
 def _unseen(_line: str) -> None:

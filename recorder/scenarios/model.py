@@ -53,11 +53,13 @@ class Outside:
     """Run a command that someone else runs against the cluster. ``argv[0]`` is a tool, or ``tool-<version>``.
 
     With ``killed_after`` it is killed after so many seconds, as a job that is cancelled is; it must still run then.
+    ``not_before`` names an object, as ``Job/migrate``, that has to be there first: a slow machine takes longer.
     """
 
     argv: tuple[str, ...]
     killed_after: float | None = None
     may_fail: bool = False
+    not_before: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -191,9 +193,15 @@ def _remove(node: Located) -> Remove:
 
 
 def _outside(node: Located) -> Outside:
-    parts = node.mapping(("outside", "killed_after", "may_fail"))
+    parts = node.mapping(("outside", "killed_after", "not_before", "may_fail"))
     argv = parts["outside"].texts() or parts["outside"].fail("a command is expected")
-    return Outside(argv, _seconds(parts["killed_after"]) if "killed_after" in parts else None, _flag(parts, "may_fail"))
+    seconds = _seconds(parts["killed_after"]) if "killed_after" in parts else None
+    awaited = ""
+    if "not_before" in parts:
+        awaited = parts["not_before"].matching(r"\w+/\S+", "an object is expected, as Job/migrate")
+        if seconds is None:
+            parts["not_before"].fail("not_before needs killed_after")
+    return Outside(argv, seconds, _flag(parts, "may_fail"), awaited)
 
 
 def _publish(node: Located) -> Publish:

@@ -24,6 +24,7 @@ steps:
                 image: docker.io/library/busybox:1.37.0
   - outside: [helm, install, web, charts/web, --namespace=shop, --values=charts/web/values-shop.yaml]
     killed_after: 5
+    not_before: Job/web-hanging
   - remove: charts/web/templates/hanging.yaml
   - preview: recorded
   - outside: [helm, rollback, web, "1", --namespace=shop, --wait]

@@ -27,6 +27,7 @@ steps:
                 image: docker.io/library/busybox:1.37.0
   - outside: [helm, upgrade, web, charts/web, --namespace=shop, --values=charts/web/values-shop.yaml]
     killed_after: 5
+    not_before: Job/web-hanging
   - remove: charts/web/templates/hanging.yaml
   - edit: charts/web/values.yaml
     old: "tag: 1.29.1"

@@ -19,7 +19,7 @@ from recorder.scenarios.model import Scenario, ScenarioError
 from recorder.tools import MissingToolError
 from sluiceway.adapters.recording import RecordingRules
 from tests.recorder.repo import HELM, HELM_4, OTHER, VERSION, Repo
-from tests.recorder.stand import Clock, SaidStage, in_cache
+from tests.recorder.stand import Clock, SaidAdmin, SaidStage, in_cache
 from tests.recorder.test_writing import sample
 
 STEPS = """\
@@ -320,6 +320,19 @@ def test_someone_elses_command_can_be_killed_on_its_way(repo: Repo, session: Ope
     repo.kubectl(script=f"echo began > {tmp_path}/began; PATH=/usr/bin:/bin exec sleep 30")
     take(session("  - outside: [kubectl, wait]\n    killed_after: 1\n  - check_version: recorded\n"))
     assert (tmp_path / "began").exists()
+
+
+def test_the_kill_waits_for_the_object_that_the_step_names(repo: Repo, session: Open, tmp_path, monkeypatch) -> None:
+    hook = {"kind": "Secret", "metadata": {"name": "hook"}}
+    made = tmp_path / "made"
+    repo.kubectl(script=f"[ $1 = wait ] || exit 0; PATH=/usr/bin:/bin; sleep 1.3; touch {made}; exec sleep 30")
+    monkeypatch.setattr(SaidAdmin, "objects", lambda _self: {"secrets/hook": hook} if made.exists() else {})
+    take(
+        session(
+            "  - outside: [kubectl, wait]\n    killed_after: 1\n    not_before: Secret/hook\n  - preview: recorded\n"
+        )
+    )
+    assert made.exists()
 
 
 def test_a_command_that_ends_before_it_is_killed_is_not_what_the_scenario_tells(repo: Repo, session: Open) -> None:
