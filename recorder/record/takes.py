@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Final
 
 from recorder import store
+from recorder.clusters.admin import Admin
 from recorder.clusters.api import wait_until
 from recorder.clusters.client import AdminError
 from recorder.clusters.held import Held
@@ -254,7 +255,8 @@ class _Taking:
             held = self.running.enter_context(closing(Held(self.directory / f"running-{number}")))
             _leave_running(step, described(tool).program, self.root, environment, held)
             return
-        done = _run_outside(step, described(tool).program, self.root, environment)
+        admin = self.standing.admin if self.standing else None
+        done = _run_outside(step, described(tool).program, self.root, environment, admin)
         if done is None:
             return
         for line in done.stderr.decode("utf-8", "replace").splitlines():
@@ -284,27 +286,32 @@ class _Taking:
 
 
 def _run_outside(
-    step: Outside, program: str, directory: Path, environment: Mapping[str, str]
+    step: Outside, program: str, directory: Path, environment: Mapping[str, str], admin: Admin | None
 ) -> subprocess.CompletedProcess[bytes] | None:
     """Run ``step``; return how it ended, None when it was killed as it says."""
-    seconds = step.killed_after or OUTSIDE_SECONDS
-    try:
-        done = subprocess.run(
-            [program, *step.argv[1:]],
-            cwd=directory,
-            env=environment,
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            timeout=seconds,
-            check=False,
-        )
-    except subprocess.TimeoutExpired:
-        if step.killed_after:
+    argv, seconds, pipe = [program, *step.argv[1:]], step.killed_after or OUTSIDE_SECONDS, subprocess.PIPE
+    with subprocess.Popen(
+        argv, cwd=directory, env=environment, stdin=subprocess.DEVNULL, stdout=pipe, stderr=pipe
+    ) as it:
+        try:
+            stdout, stderr = it.communicate(timeout=seconds)
+        except subprocess.TimeoutExpired:
+            if not step.killed_after:
+                raise ScenarioError(f"{step.argv[0]}: not within {seconds:g} seconds") from None
+            if step.not_before and admin:
+                wait_until(
+                    f"waiting for {step.not_before}", lambda: step.not_before in _names(admin), seconds=OUTSIDE_SECONDS
+                )
             return None
-        raise ScenarioError(f"{step.argv[0]}: not within {seconds:g} seconds") from None
+        finally:
+            it.kill()
     if step.killed_after:
         raise ScenarioError(f"{step.argv[0]} ended before it was killed, after {seconds:g} seconds")
-    return done
+    return subprocess.CompletedProcess(argv, it.returncode, stdout, stderr)
+
+
+def _names(admin: Admin) -> set[str]:
+    return {f"{item['kind']}/{item['metadata']['name']}" for item in admin.objects().values()}
 
 
 def _leave_running(step: Outside, program: str, directory: Path, environment: Mapping[str, str], held: Held) -> None:

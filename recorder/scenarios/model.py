@@ -57,12 +57,14 @@ class Outside:
 
     With ``killed_after`` it is killed after so many seconds, as a job that is cancelled is; it must still run then.
     With ``running``, the scenario goes on as soon as the command has printed that text, and it is killed at the end.
+    ``not_before`` names an object, as ``Job/migrate``, that has to be there first: a slow machine takes longer.
     """
 
     argv: tuple[str, ...]
     killed_after: float | None = None
     may_fail: bool = False
     running: str = ""
+    not_before: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -199,7 +201,7 @@ def _remove(node: Located) -> Remove:
 
 
 def _outside(node: Located) -> Outside:
-    parts = node.mapping(("outside", "killed_after", "may_fail", "running"))
+    parts = node.mapping(("outside", "killed_after", "not_before", "may_fail", "running"))
     argv = parts["outside"].texts() or parts["outside"].fail("a command is expected")
     if argv[0] == shelf.PROGRAM:
         node.mapping(("outside",))
@@ -210,7 +212,13 @@ def _outside(node: Located) -> Outside:
     if "running" in parts:
         node.mapping(("outside", "running"))
         return Outside(argv, running=parts["running"].matching(r".+", "a text that the command prints is expected"))
-    return Outside(argv, _seconds(parts["killed_after"]) if "killed_after" in parts else None, _flag(parts, "may_fail"))
+    seconds = _seconds(parts["killed_after"]) if "killed_after" in parts else None
+    awaited = ""
+    if "not_before" in parts:
+        awaited = parts["not_before"].matching(r"\w+/\S+", "an object is expected, as Job/migrate")
+        if seconds is None:
+            parts["not_before"].fail("not_before needs killed_after")
+    return Outside(argv, seconds, _flag(parts, "may_fail"), not_before=awaited)
 
 
 def _for_tool(step: Step, tool: str) -> Step:
