@@ -6,7 +6,7 @@ import select
 import sys
 import termios
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from sluiceway.commands.arguments import Arguments, Exit, Format, UsageProblem
 from sluiceway.commands.context import CommandContext, open_context
@@ -17,7 +17,7 @@ from sluiceway.model.text import visible
 from sluiceway.processes import interrupted_by
 from sluiceway.reports.text import row_lines
 from sluiceway.reports.view import deploy_command
-from sluiceway.runs.deploy import INTERRUPTED, Approved, Decision, Declined, DeployOptions, deploy_stacks
+from sluiceway.runs.deploy import INTERRUPTED, REPAIR_HINT, Approved, Decision, Declined, DeployOptions, deploy_stacks
 
 DECLINED = "Nothing was deployed: the answer was no."
 _HASH = re.compile(r"[0-9a-f]{16}")
@@ -89,11 +89,20 @@ def deploy_approved(context: CommandContext, request: Request, approval: Approva
     options = DeployOptions(approval, repair_drift=request.repair_drift, minutes=request.minutes)
     with context.signals.deferred():
         deployed = deploy_stacks(context.job(), stacks, options, progress=context.progress)
+        if not request.repair_drift:
+            deployed = (_with_repair_hint(row, approval.given.get(row.stack)) for row in deployed)
         rows = report(context, deployed, "deploy", lambda row: row.stack in approval.seen)
     outcomes = {row.outcome for row in rows}
     if outcomes <= {"deployed", "in-sync"}:
         return Exit.DONE
     return Exit.USAGE if approval.unasked and not outcomes & {"failed", "moved"} else Exit.FAILED
+
+
+def _with_repair_hint(row: Row, given: str | None) -> Row:
+    """Name the flag where a hash was given in vain: a stack that only drifted is in sync for a plain preview."""
+    if row.outcome != "in-sync" or given in (None, row.hash):
+        return row
+    return replace(row, notes=(*row.notes, f"Nothing was deployed, and drift was not checked. {REPAIR_HINT}"))
 
 
 def hashes(given: Sequence[str], names: Sequence[str], id_of: Callable[[str], str]) -> dict[str, str]:

@@ -72,6 +72,7 @@ def test_in_sync_needs_no_hash(program: Program, arguments: tuple[str, ...]) -> 
     program.adapter.previews = {}
     ended = program("deploy", "web", *arguments)
     assert (ended.code, ended.out[:7]) == (0, "IN SYNC")
+    assert ("--repair-drift" in ended.out) == bool(arguments)
     assert "deploy web" not in program.adapter.asked
 
 
