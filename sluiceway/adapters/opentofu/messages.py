@@ -26,6 +26,12 @@ _EXIT_STATUS = re.compile(r"(?:exit|exited with) status [0-9]{1,3}\b")
 _BEFORE_VALUES = re.compile(r"(?s)(function returned an inconsistent result).+")
 """The end of what may be told of a detail."""
 
+_EVALUATES = re.compile(r"Invalid function argument|Error in function call|Duplicate object key")
+"""The summaries whose detail quotes what an expression gave. A plan that fails can't tell if that copies a secret."""
+
+_QUOTED = re.compile(r'((?:value for|to function|exists at) "[^"\n]*+")|"(?:[^"\\]|\\.)*+"?', re.DOTALL)
+"""A quoted text; in the group where it is the name of a parameter, a function or a file."""
+
 _SNIPPET = re.compile(r" {0,8}(?:[0-9]+:(?: |$)|[├│])")
 _PLAIN = re.compile(r"^(Error|Warning)(?:: | (?=refreshing state))(.*)\n?", re.MULTILINE)
 _PLAIN_PLACE = re.compile(r"^  on (.{1,300}?) line ([0-9]{1,9})\b", re.MULTILINE)
@@ -64,6 +70,8 @@ class Log:
             where = ", ".join(filter(None, (it.address, it.file and f"{it.file}:{it.line}")))
             lines = [f"{it.severity.capitalize()}: {self._values.clean(it.summary)}{where and f' ({where})'}"]
             detail = _BEFORE_VALUES.sub(r"\1.", it.detail)
+            if _EVALUATES.match(it.summary):
+                detail = _QUOTED.sub(lambda found: found[1] or '"***"', detail)
             if detail and _QUOTES_VALUES.match(it.summary):
                 detail = " ".join([*_EXIT_STATUS.findall(detail)[:1], "(the rest is left out: it holds values)"])
             lines += [f"  {line}" for line in self._values.clean(detail).split("\n") if line.strip()]
