@@ -22,16 +22,18 @@ class Seals:
 
     Of an object that is created, updated or replaced it is one over all that the code states of it; of one that is
     deleted, over what tells it from another of its name. ``digests`` is None where there was no key, and ``why`` says
-    so in a sentence for the row. Never an unkeyed digest of a value: the hash that it goes into is public.
+    so in a sentence for the row. Never an unkeyed digest of a value: the hash that it goes into is public. ``target``
+    says where the changes go, in words that anybody may know: it is all that counts without a key.
     """
 
     digests: Mapping[str, str] | None = field(repr=False)
     why: str = ""
+    target: str = ""
 
     def over(self, changes: Iterable[Change]) -> str:
         """Return the seal of a row with these changes. An object that is not among them counts for nothing."""
         if self.digests is None:
-            return UNSEALED
+            return UNSEALED + self.target
         addresses = sorted({change.address for change in changes} & self.digests.keys())
         sealed = json.dumps([[address, self.digests[address]] for address in addresses])
         return hashlib.sha256(sealed.encode()).hexdigest()

@@ -11,7 +11,6 @@ from sluiceway.model.hashing import diff_hash
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.model.rows import Outcome, Row, without_secrets
-from sluiceway.model.sealing import UNSEALED
 from sluiceway.model.stacks import Stack
 from sluiceway.runs.dependencies import dependencies, in_order
 from sluiceway.runs.job import Job
@@ -188,8 +187,8 @@ def _approved_without_values(previewed: Previewed, approved: Approved) -> bool:
 
     A stack that was deployed since may have brought it, as one that makes the namespace does.
     """
-    sealed = previewed.preview is not None and previewed.preview.seals is not None
-    return sealed and approved.hash == _hash(previewed.row, seal=UNSEALED)
+    seals = previewed.preview.seals if previewed.preview else None
+    return seals is not None and approved.hash == _hash(previewed.row, seal=replace(seals, digests=None).over(()))
 
 
 def _random_render(job: Job, stack: Stack, private: Path, previewed: Previewed) -> Reason | None:

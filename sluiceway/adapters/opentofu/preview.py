@@ -8,13 +8,14 @@ from pathlib import Path
 
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.exits import succeeded
+from sluiceway.adapters.opentofu.approval import stated_by, target_of
 from sluiceway.adapters.opentofu.code.states import workspace_of
 from sluiceway.adapters.opentofu.errors import failure
 from sluiceway.adapters.opentofu.messages import Heard
 from sluiceway.adapters.opentofu.plan import notes
 from sluiceway.adapters.opentofu.plan.changes import Planned, UnknownStep, planned_changes
 from sluiceway.adapters.opentofu.plan.secrets import Secrets
-from sluiceway.adapters.opentofu.plan.trees import Tree, Unreadable, canonical, loaded, text
+from sluiceway.adapters.opentofu.plan.trees import Tree, Unreadable, loaded, text
 from sluiceway.adapters.opentofu.saved_plan import SavedPlan, digest_of, lineage_in, lineage_of, new_file
 from sluiceway.adapters.opentofu.session import Session, open_session
 from sluiceway.model.changes import Diff
@@ -93,8 +94,7 @@ def _planned(session: Session, file: Path, heard: Heard, *, refresh: bool) -> Re
     if reason := commands.tool.unfit(tree.get("terraform_version")):
         return Failure(reason)
     changes = planned_changes(tree, secrets, place.shows)
-    running = notes.provisioners(tree)
-    stated = {it.change.address: it.stated + canonical(notes.provisioners_of(it, running)) for it in changes}
+    stated = stated_by(tree, changes, commands)
     saved = SavedPlan(file, digest, refresh, tuple(it.change for it in changes), stated)
     return Reading(saved, tree, secrets, changes, outcome.replayed)
 
@@ -122,13 +122,14 @@ def preview_of(session: Session, reading: Reading, *, keep: bool) -> Preview | F
             return key
         if keep:
             unless_kept.pop_all()
-    told = notes.notes(reading.tree, reading.changes, workspace_of(place.stack, _without_secret(session)))
+    workspace = workspace_of(place.stack, _without_secret(session))
+    told = notes.notes(reading.tree, reading.changes, workspace)
     return Preview(
         Diff(place.stack.id, saved.changes),
         notes=(*session.notes, *told),
         plan=saved if keep else None,
         shape=tuple(f"{it.op} {it.address}" for it in saved.changes),
-        seals=_seals(key, saved.stated),
+        seals=_seals(key, saved.stated, target_of(place.stack, workspace)),
     )
 
 
@@ -139,11 +140,12 @@ def _without_secret(session: Session) -> Mapping[str, str]:
     return {"TF_WORKSPACE": "$TF_WORKSPACE"} if hidden else place.environment
 
 
-def _seals(key: str, stated: Mapping[str, str]) -> Seals:
+def _seals(key: str, stated: Mapping[str, str], target: str) -> Seals:
     if stated and not key:
-        return Seals(None, _NO_STATE)
+        return Seals(None, _NO_STATE, target)
     secret = key.encode("utf-8", "surrogatepass")
-    return Seals({it: hmac.digest(secret, f"{it!a}{stated[it]}".encode(), "sha256").hex() for it in stated})
+    digests = {it: hmac.digest(secret, f"{it!a}{stated[it]}".encode(), "sha256").hex() for it in stated}
+    return Seals(digests, target=target)
 
 
 def _lineage(session: Session, reading: Reading) -> str | Failure:
@@ -171,6 +173,11 @@ def tool_diff(place: Workplace) -> ToolDiff | Failure:
     session = open_session(place)
     if isinstance(session, Failure):
         return session
+    # The text has copies of a secret without their mark, the one that is being replaced too. Only the JSON tells them.
+    reading = read_plan(session, new_file(place.private, "plan"), refresh=False)
+    if isinstance(reading, Failure):
+        return reading
+    reading.saved.file.unlink(missing_ok=True)
     command = replace(session.commands.plan_for_a_person(), shown=True)
     outcome = place.runner.run(command)
     if not succeeded(outcome):

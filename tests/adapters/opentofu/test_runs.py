@@ -196,3 +196,46 @@ def test_an_output_beside_an_object_counts_unless_a_refresh_could_move_it(tofu, 
     one, other = row("one"), row("other")
     assert [it.address for it in one.changes] == ["terraform_data.a"]
     assert (one.hash != other.hash) == counts
+
+
+@pytest.mark.parametrize("lineage", ["", "of a state that was copied"])
+def test_an_approval_is_for_one_workspace(tofu, lineage):
+    tofu.lineage = lineage
+    approved = Approved(tofu.preview().hash)
+    other = replace(NET, options={**NET.options, "workspace": "other"})
+    assert tofu.deploy(lambda _row: approved, other).outcome == "moved"
+    tofu.lineage = lineage or "made since"
+    assert tofu.deploy(lambda _row: approved).outcome == "deployed"
+
+
+CODE = """
+locals { command = "run ${var.a}" }
+locals { unused = 1 }
+provider "x" { region = "north" }
+output "o" { value = "${terraform_data.a.id}-tail" }
+resource "terraform_data" "a" {
+  output = { b = x.y.id, c = [1, 2], d = x.y.n == 3 }
+}
+resource "terraform_data" "quiet" { output = local.unused }
+output "p" { value = local.command }
+"""
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "counts"),
+    [
+        ("run", "remove", True),
+        ("north", "south", True),
+        ("tail", "other", True),
+        ("[1, 2]", "[2, 1]", True),
+        ("==", "!=", True),
+        ("unused = 1", "unused = 2", False),
+        ("b = x.y.id, c = [1, 2],", "c = [\n1,\n2,\n] # why\nb = x.y.id\n", False),
+    ],
+)
+def test_an_approval_covers_the_code_behind_what_the_plan_leaves_open(tofu, old, new, counts):
+    def hash_of(code):
+        (tofu.world.root / "net/main.tf").write_text(code)
+        return tofu.preview().hash
+
+    assert (hash_of(CODE) != hash_of(CODE.replace(old, new))) == counts

@@ -74,6 +74,17 @@ def backend_of(stack: Stack, module: Module, environment: Mapping[str, str]) -> 
     return kind, {name: values.settled(value) for name, value in _settings(stack, module, environment)}
 
 
+def location(place: Workplace, module: Module) -> str:
+    """Return which state a plan is for: a copy of a state has its lineage, and a key of one's own is the same for all.
+
+    Of the backend only what the files say of the place counts, since each job may have its own way in.
+    """
+    kind, settings = backend_of(place.stack, module, {})
+    counted = set(_PLACES.get(kind, "path workspace_dir name organization bucket key prefix").split()) - {"conn_str"}
+    named = sorted(it for it in settings.items() if it[0] in counted)
+    return ascii((workspace_of(place.stack, place.environment), kind, named))
+
+
 def _described(stack: Stack, root: Path, environment: Mapping[str, str]) -> object:
     module = Module(root / stack.path, TOOLS[stack.tool].suffixes)
     kind, settings = backend_of(stack, module, environment)

@@ -9,7 +9,7 @@ from sluiceway.adapters.opentofu.plan.secrets import prior_resources
 from sluiceway.adapters.opentofu.plan.trees import Tree, canonical, child, items, mapping, text
 
 _MOST = 3
-_INSTANCE_KEY = re.compile(r'\[(?:"(?:[^"\\]|\\.)*+"|[0-9]++)\]')
+INSTANCE_KEY = re.compile(r'\[(?:"(?:[^"\\]|\\.)*+"|[0-9]++)\]')
 
 
 def notes(plan: Tree, changes: Sequence[Planned], workspace: str) -> Iterator[str]:
@@ -67,4 +67,4 @@ def provisioners_of(it: Planned, stated: dict[str, Any]) -> Any:
     """Return the provisioners that a change may run; None where there are none."""
     if not stated or it.change.op not in ("create", "replace", "delete"):
         return None
-    return stated.get(_INSTANCE_KEY.sub("", text(it.entry.get("address"))))
+    return stated.get(INSTANCE_KEY.sub("", text(it.entry.get("address"))))
