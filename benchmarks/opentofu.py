@@ -1,6 +1,6 @@
 """What a preview of a root module costs beside bare ``plan`` and ``show``, and a drift check beside one plan.
 
-    python benchmarks/opentofu.py [--objects 10 100 300] [--rounds 5] [--tool opentofu]
+    python benchmarks/opentofu.py [--objects 10 300] [--rounds 5] [--tool opentofu]
 
 It needs the tool and the test provider (``sluiceway-recorder tools --install``), and no cluster. Every object has a
 change. Sluiceway runs ``init`` in each run, so a preview is compared twice: with the bare commands in a directory that
@@ -28,7 +28,7 @@ ALLOWED = 0.2
 def main() -> None:
     """Deploy root modules of several sizes, change them, and compare."""
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--objects", type=int, nargs="+", default=[10, 100, 300])
+    parser.add_argument("--objects", type=int, nargs="+", default=[10, 300])
     parser.add_argument("--rounds", type=int, default=5)
     parser.add_argument("--tool", choices=LIVE, default="opentofu")
     asked = parser.parse_args()
