@@ -6,10 +6,10 @@ from dataclasses import replace
 from sluiceway.adapters.base import Plan, Workplace
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.opentofu.errors import failure, left_behind
+from sluiceway.adapters.opentofu.initialising import initialise
 from sluiceway.adapters.opentofu.messages import Heard
 from sluiceway.adapters.opentofu.preview import read_plan
 from sluiceway.adapters.opentofu.saved_plan import SavedPlan, digest_of, new_file
-from sluiceway.adapters.opentofu.session import open_session
 from sluiceway.model.changes import Change
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.reasons import Reason
@@ -35,21 +35,21 @@ _MOST = 5
 
 def deploy(place: Workplace, plan: Plan) -> Deployed | Failure:
     """Apply exactly ``plan``, in the workspace and with the var files that it was made with."""
-    saved, session = _own(plan), open_session(place)
-    if isinstance(session, Failure):
-        return session
-    if session.loses_state and place.environment.get("CI", "").lower() not in ("", "0", "false"):
+    saved, ready = _own(plan), initialise(place)
+    if isinstance(ready, Failure):
+        return ready
+    if ready.loses_state and place.environment.get("CI", "").lower() not in ("", "0", "false"):
         return Failure(_STATE_WOULD_BE_LOST, refused=True)
     if digest_of(saved.file) != saved.digest:
         return Failure(_FILE_CHANGED, moved=True)
-    heard = Heard(session.log, "5 minutes")
-    command = session.commands.apply(saved.file, heard.take)
+    heard = Heard(ready.log, "5 minutes")
+    command = ready.commands.apply(saved.file, heard.take)
     try:
         outcome = place.runner.run(command)
     except BaseException:  # a second signal: no row is reported any more
-        session.log.say(_CUT_SHORT.format(session.commands.tool.program))
+        ready.log.say(_CUT_SHORT.format(ready.commands.tool.program))
         raise
-    session.log.tell(heard.diagnostics)
+    ready.log.tell(heard.diagnostics)
     done = tuple(_done(heard.finished, saved.changes))
     # A tool that was asked to end during its last step finishes it, and has then done all.
     if succeeded(outcome) or (outcome.exit_code == 0 and heard.complete):
@@ -102,12 +102,12 @@ def _with_hint(reason: Reason, saved: SavedPlan) -> Reason:
 
 def chance(place: Workplace, plan: Plan) -> Failure | None:
     """Plan once more, and return why no approval can hold if that states something else."""
-    saved, session = _own(plan), open_session(place)
-    if isinstance(session, Failure):
+    saved, ready = _own(plan), initialise(place)
+    if isinstance(ready, Failure):
         return None
-    if any("plantimestamp" in text for module in session.commands.modules for text in module.files.values()):
+    if any("plantimestamp" in text for module in ready.commands.modules for text in module.files.values()):
         place.next_second()
-    again = read_plan(session, new_file(place.private, "plan-again"), refresh=saved.refreshed)
+    again = read_plan(ready, new_file(place.private, "plan-again"), refresh=saved.refreshed)
     if isinstance(again, Failure):
         return None
     with again.saved as second:

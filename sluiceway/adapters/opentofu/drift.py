@@ -4,12 +4,12 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from sluiceway.adapters.base import Preview, Workplace
+from sluiceway.adapters.opentofu.initialising import initialise
 from sluiceway.adapters.opentofu.plan.attributes import Changed, Sides, changed
 from sluiceway.adapters.opentofu.plan.changes import Planned, UnknownStep, edit, managed, named, steps_of
 from sluiceway.adapters.opentofu.plan.trees import Unreadable
 from sluiceway.adapters.opentofu.preview import Reading, preview_of, read_plan, reason_of
 from sluiceway.adapters.opentofu.saved_plan import SavedPlan, new_file
-from sluiceway.adapters.opentofu.session import open_session
 from sluiceway.model.changes import Change
 from sluiceway.model.order import naturally, sorted_unique
 from sluiceway.model.paths import Path, write_path
@@ -18,12 +18,12 @@ from sluiceway.model.results import DriftFound, Failure
 
 def drift(place: Workplace, first: Preview) -> DriftFound | Failure:
     """Return what changed outside the code, with the preview that takes the place of ``first``."""
-    session = open_session(place)
-    if isinstance(session, Failure):
-        return session
+    ready = initialise(place)
+    if isinstance(ready, Failure):
+        return ready
     # The check's own directory goes when it ends, and a plan that is kept has to last until the deploy.
     directory = first.plan.file.parent if isinstance(first.plan, SavedPlan) else place.private
-    reading = read_plan(session, new_file(directory, "plan-drift"), refresh=True)
+    reading = read_plan(ready, new_file(directory, "plan-drift"), refresh=True)
     if isinstance(reading, Failure):
         return reading
     try:
@@ -31,7 +31,7 @@ def drift(place: Workplace, first: Preview) -> DriftFound | Failure:
     except (Unreadable, UnknownStep) as error:
         with reading.saved:
             return Failure(reason_of(error))
-    preview = preview_of(session, reading, keep=first.plan is not None)
+    preview = preview_of(ready, reading, keep=first.plan is not None)
     if isinstance(preview, Failure):
         return preview
     if first.diff.changes and not reading.changes:

@@ -11,13 +11,13 @@ from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.opentofu.approval import stated_by, target_of
 from sluiceway.adapters.opentofu.code.states import workspace_of
 from sluiceway.adapters.opentofu.errors import failure
+from sluiceway.adapters.opentofu.initialising import ReadyStack, initialise
 from sluiceway.adapters.opentofu.messages import Heard
 from sluiceway.adapters.opentofu.plan import notes
 from sluiceway.adapters.opentofu.plan.changes import Planned, UnknownStep, planned_changes
 from sluiceway.adapters.opentofu.plan.secrets import Secrets
 from sluiceway.adapters.opentofu.plan.trees import Tree, Unreadable, loaded, text
 from sluiceway.adapters.opentofu.saved_plan import SavedPlan, digest_of, lineage_in, lineage_of, new_file
-from sluiceway.adapters.opentofu.session import Session, open_session
 from sluiceway.model.changes import Diff
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import Failure, ToolDiff
@@ -39,24 +39,24 @@ class Reading:
 
 def preview(place: Workplace, *, keep: bool) -> Preview | Failure:
     """Return what a deploy would change; with ``keep`` the plan file stays for it."""
-    session = open_session(place)
-    if isinstance(session, Failure):
-        return session
-    reading = read_plan(session, new_file(place.private, "plan"), refresh=False)
-    return reading if isinstance(reading, Failure) else preview_of(session, reading, keep=keep)
+    ready = initialise(place)
+    if isinstance(ready, Failure):
+        return ready
+    reading = read_plan(ready, new_file(place.private, "plan"), refresh=False)
+    return reading if isinstance(reading, Failure) else preview_of(ready, reading, keep=keep)
 
 
-def read_plan(session: Session, file: Path, *, refresh: bool) -> Reading | Failure:
+def read_plan(ready: ReadyStack, file: Path, *, refresh: bool) -> Reading | Failure:
     """Plan into ``file``, and read it. A failure leaves no file."""
-    heard = Heard(session.log, "60 seconds")
+    heard = Heard(ready.log, "60 seconds")
     with ExitStack() as unless_read:
         unless_read.callback(file.unlink, missing_ok=True)
         try:
-            reading = _planned(session, file, heard, refresh=refresh)
+            reading = _planned(ready, file, heard, refresh=refresh)
         except (Unreadable, UnknownStep) as error:
             reading = Failure(reason_of(error))
         # Not before: only the plan tells all that is secret.
-        session.log.tell(heard.diagnostics)
+        ready.log.tell(heard.diagnostics)
         if isinstance(reading, Reading):
             unless_read.pop_all()
         return reading
@@ -74,8 +74,8 @@ def reason_of(error: Unreadable | UnknownStep) -> Reason:
     )
 
 
-def _planned(session: Session, file: Path, heard: Heard, *, refresh: bool) -> Reading | Failure:
-    place, commands = session.place, session.commands
+def _planned(ready: ReadyStack, file: Path, heard: Heard, *, refresh: bool) -> Reading | Failure:
+    place, commands = ready.place, ready.commands
     command = commands.plan(file, heard.take, refresh=refresh)
     outcome = place.runner.run(command)
     if heard.version is not None and (reason := commands.tool.unfit(heard.version)):
@@ -112,30 +112,30 @@ def _check_whole(plan: Tree) -> None:
             raise Unreadable(f"{key} of the plan", "none: a part of the plan is put off")
 
 
-def preview_of(session: Session, reading: Reading, *, keep: bool) -> Preview | Failure:
+def preview_of(ready: ReadyStack, reading: Reading, *, keep: bool) -> Preview | Failure:
     """Return the preview of a plan. Its file goes, unless the preview is to ``keep`` it."""
-    place, saved = session.place, reading.saved
+    place, saved = ready.place, reading.saved
     with ExitStack() as unless_kept:
         unless_kept.enter_context(saved)
-        key = (place.seal_key or _lineage(session, reading)) if saved.changes else ""
+        key = (place.seal_key or _lineage(ready, reading)) if saved.changes else ""
         if isinstance(key, Failure):
             return key
         if keep:
             unless_kept.pop_all()
-    workspace = workspace_of(place.stack, _without_secret(session))
+    workspace = workspace_of(place.stack, _without_secret(ready))
     told = notes.notes(reading.tree, reading.changes, workspace)
     return Preview(
         Diff(place.stack.id, saved.changes),
-        notes=(*session.notes, *told),
+        notes=(*ready.notes, *told),
         plan=saved if keep else None,
         shape=tuple(f"{it.op} {it.address}" for it in saved.changes),
         seals=_seals(key, saved.stated, target_of(place.stack, workspace)),
     )
 
 
-def _without_secret(session: Session) -> Mapping[str, str]:
+def _without_secret(ready: ReadyStack) -> Mapping[str, str]:
     """Return the environment as a note may name it: what an env file sets is never shown."""
-    place = session.place
+    place = ready.place
     hidden = place.stack.env_file and place.environment.get("TF_WORKSPACE")
     return {"TF_WORKSPACE": "$TF_WORKSPACE"} if hidden else place.environment
 
@@ -148,9 +148,9 @@ def _seals(key: str, stated: Mapping[str, str], target: str) -> Seals:
     return Seals(digests, target=target)
 
 
-def _lineage(session: Session, reading: Reading) -> str | Failure:
+def _lineage(ready: ReadyStack, reading: Reading) -> str | Failure:
     """Return the key of the seals: random, known to whoever can read the state, and to no reader of a row."""
-    place, commands = session.place, session.commands
+    place, commands = ready.place, ready.commands
     lineage = lineage_in(reading.saved.file)
     # Asked of the code as well, so that a replay, which has no plan file, runs the commands that were recorded.
     if lineage is None or commands.modules[0].settings("encryption"):
@@ -170,15 +170,15 @@ def _lineage(session: Session, reading: Reading) -> str | Failure:
 
 def tool_diff(place: Workplace) -> ToolDiff | Failure:
     """Show the plan as the tool writes it. It hides what is marked; we add what we know to be secret."""
-    session = open_session(place)
-    if isinstance(session, Failure):
-        return session
+    ready = initialise(place)
+    if isinstance(ready, Failure):
+        return ready
     # The text has copies of a secret without their mark, the one that is being replaced too. Only the JSON tells them.
-    reading = read_plan(session, new_file(place.private, "plan"), refresh=False)
+    reading = read_plan(ready, new_file(place.private, "plan"), refresh=False)
     if isinstance(reading, Failure):
         return reading
     reading.saved.file.unlink(missing_ok=True)
-    command = replace(session.commands.plan_for_a_person(), shown=True)
+    command = replace(ready.commands.plan_for_a_person(), shown=True)
     outcome = place.runner.run(command)
     if not succeeded(outcome):
         return failure(command, outcome)

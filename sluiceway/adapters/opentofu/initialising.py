@@ -32,7 +32,7 @@ _NO_BACKEND = (
 
 
 @dataclass(frozen=True, slots=True)
-class Session:
+class ReadyStack:
     """A stack whose tool can be asked. ``notes`` are for its row."""
 
     place: Workplace
@@ -46,7 +46,7 @@ class Session:
         return self.commands.modules[0].backend is None and not self.place.stack.options.get("localState")
 
 
-def open_session(place: Workplace) -> Session | Failure:
+def initialise(place: Workplace) -> ReadyStack | Failure:
     """Return the stack ready to be planned, or why it can't be."""
     commands = Commands(place, lambda: log.sieve)
     secret, plain = known_values(place.stack, commands.modules, place.environment)
@@ -57,12 +57,12 @@ def open_session(place: Workplace) -> Session | Failure:
     notes = _initialised(place, commands)
     if isinstance(notes, Failure):
         return notes
-    session = Session(place, commands, log)
-    if session.loses_state:
+    ready = ReadyStack(place, commands, log)
+    if ready.loses_state:
         notes += (_NO_BACKEND,)
     if "workspace" not in place.stack.options and states.workspace_of(place.stack, place.environment) != "default":
         notes += ("the workspace comes from TF_WORKSPACE in the environment, not from the stack's options",)
-    return replace(session, notes=notes)
+    return replace(ready, notes=notes)
 
 
 def _initialised(place: Workplace, commands: Commands) -> tuple[str, ...] | Failure:
