@@ -18,6 +18,7 @@ from sluiceway.adapters.opentofu.plan.changes import Planned, UnknownStep, plann
 from sluiceway.adapters.opentofu.plan.secrets import Secrets
 from sluiceway.adapters.opentofu.plan.trees import Tree, Unreadable, loaded, text
 from sluiceway.adapters.opentofu.saved_plan import SavedPlan, digest_of, lineage_in, lineage_of, new_file
+from sluiceway.adapters.opentofu.tools import json_of
 from sluiceway.model.changes import Diff
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import Failure, ToolDiff
@@ -87,7 +88,7 @@ def _planned(ready: ReadyStack, file: Path, heard: Heard, *, refresh: bool) -> R
     outcome = place.runner.run(command)
     if not succeeded(outcome):
         return failure(command, outcome)
-    tree = loaded(outcome.stdout, f"stdout of {commands.tool.program} show")
+    tree = loaded(json_of(outcome), f"stdout of {commands.tool.program} show")
     secrets = Secrets(tree)
     place.conceal(secrets.texts)
     _check_whole(tree)
@@ -158,7 +159,7 @@ def _lineage(ready: ReadyStack, reading: Reading) -> str | Failure:
         outcome = place.runner.run(command)
         if not succeeded(outcome):
             return failure(command, outcome)
-        lineage = lineage_of(outcome.stdout)
+        lineage = lineage_of(json_of(outcome))
     elif reading.replayed:
         # A recording holds every value in the clear, so there is nothing to guess.
         return "" if notes.is_first(reading.tree) else "replayed"

@@ -38,7 +38,7 @@ class Tool:
         if reason := not_exited(outcome, f"{self.program} version", self.program):
             return reason
         try:
-            written = json.loads(outcome.stdout)["terraform_version"]
+            written = json.loads(json_of(outcome))["terraform_version"]
         except (ValueError, LookupError, TypeError, RecursionError):
             written = None
         return self.unfit(written)
@@ -68,6 +68,12 @@ TOOLS = {
     "terraform": Tool("Terraform", "terraform", (1, 14, 0), (".tf", ".tf.json")),
 }
 """By the value of ``stacks[].tool``."""
+
+
+def json_of(outcome: Outcome) -> bytes:
+    """Return the JSON on stdout. OpenTofu 1.12 prints warnings about its CLI configuration there first."""
+    before, brace, rest = (b"\n" + outcome.stdout).partition(b"\n{")
+    return brace + rest if b"Warning: " in before else outcome.stdout
 
 
 def release(written: object) -> tuple[int, ...] | None:
