@@ -55,8 +55,10 @@ def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.Col
 
 
 @pytest.hookimpl(trylast=True)
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Check the selected scenarios. A file with a mistake is one failing test, and runs before all others."""
+    if hasattr(config, "workerinput"):  # of several processes, only the one that plays a scenario checks it
+        return
     wrong: dict[Path, pytest.Item] = {}
     for item in items:
         if isinstance(item, ScenarioTest) and item.file.mistake:
@@ -72,8 +74,9 @@ def pytest_report_collectionfinish(config: pytest.Config, items: list[pytest.Ite
 
 def pytest_collection_finish(session: pytest.Session) -> None:
     """Note what is to be recorded, so that the versions can be recorded side by side."""
-    tests = [item for item in session.items if isinstance(item, ScenarioTest) and not item.file.mistake]
+    tests = [item for item in session.items if isinstance(item, ScenarioTest)]
     if tests:
+        tests = [test for test in tests if _records(session.config) and not test.file.mistake]
         session.config.stash[SCHEDULER] = Scheduler(
             session.config, [test.played for test in tests], session.config.stash[REPLAYS]
         )

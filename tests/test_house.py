@@ -37,7 +37,7 @@ WORKFLOWS = sorted((ROOT / ".github" / "workflows").glob("*.yml"))
 LONGEST = 500
 
 # Written in pieces: this file is one of those that are searched.
-HOMES = re.compile("(?<![\\w.>])/" + r"(?:root|Users|work/(?:main|shared|\.library)|tmp/(?:w|bash_jobs[^/]*))/")
+HOMES = re.compile("/(?<![\\w.>]/)" + r"(?:root|Users|work/(?:main|shared|\.library)|tmp/(?:w|bash_jobs[^/]*))/")
 HOSTS = re.compile(
     "pypi" + r"\.org|files\.python" + r"hosted|registry\.npm" + r"js|proxy\.go" + r"lang|static\.cra" + "tes"
 )

@@ -25,14 +25,17 @@ class Places:
         self._originals = originals or {}
         self.paths = {**named, ROOT: str(root), TMP: str(private)}
         self._placeholders = dict(_spellings(self.paths))
-        longest_first = sorted(self._placeholders, key=len, reverse=True)
-        # A path ends where a name can't go on: /tmp/a is not the start of /tmp/ab.
-        self._private = re.compile("(?:" + "|".join(map(re.escape, longest_first)) + r")(?![\w-])")
         self._written = re.compile("|".join(map(re.escape, self.paths)))
 
     def hide(self, text: str) -> str:
         """Return ``text`` with a placeholder for each private path."""
-        return self._private.sub(lambda found: self._placeholders[found[0]], with_originals(text, self._originals))
+        text = with_originals(text, self._originals)
+        longest_first = sorted((path for path in self._placeholders if path in text), key=len, reverse=True)
+        if not longest_first or text in self._placeholders:  # most words: spares compiling a pattern for each
+            return self._placeholders.get(text, text)
+        # A path ends where a name can't go on: /tmp/a is not the start of /tmp/ab.
+        private = "(?:" + "|".join(map(re.escape, longest_first)) + r")(?![\w-])"
+        return re.sub(private, lambda found: self._placeholders[found[0]], text)
 
     def fill(self, text: str) -> str:
         """Return ``text`` with the private path for each placeholder."""

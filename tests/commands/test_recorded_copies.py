@@ -7,7 +7,6 @@ from pathlib import Path
 import pytest
 
 from sluiceway.cli import run
-from sluiceway.recordings import load_recording
 from tests.recorded import VERSIONS
 
 RECORDINGS = Path(__file__).parents[2] / "recordings"
@@ -32,8 +31,8 @@ def steps() -> list[tuple[Path, str, str]]:
     found = []
     newest = [RECORDINGS / tool / listed[-1] for tool, listed in VERSIONS.items()]
     for path in (path for place in newest for path in sorted(place.glob("*.yaml"))):
-        asked = [step for step in load_recording(path).steps if step.does in {"preview", "drift"}]
-        found += [(path, step.name, step.does) for step in asked[-1:]]
+        asked = re.findall(r"(?m)^- (preview|drift): ([\w-]+)$", path.read_text(encoding="utf-8"))
+        found += [(path, step, does) for does, step in asked[-1:]]
     return found
 
 
