@@ -12,13 +12,13 @@ _ONE_PROCESS = ("collectonly", "keyword", "lf", "record_mode", "update_snapshots
 
 @pytest.hookimpl(wrapper=True)
 def pytest_cmdline_main(config: pytest.Config) -> Generator[None, int, int]:
-    """Split a run of all the plain tests in two. Any selection, recording or debugging stays in one process."""
+    """Spread a run of all the plain tests. Any selection, recording or debugging stays in one process."""
     option = config.option
     whole = config.args_source is config.ArgsSource.TESTPATHS and option.markexpr.startswith("not live")
     plain = not any(getattr(option, name, None) for name in _ONE_PROCESS)
     free = getattr(option, "numprocesses", 0) is None and not hasattr(config, "workerinput")
     if whole and plain and free and (os.cpu_count() or 1) > 1:
-        option.numprocesses, option.dist = 2, "loadfile"
+        option.numprocesses, option.dist = 3, "loadfile"  # one of them is mostly waiting for a process
     return (yield)
 
 

@@ -5,6 +5,8 @@ import os
 import signal
 import tempfile
 from collections.abc import Iterator
+from contextlib import suppress
+from importlib import import_module
 from pathlib import Path
 
 import pytest
@@ -29,15 +31,26 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
 
 
 @pytest.hookimpl(wrapper=True)
-def pytest_collection() -> Iterator[None]:
+def pytest_collection(session: pytest.Session) -> Iterator[None]:
     """Keep the garbage collector from going through all modules and tests again and again."""
     gc.disable()
     try:
+        _compile_own_share(session.config)
         return (yield)
     finally:
         gc.freeze()
         gc.set_threshold(50_000)
         gc.enable()
+
+
+def _compile_own_share(config: pytest.Config) -> None:
+    """Let each of several processes begin with other files, so that it finds the rest compiled."""
+    if worker := getattr(config, "workerinput", None):
+        files = sorted(path.relative_to(config.rootpath) for path in Path(__file__).parent.rglob("test_*.py"))
+        plain = [path for path in files if path.parts[1] not in ("live", "browser")]
+        for path in plain[int(worker["workerid"][2:]) :: worker["workercount"]]:
+            with suppress(Exception):  # collecting it tells what is wrong
+                import_module(".".join(path.with_suffix("").parts))
 
 
 @pytest.fixture

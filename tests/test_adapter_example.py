@@ -94,6 +94,7 @@ def test_recording_it_anew_gives_the_same_bytes(installed: dict[str, str], tmp_p
         assert files(copy / kept) == files(EXAMPLE / kept)
 
 
+@pytest.mark.slow
 def test_a_deploy_with_the_real_tool(installed: dict[str, str], tmp_path: Path) -> None:
     site = tmp_path / "site-repo"
     shutil.copytree(EXAMPLE / "examples" / "pages", site)

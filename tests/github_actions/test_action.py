@@ -221,7 +221,7 @@ def test_without_a_token_it_says_so(runner: Runner) -> None:
     assert (used.well, "::error::" in used.log) == (False, True)
 
 
-@pytest.mark.parametrize("signal_number", [signal.SIGINT, signal.SIGTERM])
+@pytest.mark.parametrize("signal_number", [signal.SIGINT, pytest.param(signal.SIGTERM, marks=pytest.mark.slow)])
 def test_a_run_that_is_cancelled_ends_well(runner: Runner, signal_number: signal.Signals) -> None:
     runner.kubectl(f"touch {shlex.quote(str(runner.notes))}.waits; exec sleep 60")
     inputs = {"token": TOKEN, "command": "scan", "root": "all stacks"}
