@@ -63,7 +63,7 @@ def tmp_path(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def few_plugins(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let a pytest that the test starts load only what the recorder's plugin builds on."""
     for name in BUILT_IN:  # pytester forgets each module that its pytest is the first to import
-        find_adapter(name).options  # noqa: B018
+        find_adapter(name).options()
     for name in ("PYTEST_XDIST_WORKER", "PYTEST_XDIST_WORKER_COUNT"):
         monkeypatch.delenv(name, raising=False)
     monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
