@@ -180,7 +180,9 @@ class Repo:
 
     def left(self) -> list[Path]:
         """Return every file in the temporary directory, and every private directory."""
-        return [path for path in self.temporary.rglob("*") if path.name != f"sluiceway-{os.geteuid()}"]
+        # Asked while the product runs: os.walk passes over a directory that goes meanwhile, where rglob raises.
+        found = (Path(place, name) for place, folders, files in os.walk(self.temporary) for name in folders + files)
+        return [path for path in found if path.name != f"sluiceway-{os.geteuid()}"]
 
     # The person.
 
