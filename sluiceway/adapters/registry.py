@@ -18,6 +18,7 @@ BUILT_IN = {
     "helm": "sluiceway.adapters.helm:adapter",
     "kubectl": "sluiceway.adapters.kubectl:adapter",
     "opentofu": "sluiceway.adapters.opentofu:opentofu",
+    "pulumi": "sluiceway.adapters.pulumi:adapter",
     "terraform": "sluiceway.adapters.opentofu:terraform",
 }
 

@@ -16,11 +16,11 @@ ROOT = Path(__file__).parents[2]
 @pytest.fixture
 def installed(monkeypatch: pytest.MonkeyPatch) -> fakes.FakeAdapter:
     """Another package that brings two tools, one by a name that is taken, and a third that can't be imported."""
-    adapter = fakes.FakeAdapter(tool="pulumi")
-    monkeypatch.setattr(fakes, "PULUMI", adapter, raising=False)
+    adapter = fakes.FakeAdapter(tool="sorcery")
+    monkeypatch.setattr(fakes, "SORCERY", adapter, raising=False)
     points = [
-        EntryPoint("pulumi", "tests.fakes:PULUMI", GROUP),
-        EntryPoint("kubectl", "tests.fakes:PULUMI", GROUP),
+        EntryPoint("sorcery", "tests.fakes:SORCERY", GROUP),
+        EntryPoint("kubectl", "tests.fakes:SORCERY", GROUP),
         EntryPoint("broken", "tests.no_such_module:adapter", GROUP),
     ]
     monkeypatch.setattr("importlib.metadata.entry_points", lambda group: points if group == GROUP else [])
@@ -42,8 +42,8 @@ def test_the_built_in_tools_are_the_entry_points_of_the_package() -> None:
 
 
 def test_a_tool_of_another_package_is_found(installed: fakes.FakeAdapter) -> None:
-    assert find_adapter("pulumi") is installed
-    assert known_tools() == ("broken", "helm", "kubectl", "opentofu", "pulumi", "terraform")
+    assert find_adapter("sorcery") is installed
+    assert known_tools() == ("broken", "helm", "kubectl", "opentofu", "pulumi", "sorcery", "terraform")
 
 
 def test_another_package_cannot_take_the_name_of_a_built_in_tool(installed: fakes.FakeAdapter) -> None:

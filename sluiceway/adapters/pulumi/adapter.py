@@ -1,0 +1,33 @@
+"""The adapter for Pulumi stacks."""
+
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Any
+
+from sluiceway.adapters.base import FileProblem
+from sluiceway.model.results import Failure
+from sluiceway.model.stacks import Stack
+from sluiceway.processes import Runner
+
+# Each step loads what it needs when it is called: start-up is part of every preview.
+# ruff: noqa: PLC0415
+
+
+class PulumiAdapter:
+    """``tool: pulumi``. The stack's ``name`` is its name in Pulumi."""
+
+    tool = "pulumi"
+
+    def options(self) -> Any:
+        """Return the model of the options."""
+        from sluiceway.adapters.pulumi.options import PulumiOptions
+
+        return PulumiOptions
+
+    def check_files(self, stack: Stack, root: Path) -> list[FileProblem]:  # noqa: ARG002
+        """Return what is wrong with the project file and the stack file."""
+        return []
+
+    def prepare(self, stacks: Sequence[Stack], root: Path, runner: Runner) -> dict[str, Failure]:  # noqa: ARG002
+        """Prepare nothing: a program's packages are the workflow's to install."""
+        return {}
