@@ -14,11 +14,16 @@ from sluiceway.model.text import visible
 
 Work = Literal["scan", "ticks", "all", "check"]
 
-UNSAFE_EVENT = "pull_request_target"
-WHY_UNSAFE = (
-    "pull_request_target gives a stranger's branch this repository's token: Sluiceway doesn't run on it. "
-    "Use pull_request."
-)
+_UNSAFE = {
+    "pull_request_target": (
+        "pull_request_target gives a stranger's branch this repository's token: Sluiceway doesn't run on it. "
+        "Use pull_request."
+    ),
+    "merge_group": (
+        "A merge queue holds code that is not merged yet: on merge_group Sluiceway only checks files. "
+        "Leave this job out by its `if`."
+    ),
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,7 +35,7 @@ class Skip:
 
 def work_for(run: WorkflowRun) -> Work | Skip:
     """Return what the event asks for. Raises :class:`DashboardError` where Sluiceway must not run."""
-    if run.event == "pull_request":
+    if run.event in ("pull_request", "merge_group"):  # also in a job with credentials: `check` starts no tool
         return "check"
     _refuse_strangers(run)
     if run.event == "issues":
@@ -46,16 +51,21 @@ def work_for(run: WorkflowRun) -> Work | Skip:
     return "scan" if run.event == "push" else "all"
 
 
+def why_unsafe(run: WorkflowRun) -> str | None:
+    """Return why this event may start no tool and write nothing, in whichever job; None where it may."""
+    return _UNSAFE.get(run.event)
+
+
 def require_default_branch(run: WorkflowRun) -> None:
-    """Raise :class:`DashboardError` on another branch, in a fork, and on ``pull_request_target``."""
+    """Raise :class:`DashboardError` on another branch, in a fork, and on an event that is unsafe."""
     _refuse_strangers(run)
     if why := _other_branch(run):
         raise DashboardError(why)
 
 
 def _refuse_strangers(run: WorkflowRun) -> None:
-    if run.event == UNSAFE_EVENT:
-        raise DashboardError(WHY_UNSAFE)
+    if why := why_unsafe(run):
+        raise DashboardError(why)
     if run.fork:
         why = "This is a fork: its dashboard would deploy what is another repository's. Nothing was done."
         raise DashboardError(why)

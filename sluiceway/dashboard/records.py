@@ -10,7 +10,7 @@ from sluiceway.dashboard import body
 from sluiceway.dashboard.body import WORKING, Board, DashboardRow
 from sluiceway.dashboard.github import Deployment, State, Status
 from sluiceway.dashboard.step import Step
-from sluiceway.reports.result_file import DeploymentDocument, Fate
+from sluiceway.reports.result_file import DeploymentDocument, Fate, GoDocument
 
 TASK = "sluiceway:"
 VERSION = 1
@@ -246,6 +246,11 @@ def find_rival(step: Step, own: Record, ended: Collection[int] = ()) -> Record |
 def set_status(step: Step, record: Record, state: State, description: str) -> Status:
     """Give a record a status whose link says that this attempt deploys it, or ended it."""
     return step.github.create_status(record.id, state, description, step.run.url)
+
+
+def matrix_entry(step: Step, record: Record) -> GoDocument:
+    """Return what the job that applies a record is told. GitHub's rules hold back a job, and never a record."""
+    return {"deployment": record.id, "stack": record.stack, "environment": _environment(step, record.stack)}
 
 
 def working_row(step: Step, record: Record, old: DashboardRow | None) -> DashboardRow:

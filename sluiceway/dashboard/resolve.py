@@ -15,6 +15,7 @@ from sluiceway.dashboard.records import (
     Approval,
     Record,
     find_rival,
+    matrix_entry,
     open_by_stack,
     open_record,
     read_records,
@@ -153,7 +154,7 @@ class _Batch:
         step, result = self.step, self.step.result
         for record in self.opened:
             if not record.waiting:
-                result.matrix.append({"deployment": record.id, "stack": record.stack})
+                result.matrix.append(matrix_entry(step, record))
             result.deployments.append(record.document("waiting" if record.waiting else "queued"))
             step.say(f"{record.stack}: record {record.id}, ticked by {record.approval.ticker}. {record.description}")
         for one in self.refusals:

@@ -12,6 +12,7 @@ from sluiceway.dashboard.github import State
 from sluiceway.dashboard.issue import board_of, find_dashboard
 from sluiceway.dashboard.records import (
     Record,
+    matrix_entry,
     open_by_stack,
     read_record,
     read_records,
@@ -84,7 +85,7 @@ def _move_on(step: Step, tickers: Tickers, records: Mapping[int, Record], record
         set_status(step, record, State.QUEUED, "Its deploy follows.")
         now = read_record(step, record.id)
     if now is not None and now.state is State.QUEUED and now.owner == step.run.attempt:
-        step.result.matrix.append({"deployment": now.id, "stack": now.stack})
+        step.result.matrix.append(matrix_entry(step, now))
         step.result.deployments.append(now.document("queued", now.description))
         step.say(f"{now.stack}: record {now.id} waits no longer. {now.description}")
     return now or record

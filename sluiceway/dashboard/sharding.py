@@ -51,8 +51,8 @@ class Shard:
     def scan(self, args: Arguments, output: Output, file: Path, drift: bool | None, now: Callable[[], datetime]) -> int:
         """Preview this shard and write its rows to ``file``. A failed preview is for ``--merge`` to show."""
         run = WorkflowRun.of(args)
-        if run.event == events.UNSAFE_EVENT:
-            raise UsageProblem(events.WHY_UNSAFE)
+        if why := events.why_unsafe(run):
+            raise UsageProblem(why)
         with open_context(args, output, "scan") as context:
             # Every n-th stack, so that each shard has some of each directory.
             stacks, began = context.project.stacks[self.number - 1 :: self.of], now()

@@ -54,6 +54,9 @@ class GoDocument(TypedDict):
 
     deployment: _Record
     stack: _Stack
+    environment: NotRequired[
+        Annotated[str, Says("The stack's GitHub environment, else sluiceway. Its rules hold only a job that names it.")]
+    ]
 
 
 class ResultDocument(TypedDict):

@@ -1,4 +1,4 @@
-"""A stack that is given another GitHub environment while a record of it is open."""
+"""A stack's GitHub environment: the job that deploys is told it, and it may change while a record is open."""
 
 import json
 
@@ -66,3 +66,15 @@ def test_the_record_of_a_stack_that_is_gone_gets_its_result(world: World, record
     world.server.state.end_run(own, "cancelled")
     assert world.job("schedule").code == Exit.DONE
     assert (world.records("web"), sorted(world.states)) == (["error"], ["db", "net"])
+
+
+def test_each_job_of_a_matrix_is_told_the_environment_that_it_has_to_name(world: World, ada: Person) -> None:
+    world.declare(web=f"{FIRST}, dependsOn: [db]")
+    world.first_scan("db", "web")
+    ada.tick(1, "**`db`**")
+    ada.tick(1, "**`web`**")
+    with world.workflow("issues"):
+        (db,) = json.loads(world.command("resolve").outputs["matrix"])["include"]
+        world.apply(db["deployment"])
+        (web,) = json.loads(world.command("settle").outputs["matrix"])["include"]
+    assert (db["environment"], web["environment"]) == ("sluiceway", "first")

@@ -11,6 +11,7 @@ from sluiceway.dashboard.events import Skip, work_for
 from tests.dashboard.world import World
 
 MAIN = "refs/heads/main"
+QUEUE = "refs/heads/gh-readonly-queue/main/pr-7-4f2c9e1"
 
 
 def body() -> str:
@@ -31,7 +32,7 @@ def edited(**more: Any) -> dict[str, Any]:
 def test_each_event_has_its_work() -> None:
     assert of("push") == "scan"
     assert of("schedule") == of("workflow_dispatch") == "all"
-    assert of("pull_request") == "check"
+    assert of("pull_request") == of("merge_group", QUEUE) == "check"
     assert of("issues", **edited()) == "ticks"
 
 
@@ -99,6 +100,7 @@ def test_a_fork_is_refused_though_the_event_does_not_say_that_it_is_one(world: W
         ("pull_request", "refs/pull/7/merge", "shows the branch main, not refs/pull/7/merge"),
         ("push", "refs/heads/topic", "shows the branch main, not topic"),
         ("pull_request_target", "refs/heads/main", "Sluiceway doesn't run on it"),
+        ("merge_group", QUEUE, "not merged yet"),
     ],
 )
 def test_single_commands_are_refused_where_auto_is(
@@ -109,9 +111,19 @@ def test_single_commands_are_refused_where_auto_is(
     assert world.server.state.issues == []
 
 
-def test_a_shard_is_refused_on_pull_request_target(world: World, tmp_path: Path) -> None:
-    outcome = world.command("scan", "pull_request_target", shard="1/1", rows=tmp_path / "rows.json")
-    assert (outcome.code, (tmp_path / "rows.json").exists()) == (2, False)
+@pytest.mark.parametrize("event", ["pull_request_target", "merge_group"])
+def test_a_shard_is_refused_on_an_unsafe_event(world: World, tmp_path: Path, event: str) -> None:
+    outcome = world.command("scan", event, shard="1/1", rows=tmp_path / "rows.json")
+    assert (outcome.code, (tmp_path / "rows.json").exists(), world.previewed()) == (2, False, set())
+
+
+def test_a_merge_queue_is_only_checked_even_in_the_job_that_has_token_and_cluster(world: World) -> None:
+    """An older workflow starts that job on every event but a pull request."""
+    good = world.job("merge_group", GITHUB_REF=QUEUE)
+    assert (good.code, "No problems in 3 stacks" in good.out) == (0, True)
+    world.declare("nonsense: 1\n")
+    assert world.job("merge_group", GITHUB_REF=QUEUE).code == 2
+    assert (world.server.exchanges, world.cluster.adapter.asked) == ([], [])
 
 
 def test_a_pull_request_is_checked_without_a_token(world: World) -> None:
