@@ -4,12 +4,13 @@ Where GitHub can't tell which files changed, all stacks count as touched (decisi
 """
 
 import os
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
 from sluiceway.adapters.base import ReadsElsewhere
 from sluiceway.adapters.registry import find_adapter
+from sluiceway.commands.project import Project
 from sluiceway.config.file import NAMES
 from sluiceway.dashboard.body import Board, OpenReason, missing
 from sluiceway.dashboard.step import Step
@@ -109,14 +110,22 @@ def unknown_row(stack: str, tool: str, why: str, advice: str = "The next scan sh
 
 
 def _touched_by(step: Step, files: Iterable[str]) -> tuple[set[str], str | None]:
+    return touched_stacks([step.context.project], step.directory, files)
+
+
+def touched_stacks(versions: Sequence[Project], directory: str, files: Iterable[str]) -> tuple[set[str], str | None]:
     """Return the stacks that files of the repository belong to; all of them, and the file, where one is shared.
 
-    A file that no stack claims is shared, unless ``scan.unrelated`` names it or it lies outside of the project.
+    ``versions`` are those of the project in ``directory``, the newest last. A file that no stack of any claims is
+    shared, unless ``scan.unrelated`` names it or it lies outside of the project.
     """
-    root = step.context.project.root
-    claims = {stack.id: _globs_of(stack, root) for stack in step.stacks.values()}
+    claims: dict[str, list[str]] = {}
+    for project in versions:
+        for stack in project.stacks:
+            claims.setdefault(stack.id, []).extend(_globs_of(stack, project.root))
+    unrelated = versions[-1].config.scan.unrelated
     touched: set[str] = set()
-    for file in sorted(os.path.relpath(file, step.directory or ".") for file in files):
+    for file in sorted(os.path.relpath(file, directory or ".") for file in files):
         is_outside = file.startswith("../")
         owners = {
             stack
@@ -124,10 +133,8 @@ def _touched_by(step: Step, files: Iterable[str]) -> tuple[set[str], str | None]
             # A glob such as ``**/*.py`` means nothing above the project's root.
             if any(glob.startswith("../") == is_outside and glob_matches(glob, file) for glob in globs)
         }
-        if file in NAMES or not (
-            owners or is_outside or any(glob_matches(g, file) for g in step.config.scan.unrelated)
-        ):
-            return set(step.stacks), file
+        if file in NAMES or not (owners or is_outside or any(glob_matches(g, file) for g in unrelated)):
+            return set(claims), file
         touched |= owners
     return touched, None
 

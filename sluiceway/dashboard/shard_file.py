@@ -1,4 +1,4 @@
-"""The file that each job of a sharded scan writes its rows to, as JSON, and how it is read back strictly."""
+"""The file in which one job hands its rows to another, as JSON, and how it is read back strictly."""
 
 import json
 from collections.abc import Mapping
@@ -7,7 +7,7 @@ from datetime import datetime
 from functools import cache
 from math import isfinite
 from types import UnionType
-from typing import Any, Literal, Union, get_args, get_origin, get_type_hints
+from typing import Any, Literal, TypeVar, Union, get_args, get_origin, get_type_hints
 
 from sluiceway.dashboard.body.rows import is_sound
 from sluiceway.model.rows import Row
@@ -28,19 +28,26 @@ class ShardFile:
     sha: str
 
 
+Part = TypeVar("Part", bound=ShardFile)
+
+
 def dump(part: ShardFile) -> str:
     """Return ``part`` as JSON, which :func:`load` reads back whole."""
-    about = {"began": part.began.isoformat(), "done": part.done.isoformat(), "sha": part.sha}
-    return json.dumps({"version": _VERSION, **about, "rows": [asdict(row) for row in part.rows]})
+    return json.dumps({"version": _VERSION, **asdict(part)}, default=datetime.isoformat)
 
 
 def load(text: str) -> ShardFile | None:
     """Return the part that :func:`dump` wrote, or None where ``text`` is no such document."""
+    return load_as(ShardFile, text)
+
+
+def load_as(form: type[Part], text: str) -> Part | None:
+    """Do as :func:`load` does, for a part with more fields. One form is never taken for another."""
     try:
         document = json.loads(text)
         if not isinstance(document, dict) or document.pop("version", None) != _VERSION:
             return None
-        part: ShardFile = _read(ShardFile, document)
+        part: Part = _read(form, document)
     except (ValueError, OverflowError, RecursionError):
         return None
     return part if all(map(_is_sound, part.rows)) else None

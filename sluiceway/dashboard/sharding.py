@@ -20,7 +20,7 @@ from sluiceway.dashboard.publish import Previews, publish
 from sluiceway.dashboard.records import Record
 from sluiceway.dashboard.scan import Scanned, preview_and_report
 from sluiceway.dashboard.scope import unknown_row
-from sluiceway.dashboard.shard_file import ShardFile, dump, load
+from sluiceway.dashboard.shard_file import Part, ShardFile, dump, load_as
 from sluiceway.dashboard.step import Step
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.rows import Row
@@ -57,16 +57,13 @@ class Shard:
             # Every n-th stack, so that each shard has some of each directory.
             stacks, began = context.project.stacks[self.number - 1 :: self.of], now()
             rows = preview_and_report(context, context.job(), stacks, drift)
-        try:
-            write_whole(file, dump(ShardFile(tuple(rows), began, now(), run.sha)).encode())
-        except OSError as error:
-            raise UsageProblem(f"--rows {visible(str(file))} can't be written: {error.strerror}") from None
+        write_part(file, ShardFile(tuple(rows), began, now(), run.sha))
         return Exit.DONE
 
 
 def merge(step: Step, files: Sequence[str]) -> Scanned:
     """Write the issue from the rows of all shards. A stack that no shard has gets a row that says so."""
-    parts = [_read_part(Path(file), step.run.sha) for file in files]
+    parts = [read_part(ShardFile, Path(file), step.run.sha, option="--merge", writer="scan --shard") for file in files]
     found = by_code_unit((row for part in parts for row in part.rows), key=lambda row: row.stack)
     if twice := [stack for stack, count in Counter(row.stack for row in found).items() if count > 1]:
         raise UsageProblem(f"--merge: {', '.join(map(visible, twice))} stands in more than one of these files")
@@ -98,17 +95,26 @@ def merge(step: Step, files: Sequence[str]) -> Scanned:
     return Scanned(reported, written.board)
 
 
-def _read_part(file: Path, sha: str) -> ShardFile:
-    name = f"--merge: {visible(str(file))}"
+def write_part(file: Path, part: ShardFile) -> None:
+    """Write the file of ``--rows``. Raises :class:`UsageProblem` where that can't be done."""
+    try:
+        write_whole(file, dump(part).encode())
+    except OSError as error:
+        raise UsageProblem(f"--rows {visible(str(file))} can't be written: {error.strerror}") from None
+
+
+def read_part(form: type[Part], file: Path, sha: str, *, option: str, writer: str) -> Part:
+    """Return what the command ``writer`` wrote of commit ``sha``. Raises :class:`UsageProblem` for anything else."""
+    name = f"{option}: {visible(str(file))}"
     try:
         if file.stat().st_size > LARGEST_MIB * 1024 * 1024:
             raise UsageProblem(f"{name} is larger than {LARGEST_MIB} MiB")
-        part = load(file.read_text(encoding="utf-8"))
+        part = load_as(form, file.read_text(encoding="utf-8"))
     except (OSError, UnicodeDecodeError) as error:
         why = error.strerror if isinstance(error, OSError) else "is no text"
         raise UsageProblem(f"{name} can't be read: {why}") from None
     if part is None:
-        raise UsageProblem(f"{name} is no file that `scan --shard` wrote")
+        raise UsageProblem(f"{name} is no file that `{writer}` wrote")
     if part.sha != sha:  # what it says of its stacks would stand there as what this commit says
         raise UsageProblem(f"{name} is of commit {visible(part.sha[:7]) or '(none)'}, and this run of {sha[:7]}")
     return part

@@ -47,6 +47,13 @@ def build(board: Board, settings: BodySettings) -> str | TooLarge:
     return TooLarge(units(body)) if units(body) > LIMIT else body
 
 
+def shorter_texts(row: DashboardRow) -> Iterator[tuple[float, str]]:
+    """Yield each shorter text of ``row``, behind the size by which it takes its turn: the biggest goes first."""
+    for before, after in pairwise(row.texts):
+        hides_deletes = row.destroys and "\n" not in after
+        yield units(before) / (_KEEP_DELETES if hides_deletes else 1), after
+
+
 class _Draft:
     """A body in the making: which text each row has, and which recent deploys are still listed."""
 
@@ -73,11 +80,9 @@ class _Draft:
 
     def shorten(self, excess: int) -> None:
         """Save ``excess`` units: the biggest row takes its next text, or the recent deploys lose their oldest."""
-        steps: list[tuple[float, DashboardRow | None, str]] = []
-        for row in self._rows:
-            for before, after in pairwise(row.texts):
-                hides_deletes = row.destroys and "\n" not in after
-                steps.append((units(before) / (_KEEP_DELETES if hides_deletes else 1), row, after))
+        steps: list[tuple[float, DashboardRow | None, str]] = [
+            (size, row, text) for row in self._rows for size, text in shorter_texts(row)
+        ]
         steps += [(size, None, "") for size in accumulate(units(line) + 1 for line in self._recent)]
         for _, shortened, text in sorted(steps, key=lambda step: -step[0]):
             if excess > 0:

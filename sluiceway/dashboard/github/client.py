@@ -1,17 +1,19 @@
-"""The operations on one repository: issues, deployments, commits, permissions and workflow runs."""
+"""The operations on one repository: issues, pull requests, deployments, commits, permissions and workflow runs."""
 
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from typing import Any, TypeVar
 from urllib.parse import quote
 
 import sluiceway
 from sluiceway.dashboard.errors import DashboardError, Invalid, NotFound, Outdated
 from sluiceway.dashboard.github import queries
-from sluiceway.dashboard.github.api import PAGE, Api, Clock
+from sluiceway.dashboard.github.api import PAGE, TRIES, Api, Clock
 from sluiceway.dashboard.github.endpoint import Endpoint
 from sluiceway.dashboard.github.http import Request
 from sluiceway.dashboard.github.models import (
     Actor,
+    Comment,
     Comparison,
     Deployment,
     History,
@@ -19,11 +21,13 @@ from sluiceway.dashboard.github.models import (
     Json,
     Kind,
     Permission,
+    PullRequest,
     Repository,
     Revision,
     Run,
     State,
     Status,
+    content,
     listed,
     text,
 )
@@ -74,6 +78,10 @@ class GitHub:
             return self._get(f"/commits/{_part(ref)}", lambda data: text(data["sha"]), per_page=1)
         except (NotFound, Invalid):
             return None
+
+    def file(self, path: str) -> bytes | None:
+        """Return what a file holds on the default branch; None where there is no such file."""
+        return self._get_or_none(f"/contents/{_part(path)}", content)
 
     def run(self, number: int, attempt: int) -> Run | None:
         """Return an attempt of a workflow run; None where GitHub no longer has it."""
@@ -184,6 +192,42 @@ class GitHub:
             return History(body, tuple(edits[:-1]), whole=False)
         return History(body, tuple(edits), whole=after is None)
 
+    # Pull requests.
+
+    def pull_request(self, number: int) -> PullRequest:
+        """Return a pull request."""
+        return self._get(f"/pulls/{number}", PullRequest.parse)
+
+    def comments(self, number: int) -> list[Comment]:
+        """Return all comments of a pull request or an issue, the oldest first."""
+        return self._api.pages(Request("GET", self._path(f"/issues/{number}/comments")), Comment.parse)
+
+    def add_comment(self, number: int, body: str) -> Comment:
+        """Comment on a pull request. Where the answer is lost, an equal comment is looked for: name the run in it."""
+
+        def find() -> Comment | None:
+            return next((one for one in self.comments(number) if _alike(one.body, body)), None)
+
+        return self._write(f"POST /issues/{number}/comments", {"body": body}, Comment.parse, find)
+
+    def edit_comment(self, comment: int, body: str) -> None:
+        """Give a comment another body, unless it is gone."""
+        with suppress(NotFound):
+            self._write(f"PATCH /issues/comments/{comment}", {"body": body}, dict)
+
+    def delete_comment(self, comment: int) -> None:
+        """Delete a comment, unless it is gone."""
+        self._delete(f"/issues/comments/{comment}")
+
+    def comment_history(self, number: int, comment: int) -> list[Revision]:
+        """Return the last revisions of a comment, newest first; none unless it is among a pull request's last 100."""
+
+        def parse(data: Json) -> list[Revision]:
+            found = (one for one in data["pullRequest"]["comments"]["nodes"] if one["fullDatabaseId"] == str(comment))
+            return [Revision.parse(edit) for one in found for edit in one["userContentEdits"]["nodes"]]
+
+        return self._query(queries.COMMENT_HISTORY, parse, number=number, last=PAGE, first=TRIES + 1)
+
     # Deployments.
 
     def deployment(self, number: int) -> Deployment | None:
@@ -235,6 +279,10 @@ class GitHub:
 
         return self._write("POST /deployments", body, Deployment.parse, find)
 
+    def delete_deployment(self, number: int) -> None:
+        """Delete a deployment, unless it is gone. Raises :class:`Invalid` for one that is active."""
+        self._delete(f"/deployments/{number}")
+
     def statuses(self, deployment: int) -> list[Status]:
         """Return the statuses of a deployment, newest first."""
         return self._api.pages(Request("GET", self._path(f"/deployments/{deployment}/statuses")), Status.parse)
@@ -272,6 +320,10 @@ class GitHub:
     ) -> T:
         verb, path = route.split()
         return self._api.call(Request(verb, self._path(path), body=body), lambda response: parse(response.data), find)
+
+    def _delete(self, path: str) -> None:
+        with suppress(NotFound):  # also where the answer to an earlier try was lost
+            self._api.call(Request("DELETE", self._path(path)), lambda _response: None)
 
     def _query(self, query: str, parse: Callable[[Json], T], **variables: Any) -> T:
         owner, _, name = self._name.partition("/")

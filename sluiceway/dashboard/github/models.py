@@ -5,6 +5,7 @@ response then counts as unreadable.
 """
 
 import json
+from base64 import b64decode
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
@@ -118,6 +119,34 @@ class Issue:
     def has_label(self, name: str) -> bool:
         """Tell whether it has a label; GitHub ignores case."""
         return name.lower() in {label.lower() for label in self.labels}
+
+
+@dataclass(frozen=True, slots=True)
+class PullRequest:
+    """A pull request as it is now: the last commit of its branch, and the branch that it would be merged into."""
+
+    head: str
+    base: str
+
+    @classmethod
+    def parse(cls, data: Json) -> Self:
+        """Parse a pull request."""
+        return cls(text(data["head"]["sha"]), text(data["base"]["ref"]))
+
+
+@dataclass(frozen=True, slots=True)
+class Comment:
+    """A comment on an issue or a pull request."""
+
+    id: int
+    author: Actor
+    body: str
+    url: str
+
+    @classmethod
+    def parse(cls, data: Json) -> Self:
+        """Parse a comment."""
+        return cls(int(data["id"]), Actor.parse(data["user"]), _optional(data.get("body")), text(data["html_url"]))
 
 
 @dataclass(frozen=True, slots=True)
@@ -244,6 +273,11 @@ class Run:
     def parse(cls, data: Json) -> Self:
         """Parse an attempt."""
         return cls(_time(data["updated_at"]) if text(data["status"]) == "completed" else None)
+
+
+def content(data: Any) -> bytes:
+    """Return the bytes of a file; none where GitHub sends none, as of a directory or a file over 1 MB."""
+    return b64decode(text(data["content"])) if isinstance(data, dict) and data.get("encoding") == "base64" else b""
 
 
 def text(given: Any) -> str:

@@ -32,6 +32,18 @@ query LastComments($owner: String!, $name: String!, $number: Int!, $last: Int!) 
 }
 """
 
+COMMENT_HISTORY: Final = """
+query CommentHistory($owner: String!, $name: String!, $number: Int!, $last: Int!, $first: Int!) {
+  repository(owner: $owner, name: $name) {
+    pullRequest(number: $number) {
+      comments(last: $last) {
+        nodes { fullDatabaseId userContentEdits(first: $first) { nodes { editedAt diff editor { __typename login } } } }
+      }
+    }
+  }
+}
+"""
+
 PINNED: Final = """
 query Pinned($owner: String!, $name: String!, $number: Int!) {
   repository(owner: $owner, name: $name) { issue(number: $number) { isPinned } }

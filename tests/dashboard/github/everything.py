@@ -1,6 +1,7 @@
 """Every operation of the client, called once."""
 
 from sluiceway.dashboard.github import GitHub, State
+from tests.dashboard.github.standin import state
 
 
 def use_everything(github: GitHub, sha: str, run: int) -> dict[str, object]:
@@ -36,3 +37,24 @@ def use_everything(github: GitHub, sha: str, run: int) -> dict[str, object]:
         "ensure_label": github.ensure_label("third", color="0e8a16", description=""),
         "comment": github.comment(issue.number, "words"),
     }
+
+
+def use_on_pull_requests(github: GitHub, held: state.State) -> dict[str, object]:
+    """Return what the other operations gave: they need what no token of ours can make."""
+    number = held.open_pull_request(held.account("ada"), "topic").number
+    held.files["a/b.yaml"] = b"c: d"
+    comment = github.add_comment(number, "old")
+    found = {
+        "add_comment": comment,
+        "edit_comment": github.edit_comment(comment.id, "new"),
+        "comments": [one.body for one in github.comments(number)],
+        "comment_history": [one.body for one in github.comment_history(number, comment.id)],
+        "delete_comment": github.delete_comment(comment.id),
+        "pull_request": github.pull_request(number).head,
+        "file": (github.file("a/b.yaml"), github.file("b.yaml")),
+        "delete_deployment": github.delete_deployment(held.deployments[0].id),
+    }
+    assert (found["comments"], found["comment_history"]) == (["new"], ["new", "old"])
+    assert (found["pull_request"], found["file"]) == (held.branches["topic"], (b"c: d", None))
+    assert (github.comments(number), held.deployments) == ([], [])
+    return found

@@ -15,7 +15,7 @@ from sluiceway.dashboard.github import (
 )
 from tests.dashboard.github.descriptions import extract
 from tests.dashboard.github.descriptions.pruning import pruned
-from tests.dashboard.github.everything import use_everything
+from tests.dashboard.github.everything import use_everything, use_on_pull_requests
 from tests.dashboard.github.standin import GitHubServer, over_http
 from tests.dashboard.github.standin.conforming import (
     Sent,
@@ -37,6 +37,7 @@ def test_everything_that_the_client_asks_is_described_and_nothing_else_is_kept(l
     server.person("ada")
     run = server.state.start_run()
     results = use_everything(github, server.state.branches["main"], run.id)
+    results |= use_on_pull_requests(github, server.state)
 
     assert results.keys() == {name for name in vars(GitHub) if not name.startswith("_")}
     asked = {exchange.operation for exchange in server.exchanges}
@@ -54,6 +55,7 @@ def test_the_same_holds_on_enterprise_server() -> None:
         run = server.state.start_run()
         github = over_http(server, GITHUB_GRAPHQL_URL="")
         use_everything(github, server.state.branches["main"], run.id)
+        use_on_pull_requests(github, server.state)
 
     assert "/api/v3" in server.environment()["GITHUB_API_URL"]
     assert server.violations == []

@@ -182,6 +182,8 @@ def answer_problems(sent: Sent, status: int, answer: str, *, closed: bool) -> li
         return _not_modified_problems(sent, operation, answer)
     if str(status) not in rest()["paths"][operation.path][operation.method]["responses"]:
         return [] if _is_basic_error(status, answer) else [f"{operation.id}: {status} is not described"]
+    if status == HTTPStatus.NO_CONTENT:
+        return [f"{operation.id}: 204 with a body"] if answer else []
     return _once(
         (operation.id, status, closed, hash(answer)), lambda: _body_problems(sent, status, answer, closed=closed)
     )

@@ -102,4 +102,4 @@ class Faults:
 
 
 def _is_write(operation: str) -> bool:
-    return operation.partition("/")[2].startswith(("add", "create", "update"))
+    return operation.partition("/")[2].startswith(("add", "create", "delete", "update"))

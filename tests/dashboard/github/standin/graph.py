@@ -75,7 +75,7 @@ class _Root:
     def repository(self, owner: str, name: str) -> Tree:
         if f"{owner}/{name}".lower() != self._state.name.lower():
             raise Refusal("NOT_FOUND", f"Could not resolve to a Repository with the name '{owner}/{name}'.")
-        return {"issue": self._issue, "deployments": self._deployments}
+        return {"issue": self._issue, "pullRequest": self._pull_request, "deployments": self._deployments}
 
     def pin_issue(self, input: dict[str, str]) -> Tree:  # noqa: A002  # GitHub's own word
         self._needs("issues", "write")
@@ -98,6 +98,13 @@ class _Root:
             raise Refusal("NOT_FOUND", f"Could not resolve to an Issue with the number of {number}.")
         return self._shown(issue)
 
+    def _pull_request(self, number: int) -> Tree:
+        self._needs("pull-requests", "read")
+        issue = self._state.issue(number)
+        if issue is None or not issue.is_pull_request:
+            raise Refusal("NOT_FOUND", f"Could not resolve to a PullRequest with the number of {number}.")
+        return self._shown(issue)
+
     def _shown(self, issue: Issue) -> Tree:
         return {
             "number": issue.number,
@@ -116,7 +123,14 @@ class _Root:
 
     def _comment(self, comment: Any) -> Tree:
         own = comment.author is self._token.account
-        return {"fullDatabaseId": str(comment.id), "body": comment.body, "viewerDidAuthor": own}
+        now = Version(comment.author, comment.at, comment.body)
+        edits = [now, *reversed(comment.earlier)] if comment.earlier else []
+        return {
+            "fullDatabaseId": str(comment.id),
+            "body": comment.body,
+            "viewerDidAuthor": own,
+            "userContentEdits": lambda first: _connection(edits, first, None, _edit),
+        }
 
     def _deployments(
         self, first: int, after: str | None = None, environments: list[str] | None = None, **__: Any

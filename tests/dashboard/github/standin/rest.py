@@ -6,7 +6,7 @@ from typing import Any
 
 from tests.dashboard.github.standin.filling import Tree
 from tests.dashboard.github.standin.shapes import Shapes
-from tests.dashboard.github.standin.state import LONGEST_BODY, Comment, Deployment, Issue, State, Status, Token
+from tests.dashboard.github.standin.state import LONGEST_BODY, Comment, Deployment, Issue, State, Status, Token, Version
 
 Handler = Callable[["Rest", "Asked"], "Answered"]
 LONGEST_DESCRIPTION = 140
@@ -65,6 +65,8 @@ class Rest:
         repository = (asked.path.get("owner", self.state.owner), asked.path.get("repo", self.state.short_name))
         if "/".join(repository).lower() != self.state.name.lower():
             raise Refused(404, "Not Found")
+        if scope == "comments":  # they go by the rights of what they stand under
+            scope = "pull-requests" if self.commented(asked).is_pull_request else "issues"
         if not asked.token.may(scope, level):
             raise Refused(403, "Resource not accessible by integration")
         if level == "write" and self.state.archived:
@@ -73,12 +75,23 @@ class Rest:
 
     def issue(self, asked: Asked) -> Issue:
         """Return the issue that is asked about."""
-        if not self.state.has_issues:
-            raise Refused(410, "Issues has been disabled in this repository.")
         issue = self.state.issue(int(asked.path["issue_number"]))
+        if not self.state.has_issues and not (issue and issue.is_pull_request):
+            raise Refused(410, "Issues has been disabled in this repository.")
         if issue is None:
             raise Refused(404, "Not Found")
         return issue
+
+    def commented(self, asked: Asked) -> Issue:
+        """Return the issue or pull request whose comments are asked about."""
+        if "comment_id" not in asked.path:
+            return self.issue(asked)
+        number = int(asked.path["comment_id"])
+        return _one(issue for issue in self.state.issues if any(one.id == number for one in issue.comments))
+
+    def comment(self, asked: Asked) -> Comment:
+        """Return the comment that is asked about."""
+        return _one(one for one in self.commented(asked).comments if one.id == int(asked.path["comment_id"]))
 
     def deployment(self, asked: Asked) -> Deployment:
         """Return the deployment that is asked about."""
@@ -163,7 +176,7 @@ def _checked_body(body: str) -> str:
     return body
 
 
-@operation("issues/create-comment", "issues", "write")
+@operation("issues/create-comment", "comments", "write")
 def _comment(rest: Rest, asked: Asked) -> Answered:
     issue, at = rest.issue(asked), rest.state.clock.advance(seconds=1)
     if issue.locked and asked.token.account.kind == "Bot":
@@ -174,6 +187,38 @@ def _comment(rest: Rest, asked: Asked) -> Answered:
     issue.comments.append(comment)
     issue.updated = at
     return Answered(201, rest.shapes.comment(comment, issue))
+
+
+@operation("issues/list-comments", "comments")
+def _comments(rest: Rest, asked: Asked) -> Answered:
+    issue = rest.issue(asked)
+    return _page(asked, issue.comments, lambda comment: rest.shapes.comment(comment, issue))
+
+
+@operation("issues/update-comment", "comments", "write")
+def _update_comment(rest: Rest, asked: Asked) -> Answered:
+    comment, body = rest.comment(asked), _checked_body(asked.body["body"])
+    comment.earlier.append(Version(comment.author, comment.at, comment.body))
+    comment.body, comment.at = body, rest.state.clock.advance(seconds=1)
+    return Answered(200, rest.shapes.comment(comment, rest.commented(asked)))
+
+
+@operation("issues/delete-comment", "comments", "write")
+def _delete_comment(rest: Rest, asked: Asked) -> Answered:
+    rest.commented(asked).comments.remove(rest.comment(asked))
+    return Answered(204, None)
+
+
+@operation("pulls/get", "pull-requests")
+def _pull_request(rest: Rest, asked: Asked) -> Answered:
+    number = int(asked.path["pull_number"])
+    issue = _one(one for one in rest.state.issues if one.is_pull_request and one.number == number)
+    return Answered(200, rest.shapes.pull_request(issue))
+
+
+@operation("repos/get-content", "contents")
+def _file(rest: Rest, asked: Asked) -> Answered:
+    return Answered(200, rest.shapes.file(_one(rest.state.files.keys() & {asked.path["path"]})))
 
 
 @operation("issues/add-labels", "issues", "write")
@@ -237,6 +282,15 @@ def _create_deployment(rest: Rest, asked: Asked) -> Answered:
     )
     state.deployments.append(made)
     return Answered(201, rest.shapes.deployment(made))
+
+
+@operation("repos/delete-deployment", "deployments", "write")
+def _delete_deployment(rest: Rest, asked: Asked) -> Answered:
+    deployment, all_of_them = rest.deployment(asked), rest.state.deployments
+    if len(all_of_them) > 1 and (not deployment.statuses or deployment.statuses[-1].state == "success"):
+        raise Refused(422, "Validation Failed")
+    all_of_them.remove(deployment)
+    return Answered(204, None)
 
 
 @operation("repos/list-deployment-statuses", "deployments")

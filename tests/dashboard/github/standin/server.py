@@ -44,7 +44,7 @@ class _Reply:
 
     @cached_property
     def text(self) -> str:
-        return "" if self.status == HTTPStatus.NOT_MODIFIED else json.dumps(self.data)
+        return "" if self.status in {HTTPStatus.NOT_MODIFIED, HTTPStatus.NO_CONTENT} else json.dumps(self.data)
 
 
 class GitHubServer:

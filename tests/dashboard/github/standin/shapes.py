@@ -1,5 +1,6 @@
 """What the stand-in holds, as REST shows it. What nothing here knows is filled in as the description says."""
 
+from base64 import encodebytes
 from datetime import datetime
 from functools import cache
 
@@ -109,6 +110,19 @@ class Shapes:
             "updated_at": moment(comment.at),
         }
         return filled("issue-comment", known)
+
+    def pull_request(self, issue: Issue) -> Tree:
+        """Show a pull request."""
+        found = filled("pull-request", {"id": issue.id, "number": issue.number, "title": issue.title})
+        for side, branch in (("head", issue.head), ("base", issue.base)):
+            found[side] = {**found[side], "ref": branch, "sha": self._state.branches[branch]}
+        return found
+
+    def file(self, path: str) -> Tree:
+        """Show a file of the default branch."""
+        held = self._state.files[path]
+        known = {"encoding": "base64", "content": encodebytes(held).decode(), "path": path, "size": len(held)}
+        return filled("content-file", known)
 
     def deployment(self, deployment: Deployment) -> Tree:
         """Show a deployment."""

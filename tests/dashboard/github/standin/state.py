@@ -76,6 +76,8 @@ class Comment:
     author: Account
     at: datetime
     body: str
+    earlier: list[Version] = field(default_factory=list)
+    """What it said before, the oldest first."""
 
 
 @dataclass(eq=False)
@@ -105,6 +107,9 @@ class Issue:
     pinned: bool = False
     is_pull_request: bool = False
     comments: list[Comment] = field(default_factory=list)
+    head: str = "main"
+    """The branch of a pull request, which would be merged into ``base``."""
+    base: str = "main"
 
     @property
     def body(self) -> str:
@@ -210,6 +215,8 @@ class State:
         self.deployments: list[Deployment] = []
         self.commits: dict[str, Commit] = {}
         self.branches: dict[str, str] = {}
+        self.files: dict[str, bytes] = {}
+        """What the default branch holds, as far as it is asked for."""
         self.runs: dict[int, Run] = {}
         self.account(self.owner, kind="Organization")
         self.bot = self.account("github-actions", kind="Bot")
@@ -285,6 +292,13 @@ class State:
         issue = Issue(self.next_id(), len(self.issues) + 1, title, author, [Version(author, at, body)], held, at, at)
         issue.is_pull_request = is_pull_request
         self.issues.append(issue)
+        return issue
+
+    def open_pull_request(self, author: Account, head: str, sha: str | None = None) -> Issue:
+        """Open a pull request of the branch ``head``, which is at ``sha``, or else where the default branch is."""
+        self.branches[head] = sha or self.branches["main"]
+        issue = self.open_issue(author, head, "", is_pull_request=True)
+        issue.head = head
         return issue
 
     def start_run(self, event: str = "push") -> Run:
