@@ -179,11 +179,10 @@ def test_a_workflow_may_read_and_nothing_else(path: Path) -> None:
 
 
 @pytest.mark.parametrize("path", WORKFLOWS, ids=named)
-def test_a_workflow_names_the_major_of_each_action_and_expands_no_input_in_a_script(path: Path) -> None:
+def test_a_workflow_expands_no_input_in_a_script(path: Path) -> None:
     text = path.read_text(encoding="utf-8")
     steps = [step for job in yaml.safe_load(text)["jobs"].values() for step in job["steps"]]
 
-    assert [step["uses"] for step in steps if not re.fullmatch(r"[\w-]+/[\w-]+@v\d+", step.get("uses", "a/b@v1"))] == []
     assert [step["run"] for step in steps if "${{" in step.get("run", "")] == []
 
 

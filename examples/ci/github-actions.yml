@@ -33,13 +33,13 @@ jobs:
     outputs:
       stacks: ${{ steps.found.outputs.stacks }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1 # v6.3.0
         with:
           python-version: "3.13"
-      - uses: azure/setup-kubectl@v5
+      - uses: azure/setup-kubectl@829323503d1be3d00ca8346e5391ca0b07a9ab0d # v5.1.0
         with:
           version: ${{ env.KUBECTL }}
       - run: pip install "$SLUICEWAY"
@@ -53,23 +53,23 @@ jobs:
           echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"
       # Without a secret, by the job's own token (and `id-token: write` above). One of these in the place of the step
       # before:
-      # - uses: aws-actions/configure-aws-credentials@v5
+      # - uses: aws-actions/configure-aws-credentials@e6de054238d6b7531b4efff3b6587d9aade6a06c # v6.2.3
       #   with: {role-to-assume: "arn:aws:iam::111122223333:role/preview", aws-region: eu-central-1}
       # - run: aws eks update-kubeconfig --name production
       #
-      # - uses: google-github-actions/auth@v3
+      # - uses: google-github-actions/auth@7c6bc770dae815cd3e89ee6cdf493a5fab2cc093 # v3.0.0
       #   with: {workload_identity_provider: "projects/1/locations/global/workloadIdentityPools/ci/providers/github"}
-      # - uses: google-github-actions/get-gke-credentials@v3
+      # - uses: google-github-actions/get-gke-credentials@3da1e46a907576cefaa90c484278bb5b259dd395 # v3.0.0
       #   with: {cluster_name: production, location: europe-west3}
       #
-      # - uses: azure/login@v2
+      # - uses: azure/login@f5d393ae46f8fde4be8b75f32e3fc50e654ad0ca # v3.0.1
       #   with: {client-id: "...", tenant-id: "...", subscription-id: "..."}
-      # - uses: azure/aks-set-context@v4
+      # - uses: azure/aks-set-context@60623acbdcbbdcf799ad50a1adf8703874339f8b # v5.0.0
       #   with: {resource-group: production, cluster-name: production}
       - name: Preview
         # The report is in the log and, as Markdown, in the step's summary, where the reviewer reads it.
         run: sluiceway preview --output json=preview.json --output html=preview.html --output junit=preview.xml
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         if: ${{ !cancelled() }}
         with:
           name: preview
@@ -96,13 +96,13 @@ jobs:
       contents: read
       # id-token: write # for a cloud login
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1 # v6.3.0
         with:
           python-version: "3.13"
-      - uses: azure/setup-kubectl@v5
+      - uses: azure/setup-kubectl@829323503d1be3d00ca8346e5391ca0b07a9ab0d # v5.1.0
         with:
           version: ${{ env.KUBECTL }}
       - run: pip install "$SLUICEWAY"

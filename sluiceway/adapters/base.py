@@ -20,12 +20,14 @@ __all__ = [
     "ChecksNeighbours",
     "ChecksPath",
     "FileProblem",
+    "JobSteps",
     "LooksAgain",
     "Plan",
     "Preview",
     "Proposal",
     "Proposes",
     "ReadsElsewhere",
+    "SetsUpJobs",
     "Workplace",
     "working_directory",
 ]
@@ -155,6 +157,31 @@ class Proposes(Protocol):
 
     def propose(self, root: Path) -> list[Proposal]:
         """Return the stacks that the files below ``root`` look like. Starts no tool."""
+        ...
+
+
+@dataclass(frozen=True, slots=True)
+class JobSteps:
+    """The steps that give a job of GitHub Actions a tool and its credentials.
+
+    Each is YAML: items of ``steps`` and comments, at the left margin, with a line break at the end. An action is named
+    by a full commit, with its version as a comment.
+    """
+
+    install: str = ""
+    credentials: str = ""
+    preview_credentials: str = ""
+    """For a pull request, of an account that can't write. Empty where a preview runs the branch's own code."""
+    to_do: str = ""
+    """A sentence on what is left for a person, which ``init`` prints."""
+
+
+@runtime_checkable
+class SetsUpJobs(Protocol):
+    """An adapter that knows what a GitHub job needs for its tool: the steps that ``init`` writes. Optional."""
+
+    def job_steps(self, top: Path, paths: Sequence[str]) -> JobSteps:
+        """Return the steps for the stacks at ``paths``, which are relative to ``top``, the top of the checkout."""
         ...
 
 

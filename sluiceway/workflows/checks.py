@@ -20,8 +20,8 @@ _FOR_SCANS = {**_FOR_TICKS, "actions": "read"}
 NEEDS = {"auto": _FOR_SCANS, "scan": _FOR_SCANS, "settle": _FOR_SCANS, "resolve": _FOR_TICKS, "apply": _FOR_TICKS}
 """The permissions that each command needs."""
 
-_PLACEHOLDER = "your-org/"
-"""The owner of the action in the workflow that `init` writes without ``--action``."""
+_PLACEHOLDERS = ("your.org/", "your-org/")
+"""The owner of the action in the workflow that `init` writes without ``--action``, and the one that it wrote once."""
 _TOKEN_EVENTS = ("push", "schedule", "workflow_dispatch", "issues")
 """The events on which `auto` does more than `check`."""
 _LEVELS = ("none", "read", "write")
@@ -110,7 +110,7 @@ def _remarks(root: Node, top: FilePath, branch: Callable[[], str | None], *, sur
 
 def _placeholder(workflow: _Workflow) -> Iterator[_Remark]:
     """Report it once, however many steps have it: it is one thing to fill in."""
-    if steps := [step for step in workflow.steps if step.uses.lower().startswith(_PLACEHOLDER)]:
+    if steps := [step for step in workflow.steps if step.uses.lower().startswith(_PLACEHOLDERS)]:
         also = "".join(f" and in line {position_of(workflow.root, (*step.path, 'uses')).line}" for step in steps[1:])
         words = f"`{printable(steps[0].uses)}` stands for the repository that holds Sluiceway's action: write yours"
         yield "error", (*steps[0].path, "uses"), f"{words} there{also}, as OWNER/NAME@REF"

@@ -9,7 +9,8 @@ import yaml
 
 from sluiceway.commands.arguments import Arguments, UsageProblem
 from sluiceway.commands.init import command
-from sluiceway.commands.init.command import ACTION, WORKFLOW, run, workflow_text
+from sluiceway.commands.init.command import WORKFLOW, run
+from sluiceway.commands.init.workflow_text import ACTION, workflow_text
 from sluiceway.commands.output import Output
 from sluiceway.commands.project import open_project
 from sluiceway.config.discovery import Discovered, discover
@@ -287,7 +288,10 @@ def test_the_workflow_gives_each_job_the_least_that_works() -> None:
     assert jobs["dashboard"]["concurrency"]["cancel-in-progress"] is False
     assert "pull_request_target" not in workflow[True]  # YAML reads `on` as true
     assert "env" not in workflow
-    assert all("env" not in part for job in jobs.values() for part in (job, *job["steps"]))
+    assert all("env" not in job for job in jobs.values())
+    assert [step["env"] for job in jobs.values() for step in job["steps"] if "env" in step] == [
+        {"CONFIG": "${{ secrets.KUBECONFIG }}"}
+    ]
     assert all(step["with"] == {"persist-credentials": False} for job in jobs.values() for step in job["steps"][:1])
 
 

@@ -14,7 +14,7 @@ import pytest
 import typer
 
 from sluiceway.cli import app
-from sluiceway.commands.init.command import ACTION
+from sluiceway.commands.init.workflow_text import ACTION
 from tests.dashboard.github.standin import TOKEN, GitHubServer, Person
 from tests.dashboard.world import Cluster, World
 from tests.github_actions.workflow import Done, Ran, Started, WorkflowRun, read_workflow
@@ -25,6 +25,7 @@ PLACES = {
 }
 FLOWS = {name: read_workflow(place) for name, place in PLACES.items()}
 JOBS = [(flow, job) for flow, found in FLOWS.items() for job in found["jobs"]]
+KUBECONFIG = {"CONFIG": "${{ secrets.KUBECONFIG }}"}
 RESCAN = "Scan all stacks"
 
 
@@ -66,6 +67,8 @@ class Repository:
         return True, steps
 
     def _step(self, job: Started, step: Mapping[str, Any], rights: Mapping[str, str]) -> tuple[bool, dict[str, str]]:
+        if "run" in step:  # gives the tools their cluster
+            return True, {}
         inputs, uses = job.inputs(step), step["uses"].partition("@")[0]
         if uses == "actions/checkout":  # of a repository that not everybody may read
             self.used[job.name].add(("contents", "read"))
@@ -139,6 +142,8 @@ def events() -> dict[str, dict[str, Any]]:
     found = {
         "a pull request": ("pull_request", told.pull_request(7, ada, fork=False)),
         "a pull request of a fork": ("pull_request", told.pull_request(7, ada, fork=True)),
+        "a merge queue": ("merge_group", {"action": "checks_requested", "repository": push["repository"]}),
+        "an event that somebody added": ("pull_request_review", told.pull_request(7, ada, fork=False)),
         "a push": ("push", push),
         "a push in a fork": ("push", {**push, **forked}),
         "a tick": ("issues", tick),
@@ -168,6 +173,7 @@ def ran(done: Mapping[str, Done]) -> list[str]:
 MANY = {
     "a pull request": ["check"],
     "a pull request of a fork": ["check"],
+    "a merge queue": ["check"],
     "a push": ["scan", "resolve", "settle"],
     "a tick": ["resolve", "settle"],
     "the clock": ["resolve", "settle", "preview", "merge"],
@@ -195,7 +201,7 @@ def test_ticks_wait_for_ticks_and_what_starts_nothing_takes_no_place(flow: str) 
     assert groups["a tick"] == "sluiceway-ticks-1"
     assert groups["the clock"] == groups["by hand"] == "sluiceway-scans"
     edits = ["an edit of a bot", "an edit of a person's issue", "an edit of the title"]
-    alone = [*edits, "a pull request", "a pull request of a fork"]
+    alone = [*edits, "a pull request", "a pull request of a fork", "a merge queue"]
     assert {name: groups[name] for name in alone} == {name: f"sluiceway-{told[name]['run_id']}" for name in alone}
 
 
@@ -307,34 +313,34 @@ def test_a_job_hands_its_token_to_nobody(flow: str, name: str) -> None:
     steps = job["steps"]
 
     assert "env" not in workflow
-    assert [part for part in (job, *steps) if "env" in part or "secrets" in part] == []
-    assert [step for step in steps if "run" in step] == []
-    assert [step["with"]["persist-credentials"] for step in steps if "checkout" in step["uses"]] == ["false"]
+    assert "env" not in job
+    assert [step["env"] for step in steps if "env" in step or "run" in step] in ([], [KUBECONFIG])
+    assert [step["with"] for step in steps if "checkout" in step.get("uses", "")] == [{"persist-credentials": "false"}]
     assert int(job["timeout-minutes"]) <= 60
-    assert set(workflow["on"]) == {"push", "pull_request", "issues", "schedule", "workflow_dispatch"}
+    assert set(workflow["on"]) == {"push", "pull_request", "merge_group", "issues", "schedule", "workflow_dispatch"}
 
 
-def test_the_jobs_that_reach_no_cluster_are_those_without_a_place_for_its_credentials() -> None:
-    text = PLACES["dashboard-many"].read_text("utf-8")
-    marks = {name: part.count("what gives the tools their cluster") for name, part in _parts(text).items()}
+def test_only_the_jobs_that_reach_the_cluster_have_its_credentials() -> None:
+    jobs = FLOWS["dashboard-many"]["jobs"]
 
-    assert {name for name, count in marks.items() if count} == {"scan", "deploy", "deploy-next", "preview"}
+    assert {name for name, job in jobs.items() if "secrets." in str(job)} == {
+        "scan",
+        "deploy",
+        "deploy-next",
+        "preview",
+    }
 
 
-def _parts(text: str) -> dict[str, str]:
-    parts: dict[str, str] = {}
-    name = ""
-    for line in text.partition("\njobs:\n")[2].splitlines():
-        if line.startswith("  ") and line[2] not in " #":
-            name = line.strip().rstrip(":")
-        parts[name] = parts.get(name, "") + line + "\n"
-    return parts
+@pytest.mark.parametrize(("flow", "name"), JOBS)
+def test_a_job_has_a_name_that_reads_well_where_it_is_skipped(flow: str, name: str) -> None:
+    """GitHub fills in no expression for a job that doesn't run."""
+    assert "${{" not in FLOWS[flow]["jobs"][name]["name"]
 
 
 def test_the_parts_of_the_previews_are_as_many_as_are_put_together() -> None:
     jobs = FLOWS["dashboard-many"]["jobs"]
     parts = jobs["preview"]["strategy"]["matrix"]["part"]
-    shard, merge = (jobs[name]["steps"][1 + (name == "merge")]["with"]["command"] for name in ("preview", "merge"))
+    shard, merge = (jobs[name]["steps"][2]["with"]["command"] for name in ("preview", "merge"))
 
     assert shard == f"scan --shard ${{{{ matrix.part }}}}/{len(parts)} --rows rows-${{{{ matrix.part }}}}.json"
     assert merge == " ".join(["scan", *(f"--merge rows-{part}.json" for part in parts)])

@@ -7,7 +7,8 @@ from time import process_time
 
 import pytest
 
-from sluiceway.commands.init.command import ACTION, WORKFLOW, workflow_text
+from sluiceway.commands.init.command import WORKFLOW
+from sluiceway.commands.init.workflow_text import ACTION, workflow_text
 from sluiceway.workflows import check_workflows
 from sluiceway.workflows.checks import NEEDS
 from tests.github_actions.workflow import read_workflow
@@ -70,7 +71,7 @@ def test_the_placeholder_is_one_problem_that_names_each_line(name: str) -> None:
 @pytest.mark.parametrize("name", ["dashboard", "dashboard-many"])
 def test_each_job_that_is_shipped_has_what_its_commands_need_and_no_more(name: str) -> None:
     for job, holder in read_workflow(ROOT / "examples" / name / WORKFLOW)["jobs"].items():
-        (step,) = [step for step in holder["steps"] if step["uses"] == ACTION]
+        (step,) = [step for step in holder["steps"] if step.get("uses") == ACTION]
         command, *options = step.get("with", {}).get("command", "auto").split()
         alone = job == "check" or "--shard" in options
         assert holder["permissions"] == ({"contents": "read"} if alone else NEEDS[command]), job
@@ -166,6 +167,7 @@ def test_what_is_odd_and_may_be_right_passes(tmp_path: Path, text: str) -> None:
 
 def test_a_workflow_for_strangers_is_refused_where_it_surely_runs(tmp_path: Path) -> None:
     text = changed(SHIPPED, "  pull_request:", "  pull_request_target:")
+    text = text.replace("== 'pull_request'", "== 'pull_request_target'")
     why = "Sluiceway doesn't run on pull_request_target, which gives a stranger's branch the repo's token"
     said = f"{why}: use pull_request"
     line = line_of(text, "  pull_request_target:")

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from sluiceway.adapters.base import FileProblem, Plan, Preview, Proposal, Workplace
+from sluiceway.adapters.base import FileProblem, JobSteps, Plan, Preview, Proposal, Workplace
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
 from sluiceway.model.stacks import Stack
@@ -91,6 +91,12 @@ class HelmAdapter:
         from sluiceway.adapters.helm.chart.proposals import propose
 
         return propose(root)
+
+    def job_steps(self, top: Path, paths: Sequence[str]) -> JobSteps:  # noqa: ARG002
+        """Return the steps that give a GitHub job the diff plugin and a cluster."""
+        from sluiceway.adapters.helm.job_steps import STEPS
+
+        return STEPS
 
     def reads(self, stack: Stack, root: Path) -> tuple[str, ...]:
         """Return the charts and values files that the release reads outside of its directory."""

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from sluiceway.adapters.base import FileProblem, Plan, Preview, Proposal, Workplace
+from sluiceway.adapters.base import FileProblem, JobSteps, Plan, Preview, Proposal, Workplace
 from sluiceway.adapters.kubectl import commands
 from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests import paths
@@ -21,6 +21,12 @@ from sluiceway.processes import Outcome, Runner
 
 FLOOR = (1, 34, 0)
 """The oldest kubectl that is served: the oldest Kubernetes release line still patched on 2026-09-22."""
+
+_INSTALL = """\
+# The runner's kubectl is used. It must be within one minor version of the cluster; to name one:
+# - uses: azure/setup-kubectl@829323503d1be3d00ca8346e5391ca0b07a9ab0d # v5.1.0
+#   with: {version: v1.37.1}
+"""
 
 
 class KubectlAdapter:
@@ -83,6 +89,12 @@ class KubectlAdapter:
         from sluiceway.adapters.kubectl.proposals import propose
 
         return propose(root)
+
+    def job_steps(self, top: Path, paths: Sequence[str]) -> JobSteps:  # noqa: ARG002
+        """Return the steps that give a GitHub job a cluster."""
+        from sluiceway.adapters.kubernetes.job_steps import with_cluster
+
+        return with_cluster(_INSTALL)
 
     def reads(self, stack: Stack, root: Path) -> tuple[str, ...]:
         """Return what the stack's kustomization reads outside of its directory."""

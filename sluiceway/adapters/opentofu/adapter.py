@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from sluiceway.adapters.base import FileProblem, Plan, Preview, Proposal, Workplace
+from sluiceway.adapters.base import FileProblem, JobSteps, Plan, Preview, Proposal, Workplace
 from sluiceway.adapters.opentofu.tools import TOOLS
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
@@ -16,6 +16,25 @@ if TYPE_CHECKING:
 
 # Each step loads what it needs when it is called: start-up is part of every preview.
 # ruff: noqa: PLC0415
+
+_INSTALL = {
+    "opentofu": """\
+# Name the version that you use. The action's wrapper would change what the tool prints.
+- uses: opentofu/setup-opentofu@a1320f892987e89d278cc92dc5adc984fb93aca4 # v2.0.2
+  with: {tofu_version: 1.12.6, tofu_wrapper: false}
+""",
+    "terraform": """\
+# Name the version that you use. The action's wrapper would change what the tool prints.
+- uses: hashicorp/setup-terraform@dfe3c3f87815947d99a8997f908cb6525fc44e9e # v4.0.1
+  with: {terraform_version: 1.15.5, terraform_wrapper: false}
+""",
+}
+_CREDENTIALS = """\
+# Here go the credentials of the state's backend and of the providers. For AWS, with `id-token: write` above:
+# - uses: aws-actions/configure-aws-credentials@e6de054238d6b7531b4efff3b6587d9aade6a06c # v6.2.3
+#   with: {role-to-assume: "arn:aws:iam::111122223333:role/deploy", aws-region: eu-central-1}
+"""
+_TO_DO = "Give the job `dashboard` the credentials of the state's backend and of the providers."
 
 
 class OpenTofuAdapter:
@@ -95,6 +114,10 @@ class OpenTofuAdapter:
         from sluiceway.adapters.opentofu.code.proposals import propose
 
         return propose(root, self.tool)
+
+    def job_steps(self, top: Path, paths: Sequence[str]) -> JobSteps:  # noqa: ARG002
+        """Return the steps that give a GitHub job the tool, and an example of credentials."""
+        return JobSteps(_INSTALL[self.tool], _CREDENTIALS, to_do=_TO_DO)
 
     def reads(self, stack: Stack, root: Path) -> tuple[str, ...]:
         """Return the local modules, var files and other files that the stack reads outside of its directory."""

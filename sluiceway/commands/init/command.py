@@ -1,20 +1,18 @@
 """``sluiceway init``: a workflow and a first ``sluiceway.yaml``. Writes two files, and commits nothing."""
 
-import json
 import os
 import re
 import shlex
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from importlib.resources import files
 from pathlib import Path
 
-import yaml
-
+from sluiceway.adapters.base import JobSteps
 from sluiceway.commands.arguments import Arguments, Exit, UsageProblem
 from sluiceway.commands.init.config_text import config_text
 from sluiceway.commands.init.proposals import Proposed, proposed
+from sluiceway.commands.init.workflow_text import ACTION, BRANCH, job_steps, workflow_text
 from sluiceway.commands.output import Output, write_whole
 from sluiceway.config.file import NAMES
 from sluiceway.config.keys import REPOSITORY
@@ -22,15 +20,8 @@ from sluiceway.git_checkout import default_branch, origin_name, top_of
 from sluiceway.model.text import number, visible
 
 WORKFLOW = ".github/workflows/sluiceway.yml"
-ACTION = "your-org/sluiceway@main"
-"""What stands in the template for the repository that holds the action."""
-BRANCH = "main"
-"""What stands in the template for the default branch."""
 
-_ACTION = re.compile(r"[A-Za-z0-9][A-Za-z0-9-]*/[A-Za-z0-9._-]+@[A-Za-z0-9._/-]+")
-_PLAIN_BRANCH = re.compile(r"[A-Za-z][A-Za-z0-9._/-]*")
-_PATTERN = re.compile(r"[!+?*\[\]\\]")
-"""What a filter of branches doesn't take as it is."""
+_ACTION = re.compile(r"[A-Za-z0-9][A-Za-z0-9_-]*/[A-Za-z0-9._-]+@[A-Za-z0-9._/-]+")
 
 
 def run(args: Arguments, output: Output, *, force: bool, action: str | None) -> int:
@@ -56,11 +47,12 @@ def run(args: Arguments, output: Output, *, force: bool, action: str | None) -> 
     repository = origin if re.fullmatch(REPOSITORY, origin) else ""
     proposals = proposed(root)
     config = Target(root, next((name for name in NAMES if name in there), NAMES[0]))
+    steps = job_steps(top or root, _paths(proposals, below))
     _write(
-        {config: config_text(proposals, repository), workflow: workflow_text(action, branch or BRANCH, below)},
+        {config: config_text(proposals, repository), workflow: workflow_text(action, branch or BRANCH, below, steps)},
     )
     _say_what_was_written(output, [config, workflow], proposals, repository)
-    _say_dashboard_steps(output, workflow.shown, root, named=action is not None, branch=branch)
+    _say_dashboard_steps(output, root, _left_to_do(workflow.shown, action, branch, steps.values()))
     return Exit.DONE
 
 
@@ -87,23 +79,13 @@ class Target:
         return os.path.lexists(self.path)
 
 
-def workflow_text(action: str | None = None, branch: str = BRANCH, root: str = ".") -> str:
-    """Return the workflow; ``branch`` is the one whose pushes it scans, ``root`` where ``sluiceway.yaml`` is."""
-    text = files("sluiceway.commands.init").joinpath("workflow.yml").read_text(encoding="utf-8")
-    text = text.replace(f"branches: [{BRANCH}]", f"branches: [{_branch(branch)}]")
-    if root != ".":
-        # What a directory is called must not be an expression that GitHub fills in.
-        quoted = json.dumps(root, ensure_ascii=False).replace("${{", "${{ '${{' }}")
-        given = f"with:\n          root: {quoted}\n"
-        text = text.replace(f"- uses: {ACTION}\n", f"- uses: {ACTION}\n        {given}")
-    return text if action is None else text.replace(ACTION, action)
-
-
-def _branch(name: str) -> str:
-    """Return a branch as a filter of branches has it: a pattern that means no more than this name, in YAML."""
-    if _PLAIN_BRANCH.fullmatch(name) and yaml.safe_load(name) == name:
-        return name
-    return json.dumps(_PATTERN.sub(r"\\\g<0>", name), ensure_ascii=False)
+def _paths(proposals: Proposed, below: str) -> dict[str, list[str]]:
+    """Return the paths of each tool's stacks, from the top of the checkout."""
+    paths: dict[str, list[str]] = {}
+    for tool, one in proposals:
+        if not one.left_out:
+            paths.setdefault(tool, []).append(Path(below, one.path).as_posix())
+    return paths
 
 
 def _write(texts: Mapping[Target, str]) -> None:
@@ -165,14 +147,16 @@ def _say_what_was_written(output: Output, targets: Sequence[Target], proposals: 
         output.text(f"Before you deploy, set `repository: OWNER/NAME` in {shown}: prune tells repos apart by it.\n")
 
 
-def _say_dashboard_steps(output: Output, workflow: str, root: Path, *, named: bool, branch: str | None) -> None:
-    unsure = f"Which branch is the default one can't be told here: if it isn't {BRANCH}, put its name in {workflow}."
-    at = _root_option(root)
+def _left_to_do(workflow: str, action: str | None, branch: str | None, steps: Iterable[JobSteps]) -> Iterator[str]:
+    if not action:
+        yield f"In {workflow}, put the repository that holds Sluiceway's action in place of {ACTION}."
+    yield "If the action's repository is private, allow its use there: Settings > Actions > General > Access."
+    if not branch:
+        yield f"Which branch is the default one can't be told here: if it isn't {BRANCH}, put its name in {workflow}."
+    yield from dict.fromkeys(one.to_do for one in steps if one.to_do)
+
+
+def _say_dashboard_steps(output: Output, root: Path, to_do: Iterable[str]) -> None:
+    last = f"Run `sluiceway check{_root_option(root)}`, and commit both files. The first run makes the dashboard issue."
     output.text("\nFor the dashboard on GitHub:\n")
-    steps = [
-        *([] if named else [f"In {workflow}, put the repository that holds Sluiceway's action in place of {ACTION}."]),
-        *([] if branch else [unsure]),
-        f"Give the job in {workflow} its tools and their credentials.",
-        f"Run `sluiceway check{at}`, and commit both files. The first run makes the dashboard issue.",
-    ]
-    output.text("".join(f"  {number}. {step}\n" for number, step in enumerate(steps, 1)))
+    output.text("".join(f"  {number}. {step}\n" for number, step in enumerate([*to_do, last], 1)))

@@ -2,9 +2,10 @@
 name: Sluiceway
 
 on:
-  push: # scans what the push touches
+  push: # scans what the push touches; GitHub starts nothing for a push that a job made with its own token
     branches: [main]
   pull_request: # checks sluiceway.yaml; no token, no cluster
+  merge_group: # the same, for a merge queue
   issues: # somebody ticked a box
     types: [edited]
   schedule: # scans everything, and gives a result to what a run left behind
@@ -16,25 +17,26 @@ permissions: {} # each job below asks for what it needs
 jobs:
   check:
     name: Check sluiceway.yaml
-    if: github.event_name == 'pull_request'
+    if: github.event_name == 'pull_request' || github.event_name == 'merge_group'
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:
       contents: read # the checkout
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
-      - uses: your-org/sluiceway@main
+      - uses: YOUR.ORG/sluiceway@main
 
   dashboard:
     name: Dashboard
-    # Not in a fork, and of issues only where a person edited the text of a bot's. That it is the dashboard, and who
-    # ticked, Sluiceway asks GitHub.
+    # It has rights and credentials, so it names its events. Not in a fork, and of issues only where a person edited the
+    # text of a bot's. That it is the dashboard, and who ticked, Sluiceway asks GitHub.
     if: >-
-      github.event_name != 'pull_request' && !github.event.repository.fork &&
-      (github.event_name != 'issues' ||
-      (github.event.changes.body && github.event.issue.user.type == 'Bot' && github.event.sender.type != 'Bot'))
+      !github.event.repository.fork &&
+      (github.event_name == 'push' || github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' ||
+      (github.event_name == 'issues' &&
+      github.event.changes.body && github.event.issue.user.type == 'Bot' && github.event.sender.type != 'Bot'))
     runs-on: ubuntu-latest
     timeout-minutes: 60
     permissions:
@@ -52,10 +54,12 @@ jobs:
         github.event.changes.body && github.event.issue.user.type == 'Bot' && github.event.sender.type != 'Bot' &&
         format('ticks-{0}', github.event.issue.number) || github.run_id }}
       cancel-in-progress: false
+      # queue: max # on github.com: no waiting run is cancelled, and each costs its minutes
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
-      # Here go the tools (kubectl, helm, tofu or terraform) in the versions that you use, and their credentials. Give
-      # them to this job alone, and don't set GITHUB_TOKEN: Sluiceway has its own token, which no tool gets.
-      - uses: your-org/sluiceway@main
+      # <install>
+      # <credentials>
+      # Don't set GITHUB_TOKEN: Sluiceway has its own token, which no tool gets.
+      - uses: YOUR.ORG/sluiceway@main

@@ -1,10 +1,13 @@
 # Sluiceway's dashboard for many stacks: the same work as in ../dashboard, spread over jobs. docs/dashboard.md explains it.
+# The four jobs that give the tools their cluster, from the secret KUBECONFIG, also need the steps that `sluiceway init`
+# wrote for your tools, such as the one that installs helm's diff plugin.
 name: Sluiceway
 
 on:
-  push: # scans what the push touches
+  push: # scans what the push touches; GitHub starts nothing for a push that a job made with its own token
     branches: [main]
   pull_request: # checks sluiceway.yaml; no token, no cluster
+  merge_group: # the same, for a merge queue
   issues: # somebody ticked a box
     types: [edited]
   schedule: # scans everything, and gives a result to what a run left behind
@@ -23,20 +26,21 @@ concurrency:
     github.event.changes.body && github.event.issue.user.type == 'Bot' && github.event.sender.type != 'Bot' &&
     format('ticks-{0}', github.event.issue.number) || github.run_id }}
   cancel-in-progress: false
+  # queue: max # on github.com: no waiting run is cancelled, and each costs its minutes
 
 jobs:
   check:
     name: Check sluiceway.yaml
-    if: github.event_name == 'pull_request'
+    if: github.event_name == 'pull_request' || github.event_name == 'merge_group'
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:
       contents: read # the checkout
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
-      - uses: your-org/sluiceway@main
+      - uses: YOUR.ORG/sluiceway@main
 
   # A push: the stacks that it touches, in one job.
   scan:
@@ -50,11 +54,17 @@ jobs:
       deployments: write # the records of what was approved
       actions: read # whether a run that left a record open has ended
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
-      # Here goes what gives the tools their cluster.
-      - uses: your-org/sluiceway@main
+      - name: Give the tools their cluster
+        env:
+          CONFIG: ${{ secrets.KUBECONFIG }}
+        run: |
+          [ -n "$CONFIG" ] || { echo "::warning::The secret KUBECONFIG is not set: put a kubeconfig there."; exit; }
+          (umask 077 && printf '%s\n' "$CONFIG" > "$RUNNER_TEMP/kubeconfig")
+          echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"
+      - uses: YOUR.ORG/sluiceway@main
         with:
           command: scan
 
@@ -79,16 +89,16 @@ jobs:
       matrix: ${{ steps.ticks.outputs.matrix }}
       rescan: ${{ steps.ticks.outputs.rescan }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
-      - uses: your-org/sluiceway@main
+      - uses: YOUR.ORG/sluiceway@main
         id: ticks
         with:
           command: resolve
 
   deploy:
-    name: Deploy ${{ matrix.stack }}
+    name: Deploy
     needs: resolve
     if: ${{ !cancelled() && needs.resolve.outputs.matrix }}
     strategy:
@@ -101,11 +111,17 @@ jobs:
       issues: write
       deployments: write
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
-      # Here goes what gives the tools their cluster.
-      - uses: your-org/sluiceway@main
+      - name: Give the tools their cluster
+        env:
+          CONFIG: ${{ secrets.KUBECONFIG }}
+        run: |
+          [ -n "$CONFIG" ] || { echo "::warning::The secret KUBECONFIG is not set: put a kubeconfig there."; exit; }
+          (umask 077 && printf '%s\n' "$CONFIG" > "$RUNNER_TEMP/kubeconfig")
+          echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"
+      - uses: YOUR.ORG/sluiceway@main
         with:
           command: apply --deployment-id ${{ matrix.deployment }}
 
@@ -124,17 +140,17 @@ jobs:
     outputs:
       matrix: ${{ steps.settle.outputs.matrix }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
-      - uses: your-org/sluiceway@main
+      - uses: YOUR.ORG/sluiceway@main
         id: settle
         with:
           command: settle
 
   # The second layer of dependsOn. A third one goes out in the next run, or in another pair of settle and deploy here.
   deploy-next:
-    name: Deploy ${{ matrix.stack }}
+    name: Deploy what waited
     needs: settle
     if: ${{ !cancelled() && needs.settle.outputs.matrix }}
     strategy:
@@ -147,17 +163,23 @@ jobs:
       issues: write
       deployments: write
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
-      # Here goes what gives the tools their cluster.
-      - uses: your-org/sluiceway@main
+      - name: Give the tools their cluster
+        env:
+          CONFIG: ${{ secrets.KUBECONFIG }}
+        run: |
+          [ -n "$CONFIG" ] || { echo "::warning::The secret KUBECONFIG is not set: put a kubeconfig there."; exit; }
+          (umask 077 && printf '%s\n' "$CONFIG" > "$RUNNER_TEMP/kubeconfig")
+          echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"
+      - uses: YOUR.ORG/sluiceway@main
         with:
           command: apply --deployment-id ${{ matrix.deployment }}
 
   # All stacks, each job a part of them. They need no token: what they find goes to the next job as files.
   preview:
-    name: Preview part ${{ matrix.part }}
+    name: Preview
     needs: [resolve, deploy-next]
     if: >-
       ${{ !cancelled() && needs.resolve.result != 'skipped' && (github.event_name == 'schedule' ||
@@ -171,15 +193,21 @@ jobs:
     permissions:
       contents: read
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
-      # Here goes what gives the tools their cluster.
-      - uses: your-org/sluiceway@main
+      - name: Give the tools their cluster
+        env:
+          CONFIG: ${{ secrets.KUBECONFIG }}
+        run: |
+          [ -n "$CONFIG" ] || { echo "::warning::The secret KUBECONFIG is not set: put a kubeconfig there."; exit; }
+          (umask 077 && printf '%s\n' "$CONFIG" > "$RUNNER_TEMP/kubeconfig")
+          echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"
+      - uses: YOUR.ORG/sluiceway@main
         with:
           token: ""
           command: scan --shard ${{ matrix.part }}/4 --rows rows-${{ matrix.part }}.json
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:
           name: rows-${{ matrix.part }}
           path: rows-${{ matrix.part }}.json
@@ -199,13 +227,13 @@ jobs:
       deployments: write
       actions: read
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
         with:
           pattern: rows-*
           merge-multiple: true
-      - uses: your-org/sluiceway@main
+      - uses: YOUR.ORG/sluiceway@main
         with:
           command: scan --merge rows-1.json --merge rows-2.json --merge rows-3.json --merge rows-4.json

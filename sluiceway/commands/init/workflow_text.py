@@ -1,0 +1,79 @@
+"""Composes the workflow that ``init`` writes: ``workflow.yml``, with the steps that the stacks' tools need."""
+
+import json
+import re
+import textwrap
+from collections.abc import Mapping, Sequence
+from importlib.resources import files
+from pathlib import Path
+
+import yaml
+
+from sluiceway.adapters.base import JobSteps, SetsUpJobs
+from sluiceway.adapters.registry import find_adapter
+
+ACTION = "YOUR.ORG/sluiceway@main"
+"""What stands in the template for the repository that holds the action. No account can have a dot in its name."""
+BRANCH = "main"
+"""What stands in the template for the default branch."""
+_USUAL_TOOL = "kubectl"
+"""For a repo in which no stack is found: that of the example in its ``sluiceway.yaml``."""
+
+_SLOT = re.compile(r"^( *)# <(\w+)>\n", re.MULTILINE)
+"""A line of the template that stands for a field of :class:`JobSteps`, of all tools."""
+_ACTION_STEP = re.compile(rf"^([ #]*)- uses: {re.escape(ACTION)}\n(\1  with:\n)?", re.MULTILINE)
+"""Also in a job that is commented out. Where the step has inputs, they come first."""
+_PLAIN_BRANCH = re.compile(r"[A-Za-z][A-Za-z0-9._/-]*")
+_PATTERN = re.compile(r"[!+?*\[\]\\]")
+"""What a filter of branches doesn't take as it is."""
+
+
+def job_steps(top: Path, paths: Mapping[str, Sequence[str]]) -> dict[str, JobSteps]:
+    """Return what a job needs for each tool, given its stacks' ``paths``; a reminder where an adapter doesn't say."""
+    adapters = {tool: find_adapter(tool) for tool in sorted(paths or [_USUAL_TOOL])}
+    return {
+        tool: adapter.job_steps(top, paths.get(tool, ()))
+        if isinstance(adapter, SetsUpJobs)
+        else JobSteps(f"# Here go {tool} and its credentials.\n", to_do=f"Give the job {tool} and its credentials.")
+        for tool, adapter in adapters.items()
+    }
+
+
+def workflow_text(
+    action: str | None = None, branch: str = BRANCH, root: str = ".", steps: Mapping[str, JobSteps] | None = None
+) -> str:
+    """Return the workflow; ``branch`` is the one whose pushes it scans, ``root`` where ``sluiceway.yaml`` is."""
+    text = files("sluiceway.commands.init").joinpath("workflow.yml").read_text(encoding="utf-8")
+    text = _filled(text, list((steps or job_steps(Path(), {})).values()))
+    text = text.replace(f"branches: [{BRANCH}]", f"branches: [{_branch(branch)}]")
+    return _ACTION_STEP.sub(lambda step: _action_step(step, action or ACTION, root), text)
+
+
+def _filled(template: str, steps: Sequence[JobSteps]) -> str:
+    """Put the tools' steps into the slots; what two tools have in common stands once."""
+
+    def fill(slot: re.Match[str]) -> str:
+        return textwrap.indent("".join(dict.fromkeys(getattr(one, slot[2]) for one in steps)), slot[1])
+
+    return _SLOT.sub(fill, template)
+
+
+def _action_step(step: re.Match[str], action: str, root: str) -> str:
+    margin, inputs = step[1], step[2] or ""
+    if root != ".":
+        # What a directory is called must not be an expression that GitHub fills in.
+        quoted = _quoted(root).replace("${{", "${{ '${{' }}")
+        inputs = f"{margin}  with:\n{margin}    root: {quoted}\n"
+    return f"{margin}- uses: {action}\n{inputs}"
+
+
+def _branch(name: str) -> str:
+    """Return a branch as a filter of branches has it: a pattern that means no more than this name, in YAML."""
+    if _PLAIN_BRANCH.fullmatch(name) and yaml.safe_load(name) == name:
+        return name
+    return _quoted(_PATTERN.sub(r"\\\g<0>", name))
+
+
+def _quoted(text: str) -> str:
+    """Return a text for YAML, on one line: also U+2028 would end a comment."""
+    return json.dumps(text, ensure_ascii=not text.isprintable())
