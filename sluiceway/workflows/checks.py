@@ -58,8 +58,8 @@ class _Workflow:
             runs_at_all = (event == "workflow_call" or step.runs_on(event) is not False for event in self.events)
             return bool(step.command) and any(runs_at_all)
         runs = [step.runs_on(event) for event in _TOKEN_EVENTS if event in self.events]
-        others = {"pull_request", "workflow_call"} & self.events.keys()
-        no_other = not others or (others == {"pull_request"} and step.runs_on("pull_request") is False)
+        others = {"pull_request", "merge_group", "workflow_call"} & self.events.keys()
+        no_other = all(event != "workflow_call" and step.runs_on(event) is False for event in others)
         return True in runs or (None in runs and no_other)
 
 

@@ -172,9 +172,9 @@ def test_a_workflow_for_strangers_is_refused_where_it_surely_runs(tmp_path: Path
     said = f"{why}: use pull_request"
     line = line_of(text, "  pull_request_target:")
     assert told(tmp_path, text) == [f"{line}: error: on.pull_request_target: {said}"]
-    perhaps = changed(text, "github.event_name != 'pull_request' &&", "vars.ON &&")
+    perhaps = changed(text, "github.event_name == 'pull_request_target' ||", "vars.ON ||")
     assert told(tmp_path, perhaps) == [
-        f"{line}: warning: on.pull_request_target: {said}, if `dashboard` runs on it",
+        f"{line}: warning: on.pull_request_target: {said}, if `check` runs on it",
     ]
     assert told(tmp_path, "on: pull_request_target\njobs: {a: {steps: [{uses: a/sluiceway@v1}]}}\n") == [
         f"1: error: on.pull_request_target: {said}"
