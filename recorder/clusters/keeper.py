@@ -111,9 +111,18 @@ def end(processes: list["subprocess.Popen[bytes]"]) -> None:
         # One whose end has been read has no pid any more: it may be a stranger's.
         if process.poll() is None:
             os.killpg(process.pid, signal.SIGKILL)
+            end_session(process.pid)
     for process in processes:
         with contextlib.suppress(subprocess.TimeoutExpired):
             process.wait(END_SECONDS)
+
+
+def end_session(leader: int) -> None:
+    """Kill what ``leader`` started in process groups of their own, as Pulumi does its plugins. Needs ``/proc``."""
+    for entry in Path("/proc").glob("[0-9]*"):
+        with contextlib.suppress(OSError):
+            if os.getsid(int(entry.name)) == leader:
+                os.kill(int(entry.name), signal.SIGKILL)
 
 
 def serve(keeper: Keeper) -> None:

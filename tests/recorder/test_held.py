@@ -44,8 +44,9 @@ def test_processes_end_and_the_directory_goes_with_the_end(held: Held) -> None:
     assert not held.directory.exists()
 
 
-def test_what_a_process_started_ends_with_it(held: Held) -> None:
-    held.start("parent", ["/bin/sh", "-c", "sleep 60 & echo $! ; wait"], {"PATH": "/usr/bin:/bin"})
+@pytest.mark.parametrize("groups", ["+m", "-m"], ids=["same-group", "own-group"])
+def test_what_a_process_started_ends_with_it(held: Held, groups: str) -> None:
+    held.start("parent", ["/bin/bash", "-c", f"set {groups}; sleep 600 & echo $! ; wait"], {"PATH": "/usr/bin:/bin"})
     until(lambda: held.log("parent").endswith("\n"))
     child = identity.identify(int(held.log("parent")))
     assert child is not None
