@@ -22,6 +22,7 @@ BUILD_SECONDS = 3600.0
 KUBERNETES = "k8s.io/kubernetes"
 CRANE = "github.com/google/go-containerregistry"
 OPENTOFU = "github.com/opentofu/opentofu"
+PULUMI = "github.com/pulumi/pulumi"
 TIME = "github.com/hashicorp/terraform-provider-time"
 SHELF = Path(__file__).parent / "providers" / "source"
 
@@ -35,7 +36,8 @@ class Recipe:
     """How the release ``version`` (without v; ``1.34`` is its newest patch) is built from ``package`` of ``module``.
 
     ``variable`` is the one that the linker sets to the version; without, the source knows it. ``source`` is the
-    directory of a module that the recorder brings itself.
+    directory of a module that the recorder brings itself. ``beside`` are programs that the tool looks for in its own
+    directory.
     """
 
     tool: str
@@ -44,6 +46,7 @@ class Recipe:
     package: str
     variable: str = ""
     source: Path | None = None
+    beside: tuple["Recipe", ...] = ()
 
 
 _HELPERS = (
@@ -55,6 +58,7 @@ _HELPERS = (
     Recipe("provider-shelf", tools.PROVIDERS["provider-shelf"], "example.test/acme/shelf", ".", source=SHELF),
     Recipe("provider-time", tools.PROVIDERS["provider-time"], TIME, TIME),
 )
+_YAML_HOST = Recipe("pulumi-language-yaml", "1.36.0", f"{PULUMI}-yaml", f"{PULUMI}-yaml/cmd/pulumi-language-yaml")
 
 
 def recipe_for(tool: str, wanted: str) -> Recipe | None:
@@ -63,6 +67,9 @@ def recipe_for(tool: str, wanted: str) -> Recipe | None:
         return Recipe(tool, wanted, KUBERNETES, f"{KUBERNETES}/cmd/{tool}", "k8s.io/component-base/version.gitVersion")
     if wanted and tool in ("opentofu", "tofu"):
         return Recipe(tool, wanted, OPENTOFU, "./cmd/tofu")
+    if wanted and tool == "pulumi":
+        module, variable = f"{PULUMI}/pkg/v3", f"{PULUMI}/sdk/v3/go/common/version.Version"
+        return Recipe(tool, wanted, module, f"{module}/cmd/pulumi", variable, beside=(_YAML_HOST,))
     if wanted and tool == "helm":
         module = f"helm.sh/helm/v{tools.numbers(wanted)[0]}"
         return Recipe(tool, wanted, module, f"{module}/cmd/helm", f"{module}/internal/version.version")
@@ -83,7 +90,13 @@ def build(recipe: Recipe, environment: Mapping[str, str] = os.environ) -> Found:
         target = folder / f"v{said}" / tools.TOOLS[recipe.tool].program
         if recipe.tool in tools.PROVIDERS:
             target = tools.provider_path(recipe.tool, environment)
+        for other in recipe.beside:
+            module = Path(directory, f"module-of-{other.tool}")
+            module.mkdir()
+            _Go(other, module, environment).build(made.with_name(other.tool))
         target.parent.mkdir(parents=True, exist_ok=True)
+        for other in recipe.beside:
+            made.with_name(other.tool).replace(target.with_name(other.tool))
         made.replace(target)
     return Found(recipe.tool, f"v{said}", target, str(folder))
 

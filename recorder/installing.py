@@ -1,4 +1,4 @@
-"""Installs missing tools into the asset cache: from conda-forge, or else built with Go."""
+"""Installs missing tools into the asset cache: from conda-forge or PyPI, or else built with Go."""
 
 import os
 import shlex
@@ -11,6 +11,7 @@ from pathlib import Path
 
 from recorder import building, sigterm, tools
 from recorder.building import BuildError
+from recorder.providers import pulumi_home
 from recorder.tools import Found, MissingToolError
 
 INSTALL_SECONDS = 900.0
@@ -52,6 +53,8 @@ def _ways(name: str, wanted: str, *, only_build: bool, guess: bool) -> Iterator[
     if not only_build:
         if name == tools.PLUGIN:
             yield partial(_with_helm, wanted)
+        elif name == tools.PULUMI_SDK:
+            yield partial(_with_pip, wanted)
         elif tools.described(name).program in _CONDA_PACKAGES or (guess and name not in tools.TOOLS):
             yield partial(_from_conda_forge, name, wanted)
     if recipe := building.recipe_for(name, wanted):
@@ -76,6 +79,16 @@ def _with_helm(wanted: str) -> None:
     unsigned = [] if helm.version.startswith("v3.") else ["--verify=false"]
     source = ["https://github.com/databus23/helm-diff", f"--version=v{wanted.removeprefix('>=')}"]
     _run([str(helm.path), "plugin", "install", *source, *unsigned], HELM_PLUGINS=str(place))
+
+
+def _with_pip(wanted: str) -> None:
+    place, lock = _place(tools.PULUMI_SDK, wanted, "pypi"), pulumi_home.SOURCE / "requirements.lock"
+    _run([sys.executable, "-m", "venv", "--clear", str(place)])
+    try:
+        _run([str(place / "bin" / "pip"), "install", "--quiet", "--no-deps", "--require-hashes", "-r", str(lock)])
+    except BaseException:
+        shutil.rmtree(place)  # with some of its packages it would say its version, and count as installed
+        raise
 
 
 def _with_go(recipe: building.Recipe) -> None:

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 
 from recorder import tools, versions
-from recorder.providers import mirror
+from recorder.providers import mirror, pulumi_home
 from recorder.scenarios.check import providers_of, tools_of
 from recorder.scenarios.model import Scenario
 from recorder.services.catalog import SERVICES
@@ -23,6 +23,7 @@ def everything(home: Path) -> list[Need]:
     needed.sort(key=lambda need: (order.index(need[0]), tools.numbers(need[1])))
     needed += _helpers(tools.PLUGIN, "crane") if "helm" in order else []
     needed += _helpers(*tools.PROVIDERS, "rclone") if set(mirror.USERS) & set(order) else []
+    needed += _helpers(tools.PULUMI_SDK) if pulumi_home.USER in order else []
     if minors := versions.minors(scenarios):
         needed += _of_cluster("local", minors) + _of_cluster("kind", minors)
     return list(dict.fromkeys(needed))

@@ -101,6 +101,11 @@ PROVIDERS = {"provider-shelf": "1.0.0", "provider-time": "0.14.2"}
 MIRROR = "terraform-providers"
 """The folder of the asset cache that holds them, laid out as a filesystem mirror."""
 
+PULUMI_SDK = "pulumi-sdk"
+"""A Python that has the package ``pulumi``. It runs the recorder's plugins for Pulumi."""
+
+_SDK_VERSION = ("-I", "-c", "from importlib.metadata import version; print(version('pulumi'))")
+_SDK = Tool("python", PULUMI_SDK, _SDK_VERSION, "PyPI: the package pulumi, in a virtual environment")
 _TOFU = Tool("tofu", "opentofu", ("version",), "https://opentofu.org/docs/intro/install/")
 
 TOOLS: dict[str, Tool] = {
@@ -119,13 +124,14 @@ TOOLS: dict[str, Tool] = {
         Tool("rclone", "rclone", ("version",), "https://rclone.org/install/"),
         Tool("terraform", "terraform", ("version",), "https://developer.hashicorp.com/terraform/install"),
         _TOFU,
+        Tool("pulumi", "pulumi", ("version",), "https://www.pulumi.com/docs/install/"),
         *(Tool(name, MIRROR, (), "its source, with Go: https://go.dev/doc/install") for name in PROVIDERS),
     )
-} | {"opentofu": _TOFU}
+} | {"opentofu": _TOFU, PULUMI_SDK: _SDK}
 """The tools that the recorder knows, by name."""
 
 FLOORS = {PLUGIN: PLUGIN_WANTED, "etcd": ">=3.5.0", "kwok": ">=0.7.0", "kind": ">=0.33.0", "crane": ">=0.20.0"}
-FLOORS |= {"rclone": ">=1.65.0", **PROVIDERS}
+FLOORS |= {"rclone": ">=1.65.0", PULUMI_SDK: "3.272.0", **PROVIDERS}
 """What is wanted of the tools that help to record, whose versions ``versions.yaml`` does not list."""
 
 

@@ -1,1 +1,4 @@
-"""The providers that OpenTofu and Terraform are recorded with. ``source/`` is the recorder's own, ``shelf``."""
+"""The providers that OpenTofu, Terraform and Pulumi are recorded with.
+
+The recorder's own is ``shelf``: ``source/`` for the first two, ``pulumi_source/`` for Pulumi.
+"""

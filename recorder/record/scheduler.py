@@ -18,7 +18,7 @@ import pytest
 
 from recorder import store
 from recorder.clusters.start import open_cluster
-from recorder.providers import mirror
+from recorder.providers import mirror, pulumi_home
 from recorder.record.differences import checked_replay
 from recorder.record.resources import Resources
 from recorder.record.take import Finished
@@ -197,7 +197,7 @@ class Scheduler:
             setup.kind,
             server_minor(setup.scenario.home / "scenarios", setup.scenario.tool, setup.version),
         )
-        if setup.scenario.tool in mirror.USERS:  # their takes share nothing
+        if setup.scenario.tool in (*mirror.USERS, pulumi_home.USER):  # their takes share nothing
             key = (setup.scenario.tool, setup.version)
         if key not in self._workers:
             self._workers[key] = ThreadPoolExecutor(1, thread_name_prefix="record")

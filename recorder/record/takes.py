@@ -14,7 +14,7 @@ from recorder.clusters.admin import Admin
 from recorder.clusters.api import wait_until
 from recorder.clusters.client import AdminError
 from recorder.clusters.held import Held
-from recorder.providers import mirror, shelf
+from recorder.providers import mirror, pulumi_home, shelf
 from recorder.record.differences import difference
 from recorder.record.pace import Pace, Timeline
 from recorder.record.resources import Resources, Standing
@@ -27,7 +27,7 @@ from recorder.scenarios.model import Ask, Outside, Publish, Scenario, ScenarioEr
 from recorder.scenarios.player import Player, failure_of
 from recorder.services.charts import publish, remove_times
 from recorder.services.starting import open_services
-from recorder.tools import PLUGIN, PROVIDERS, MissingToolError, described
+from recorder.tools import FLOORS, PLUGIN, PULUMI_SDK, MissingToolError, described
 from recorder.versions import server_minor
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, ProcessRunner, Runner
@@ -81,7 +81,7 @@ def find_tools(setup: Setup) -> None:
             setup.resources.plugin()
     scenario = setup.scenario
     for provider in providers_of(scenario):
-        setup.resources.need(provider, PROVIDERS[provider])
+        setup.resources.need(provider, FLOORS[provider])
     if missing := setup.resources.missing(setup.kind, _minor(setup), NODES.get(scenario.tool, 0), scenario.services):
         raise MissingToolError(missing)
 
@@ -211,7 +211,7 @@ class _Taking:
         workdir.check_out(self.source, self.root, self.rules.state_files)
         tape = Tape() if ask.recorded else None
         files = files_in(self.source)
-        environment = self._environment(self.scenario.tool, self.setup.version, number)
+        environment = self._environment(self.scenario.tool, self.setup.version, number) | dict(ask.environment)
         meanwhile = list(ask.meanwhile)
 
         def before(command: Command) -> None:
@@ -250,10 +250,12 @@ class _Taking:
             shelf.by_hand(self.directory / "state" / "shelf", step.argv[1:])
             return
         tool, version = self.tools[step.argv[0]]
-        environment = self._environment(tool, version, number)
+        environment = self._environment(tool, version, number) | dict(step.environment)
         if step.running:
             held = self.running.enter_context(closing(Held(self.directory / f"running-{number}")))
             _leave_running(step, described(tool).program, self.root, environment, held)
+            if step.killed:
+                held.close()
             return
         admin = self.standing.admin if self.standing else None
         done = _run_outside(step, described(tool).program, self.root, environment, admin)
@@ -282,6 +284,8 @@ class _Taking:
         variables |= declared_variables(self.rules, state)
         if tool in mirror.USERS:
             variables |= mirror.variables(state, self.setup.resources.environment)
+        elif tool == pulumi_home.USER:
+            variables |= pulumi_home.variables(state, self.setup.resources.need(PULUMI_SDK, FLOORS[PULUMI_SDK]).path)
         return variables | (self.standing.cluster.environment() if self.standing else {})
 
 

@@ -3,12 +3,12 @@
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from recorder.providers import mirror, shelf
+from recorder.providers import mirror, pulumi_home, shelf
 from recorder.scenarios import workdir
 from recorder.scenarios.model import Ask, Outside, Publish, Scenario, ScenarioError
 from recorder.scenarios.player import WrongStacks, chosen, stacks_in
 from recorder.services.catalog import SERVICES
-from recorder.tools import described
+from recorder.tools import PULUMI_SDK, described
 from recorder.versions import all_versions, outside_tool
 from recorder.yaml_lines import told
 from sluiceway.adapters.registry import BUILT_IN
@@ -104,7 +104,9 @@ def _programs(scenario: Scenario) -> Iterator[tuple[int, str]]:
 
 
 def providers_of(scenario: Scenario) -> list[str]:
-    """Return the providers that the scenario's example or steps name."""
+    """Return the providers that the scenario's example or steps name; for Pulumi, what runs its provider."""
+    if scenario.tool == pulumi_home.USER:
+        return [PULUMI_SDK]
     if scenario.tool not in mirror.USERS:
         return []
     files = files_in(scenario.home / "examples" / scenario.example).values()

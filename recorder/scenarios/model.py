@@ -24,6 +24,7 @@ NAMESPACE = "shop"
 """Where a scenario's stacks are deployed when it names no other: a fixed name, so that outputs are the same."""
 OWN_TOOL = "<tool>"
 """What stacks and ``outside`` steps call the tool that is recorded, in a file that serves several tools."""
+Variables = tuple[tuple[str, str], ...]
 _DNS_LABEL = r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?"
 
 
@@ -56,7 +57,8 @@ class Outside:
     """Run a command that someone else runs against the cluster. ``argv[0]`` is a tool, or ``tool-<version>``.
 
     With ``killed_after`` it is killed after so many seconds, as a job that is cancelled is; it must still run then.
-    With ``running``, the scenario goes on as soon as the command has printed that text, and it is killed at the end.
+    With ``running``, the scenario goes on as soon as the command has printed that text, and it is killed at the end,
+    or if ``killed`` at once. ``environment`` is as for :class:`Ask`.
     ``not_before`` names an object, as ``Job/migrate``, that has to be there first: a slow machine takes longer.
     """
 
@@ -65,6 +67,8 @@ class Outside:
     may_fail: bool = False
     running: str = ""
     not_before: str = ""
+    killed: bool = False
+    environment: Variables = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,7 +85,7 @@ class Ask:
 
     A deploy approves whatever its fresh preview shows, unless ``hash`` says what was approved. An arranged step
     that fails stops the recording, unless it ``may_fail``. ``meanwhile`` is what someone else runs between a deploy's
-    preview and its first write.
+    preview and its first write. ``environment`` holds variables that the job has in this step; no recording does.
     """
 
     name: str
@@ -92,6 +96,7 @@ class Ask:
     repair_drift: bool = False
     may_fail: bool = False
     meanwhile: tuple[Outside, ...] = ()
+    environment: Variables = ()
 
 
 Step = Edit | Write | Remove | Outside | Publish | Ask
@@ -201,7 +206,7 @@ def _remove(node: Located) -> Remove:
 
 
 def _outside(node: Located) -> Outside:
-    parts = node.mapping(("outside", "killed_after", "not_before", "may_fail", "running"))
+    parts = node.mapping(("outside", "killed_after", "not_before", "may_fail", "running", "killed", "environment"))
     argv = parts["outside"].texts() or parts["outside"].fail("a command is expected")
     if argv[0] == shelf.PROGRAM:
         node.mapping(("outside",))
@@ -210,15 +215,18 @@ def _outside(node: Located) -> Outside:
         except ScenarioError as error:
             node.fail(str(error))
     if "running" in parts:
-        node.mapping(("outside", "running"))
-        return Outside(argv, running=parts["running"].matching(r".+", "a text that the command prints is expected"))
+        node.mapping(("outside", "running", "killed", "environment"))
+        printed = parts["running"].matching(r".+", "a text that the command prints is expected")
+        return Outside(argv, running=printed, killed=_flag(parts, "killed"), environment=_variables(parts))
+    if "killed" in parts:
+        parts["killed"].fail("killed needs running")
     seconds = _seconds(parts["killed_after"]) if "killed_after" in parts else None
     awaited = ""
     if "not_before" in parts:
         awaited = parts["not_before"].matching(r"\w+/\S+", "an object is expected, as Job/migrate")
         if seconds is None:
             parts["not_before"].fail("not_before needs killed_after")
-    return Outside(argv, seconds, _flag(parts, "may_fail"), not_before=awaited)
+    return Outside(argv, seconds, _flag(parts, "may_fail"), not_before=awaited, environment=_variables(parts))
 
 
 def _for_tool(step: Step, tool: str) -> Step:
@@ -258,9 +266,18 @@ def _flag(parts: dict[str, Located], key: str) -> bool:
     return key in parts and parts[key].one_of(("true", "false")) == "true"
 
 
+def _variables(parts: dict[str, Located]) -> Variables:
+    if (node := parts.get("environment")) is None:
+        return ()
+    for name in node.keys():  # noqa: SIM118 - it is no dict
+        if not (name.isascii() and name.isidentifier()):
+            node.fail(f"{name} is no name of a variable")
+    return tuple((name, value.text()) for name, value in node.mapping(node.keys()).items())
+
+
 def _ask(does: Does, node: Located) -> Ask:
     only_deploys = ("hash", "repair_drift", "meanwhile") if does == "deploy" else ()
-    parts = node.mapping((does, "name", "stack", "may_fail", *only_deploys))
+    parts = node.mapping((does, "name", "stack", "may_fail", "environment", *only_deploys))
     recorded = parts[does].one_of(("recorded", "arranged")) == "recorded"
     if recorded and "may_fail" in parts:
         parts["may_fail"].fail("may_fail is for arranged steps: the failure of a recorded step goes into the snapshot")
@@ -273,6 +290,7 @@ def _ask(does: Does, node: Located) -> Ask:
         repair_drift=_flag(parts, "repair_drift"),
         may_fail=_flag(parts, "may_fail"),
         meanwhile=tuple(map(_meanwhile, parts["meanwhile"].items())) if "meanwhile" in parts else (),
+        environment=_variables(parts),
     )
 
 

@@ -50,7 +50,7 @@ def recipe(tool: str, wanted: str = "") -> Recipe:
 
 
 # Terraform's module is published without the modules inside it, which it needs.
-UNBUILT = ("docker", "terraform", tools.PLUGIN)
+UNBUILT = ("docker", "terraform", tools.PLUGIN, tools.PULUMI_SDK)
 
 
 @pytest.mark.parametrize(("tool", "wanted"), [it for it in required_tools.everything(ROOT) if it[0] not in UNBUILT])
@@ -75,6 +75,19 @@ def test_opentofu_is_built_as_the_main_module(machine: Machine, calls: Path) -> 
 
     assert building.build(recipe("opentofu", "1.12.6")).path == tools.need("opentofu", "1.12.6").path
     assert calls.read_text().splitlines()[-1].startswith("off build -C /modules/opentofu ")
+
+
+def test_pulumi_is_built_with_its_yaml_host_beside_it(machine: Machine, calls: Path) -> None:
+    program(machine, "v3.229.0")
+
+    built = building.build(recipe("pulumi", "3.229.0"))
+
+    assert sorted(path.name for path in built.path.parent.iterdir()) == ["pulumi", "pulumi-language-yaml"]
+    assert [line.split()[-1] for line in calls.read_text().splitlines() if " download " in line] == [
+        "github.com/pulumi/pulumi/pkg/v3@v3.229.0",
+        "github.com/pulumi/pulumi-yaml@v1.36.0",
+    ]
+    assert " -X github.com/pulumi/pulumi/sdk/v3/go/common/version.Version=v3.229.0 " in calls.read_text()
 
 
 def test_what_has_no_recipe_is_not_built() -> None:

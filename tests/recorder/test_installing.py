@@ -61,6 +61,18 @@ def test_the_named_command_brings_the_tool_once(machine: Machine, tool, program,
     assert [call.split()[-3:] for call in machine.calls()] == [["-c", "conda-forge", f"{package}=4.2.0"]]
 
 
+@pytest.mark.parametrize("code", [0, 1])
+def test_the_sdk_of_pulumi_is_installed_whole_or_not_at_all(machine: Machine, monkeypatch, code: int) -> None:
+    pip = write_program(machine.root / "pip", f'echo "$@" >> {machine.root}/calls; exit {code}')
+    venv = f'{bringing(machine, "$4/bin", "python", tools.FLOORS[tools.PULUMI_SDK])}; /bin/cp {pip} "$4/bin"'
+    monkeypatch.setattr("sys.executable", str(write_program(machine.root / "ours", venv)))
+
+    done = run("tools", "--install", "pulumi-sdk")
+
+    assert (done.exit_code, " missing " in done.stdout) == (code, bool(code))
+    assert "--require-hashes" in machine.calls()[-1]
+
+
 def test_an_unknown_tool_is_not_installed_unless_it_is_named(machine: Machine) -> None:
     lists("mytool: [v4.2.0]")
     write_program(machine.bin / "micromamba", bringing(machine, "$4/bin", "mytool", "4.2.0"))

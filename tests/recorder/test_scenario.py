@@ -150,6 +150,8 @@ def written(**changed: str) -> str:
         (written(steps="\n- remove: a/../../b"), 5, "a relative path inside the example is expected"),
         (written(steps="\n- outside: []"), 5, "a command is expected"),
         (written(steps="\n- outside: [a]\n  not_before: Job/a"), 6, "not_before needs killed_after"),
+        (written(steps="\n- outside: [a]\n  killed: true"), 6, "killed needs running"),
+        (written(steps="\n- preview: recorded\n  environment: {A=B: c}"), 6, "A=B is no name of a variable"),
         (written(steps="\n- outside: [a]\n  killed_after: 0"), 6, "a number of seconds is expected, 1 to 99"),
         (written(steps="\n- outside: [a]\n  killed_after: soon"), 6, "a number of seconds is expected, 1 to 99"),
         (written(steps="\n- deploy: recorded\n  repair_drift: maybe"), 6, "one of true, false is expected"),

@@ -322,6 +322,14 @@ def test_someone_elses_command_can_be_killed_on_its_way(repo: Repo, session: Ope
     assert (tmp_path / "began").exists()
 
 
+def test_a_step_has_its_own_variables_and_the_next_has_not(repo: Repo, session: Open, tmp_path: Path) -> None:
+    repo.kubectl(script=f"echo $1 $WHO >> {tmp_path}/seen")
+    steps = ("outside: [kubectl, wait], environment: {WHO: ada}", "preview: recorded, environment: {WHO: job}")
+    take(session("".join(f"  - {{{step}}}\n" for step in (*steps, "outside: [kubectl, get]"))))
+    seen = (tmp_path / "seen").read_text().splitlines()
+    assert (seen[0], "diff job" in seen, seen[-1]) == ("wait ada", True, "get")
+
+
 def test_the_kill_waits_for_the_object_that_the_step_names(repo: Repo, session: Open, tmp_path, monkeypatch) -> None:
     hook = {"kind": "Secret", "metadata": {"name": "hook"}}
     made = tmp_path / "made"
