@@ -8,8 +8,10 @@ from pathlib import Path
 from types import TracebackType
 from typing import Any, Self
 
-from sluiceway.adapters.base import Adapter, FileProblem, Plan, Preview, Workplace
+from sluiceway.adapters.base import Adapter, FileProblem, Plan, Preview, Sighting, Workplace
 from sluiceway.adapters.options import Options
+from sluiceway.adapters.pulumi import projects
+from sluiceway.adapters.registry import BUILT_IN
 from sluiceway.model.changes import Change, Diff, Holder
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
@@ -163,6 +165,37 @@ class FakeAdapter:
         if isinstance(result, BaseException):
             raise result
         return result
+
+
+@dataclass
+class FindingAdapter(FakeAdapter):
+    """Finds Pulumi's stacks as the real adapter does, and answers for them from its script."""
+
+    tool: str = "pulumi"
+    marks = projects.PROJECT_FILES
+
+    def find(self, path: str, root: Path) -> list[Sighting]:
+        return projects.sightings(path, root)
+
+    def check_files(self, stack: Stack, root: Path) -> list[FileProblem]:
+        return projects.check(stack, root)
+
+    def install(self, monkeypatch: Any) -> Self:
+        monkeypatch.setattr("tests.fakes.FINDING", self, raising=False)
+        monkeypatch.setitem(BUILT_IN, "pulumi", "tests.fakes:FINDING")
+        return self
+
+
+def lay_out(root: Path, files: Mapping[str, str | bytes]) -> None:
+    for name, content in files.items():
+        (root / name).parent.mkdir(parents=True, exist_ok=True)
+        (root / name).write_bytes(content.encode() if isinstance(content, str) else content)
+
+
+def pulumi_project(path: str, *names: str, more: str = "") -> dict[str, str]:
+    """The files of a project with the stacks ``names``."""
+    stack_files = {f"{path}/Pulumi.{name}.yaml": "" for name in names}
+    return {f"{path}/Pulumi.yaml": f"name: shop\nruntime: yaml\n{more}", **stack_files}
 
 
 @dataclass

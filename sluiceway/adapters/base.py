@@ -20,6 +20,7 @@ __all__ = [
     "ChecksNeighbours",
     "ChecksPath",
     "FileProblem",
+    "FindsStacks",
     "JobSteps",
     "LooksAgain",
     "Plan",
@@ -28,6 +29,7 @@ __all__ = [
     "Proposes",
     "ReadsElsewhere",
     "SetsUpJobs",
+    "Sighting",
     "Workplace",
     "working_directory",
 ]
@@ -149,6 +151,35 @@ class Proposal:
     explained: tuple[str, ...] = ()
     applications: frozenset[str] = frozenset()
     left_out: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Sighting:
+    """The stack ``name`` that ``file``, relative to the root, shows to be there.
+
+    With a ``problem``, at ``line`` of that file, it is no stack; ``name`` is empty where that is about all stacks of
+    the directory. A ``harmless`` problem stops nothing, and only ``check`` tells it.
+    """
+
+    name: str
+    file: str
+    problem: str = ""
+    line: int = 0
+    harmless: bool = False
+
+
+@runtime_checkable
+class FindsStacks(Protocol):
+    """An adapter whose stacks need no entry in ``sluiceway.yaml``. Their id is ``path:name``."""
+
+    @property
+    def marks(self) -> Sequence[str]:
+        """The names of files, one of which a directory with stacks has. Read at every search: load little for it."""
+        ...
+
+    def find(self, path: str, root: Path) -> list[Sighting]:
+        """Return what the directory ``path`` holds, which may not be there. Starts no tool."""
+        ...
 
 
 @runtime_checkable

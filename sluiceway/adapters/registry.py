@@ -22,6 +22,9 @@ BUILT_IN = {
     "terraform": "sluiceway.adapters.opentofu:terraform",
 }
 
+FINDING = ("pulumi",)
+"""The tools whose stacks are searched for in every repo. Another package's are where an entry names the tool."""
+
 
 def find_adapter(tool: str) -> "Adapter | None":
     """Return the adapter of ``tool``, or None when no installed package has one.

@@ -28,7 +28,7 @@ def run(args: Arguments, output: Output) -> int:
         problems = ()
     workflows = _workflows(args)
     problems += workflows.problems
-    warnings = (*(project.warnings if project else ()), *workflows.warnings)
+    warnings = (*((*project.warnings, *project.remarks) if project else ()), *workflows.warnings)
     if args.github:
         with JobLog(sys.stderr, github=True) as log:
             annotate_problems(log, args, "error", problems)

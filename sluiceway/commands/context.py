@@ -2,7 +2,7 @@
 
 import os
 import sys
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, closing, contextmanager, nullcontext
 from dataclasses import dataclass, field
 from functools import partial
@@ -190,14 +190,14 @@ def cores() -> int:
 
 
 @contextmanager
-def open_context(args: Arguments, output: Output, command: str) -> Iterator[CommandContext]:
+def open_context(args: Arguments, output: Output, command: str, names: Sequence[str] = ()) -> Iterator[CommandContext]:
     """Open the project, and give what a command works with; on every way out nothing is left running or on disk.
 
-    ``command`` names its step in a recording. Main thread only: it takes the signals. Raises what
+    ``command`` and ``names`` are for :func:`open_project`. Main thread only: it takes the signals. Raises what
     :func:`open_project` raises, and ``PrivateDirectoryError`` where there is no safe place for private files.
     """
     with handling_signals() as signals:
-        project = open_project(args, command)
+        project = open_project(args, command, names)
         keep_no_core()
         sweep()
         plain = args.quiet or args.github or args.environ.get("TERM") == "dumb" or not sys.stderr.isatty()

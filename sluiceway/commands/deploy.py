@@ -77,7 +77,7 @@ class Request:
 
 def run(args: Arguments, output: Output, request: Request) -> int:
     """Deploy the stacks of ``request`` in the order of ``dependsOn``, and report how each ended."""
-    with open_context(args, output, "deploy") as context:
+    with open_context(args, output, "deploy", request.names) as context:
         given = hashes(request.hashes, request.names, context.project.id_of)
         return deploy_approved(context, request, Approval(context, given))
 

@@ -9,7 +9,7 @@ from sluiceway.runs.preview import diff_stack
 
 def run(args: Arguments, output: Output, name: str) -> int:
     """Show the tool's diff of stack ``name`` on stdout, live; differences are no failure."""
-    with open_context(args, output, "diff") as context:
+    with open_context(args, output, "diff", [name]) as context:
         (stack,) = context.project.chosen([name])
         with context.signals.deferred():
             shown = diff_stack(context.job(), stack)

@@ -38,7 +38,7 @@ def _run(args: Arguments, command: Callable[[Output], int], output: Output, log:
         return command(output)
     except Problems as found:
         annotate_problems(log, args, "error", found.problems)
-        log.say(f"sluiceway: {found} in what sluiceway.yaml says; nothing was run")
+        log.say(f"sluiceway: {found} in {found.where}; nothing was run")
         return Exit.USAGE
     except UsageProblem as problem:
         log.say(f"sluiceway: {problem}")

@@ -15,14 +15,16 @@ def run(args: Arguments, output: Output, names: Sequence[str], *, drift: bool, e
     With ``exit_code``, a difference where nothing failed ends with :attr:`Exit.DIFFERENT`.
     """
     command = "drift" if drift else "preview"
-    with open_context(args, output, command) as context:
+    with open_context(args, output, command, names) as context:
         stacks = context.project.chosen(names)
         context.progress.expect(len(stacks))
         with context.signals.deferred():
             previewed = preview_stacks(context.job(), stacks, drift=drift, progress=context.progress)
             rows = report(context, previewed, command, strict=exit_code)
-    if context.project.config.file is None:
-        return Exit.USAGE  # most likely the wrong directory: nothing was looked at, so nothing is known to be well
-    if any(row.reason or row.drift_reason for row in rows):
+    seen = [row for row in rows if not row.skipped]
+    # Most likely the wrong directory or machine: nothing was looked at, so nothing is known to be well.
+    if context.project.config.file is None and not (seen if exit_code else rows):
+        return Exit.USAGE
+    if any(row.failed for row in rows):
         return Exit.FAILED
-    return Exit.DIFFERENT if exit_code and any(row.state != "in-sync" for row in rows) else Exit.DONE
+    return Exit.DIFFERENT if exit_code and any(row.state != "in-sync" for row in seen) else Exit.DONE

@@ -65,7 +65,7 @@ class LogProgress(Progress):
     def end(self, stack: Stack, row: Row) -> None:
         """Say how work on ``stack`` ended, and how long it took."""
         self._over.pop(stack.id, Event()).set()
-        ended = row.outcome or row.state
+        ended = row.shown_state
         with self._counting:
             self._done += 1
             count = self._count() and f" ({self._count()})"

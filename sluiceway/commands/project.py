@@ -2,7 +2,7 @@
 
 import os
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path, PurePosixPath
 from typing import TYPE_CHECKING
 
@@ -24,6 +24,8 @@ class Problems(Exception):
     def __init__(self, problems: Sequence[Problem]) -> None:
         super().__init__(number(len(problems), "problem"))
         self.problems = tuple(problems)
+        is_ours = any(problem.key or problem.file in NAMES for problem in problems)
+        self.where = "what sluiceway.yaml says" if is_ours else "the files of stacks that were found"
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,29 +39,34 @@ class Project:
     warnings: tuple[Problem, ...]
     replay: "Replay | None"
     """What answers in the place of the tools, with ``--replay``."""
+    remarks: tuple[Problem, ...] = ()
+    ignored: tuple[str, ...] = ()
 
     def chosen(self, names: Sequence[str]) -> tuple[Stack, ...]:
-        """Return the stacks with these ids, all where none is named; an unknown one raises :class:`UsageProblem`."""
+        """Return the stacks with these ids, all where none is named; an unknown one raises :class:`UsageProblem`.
+
+        Who names a stack that was found asks for it, as an entry does.
+        """
         known = {stack.id: stack for stack in self.stacks}
         names = [self.id_of(name) for name in names]
         for name in names:
             if name not in known:
                 raise UsageProblem(self._unknown(name))
-        return tuple(known[name] for name in dict.fromkeys(names)) if names else self.stacks
+        return tuple(replace(known[name], origin="entry") for name in dict.fromkeys(names)) if names else self.stacks
 
     def id_of(self, name: str) -> str:
         """Return the id that is meant by ``name``: itself, else without the ``./`` and ``/`` that a shell adds."""
         path, colon, second = name.rpartition(":")
         spellings = (name, _as_path(name), f"{_as_path(path)}{colon}{second}")
         ids = {stack.id for stack in self.stacks}
-        return next((one for one in spellings if one in ids or self.config.entry(one)), name)
+        return next((one for one in spellings if one in ids or one in self.ignored), name)
 
     def _unknown(self, name: str) -> str:
         from difflib import get_close_matches  # noqa: PLC0415 - only for a slip
 
         said = f"there is no stack {visible(name)}"
         ids = [stack.id for stack in self.stacks]
-        if self.config.ignores(name) and self.config.entry(name):
+        if name in self.ignored:
             return f"stack {visible(name)} is left out by `ignore` in {self.config.file}: take it out of there first"
         if not ids:
             return f"{said}. {self.why_no_stacks()}"
@@ -70,12 +77,17 @@ class Project:
 
     def why_no_stacks(self) -> str:
         """Return a sentence that says why there are no stacks."""
+        if self.config.file is None and self.remarks:
+            first = self.remarks[0]
+            return f"No stacks: there is no sluiceway.yaml, and {visible(first.file)} {visible(first.problem)}."
         if self.config.file is None:
             root = self.root.absolute()
             above = _above(root)
             way = f"there is one in {above}: name that with --root" if above else "`sluiceway init` writes one"
             return f"No stacks: there is no sluiceway.yaml in {root}; {way}."
         ignored = "all that it declares are ignored" if self.config.entries else "it declares none"
+        if self.ignored and not self.config.entries:
+            ignored = "all that were found are ignored"
         return f"No stacks in {self.config.file}: {ignored}."
 
 
@@ -90,18 +102,25 @@ def _above(root: Path) -> Path | None:
     return next((place for place in places if any((place / name).is_file() for name in NAMES)), None)
 
 
-def open_project(args: Arguments, command: str = "") -> Project:
+def open_project(args: Arguments, command: str = "", names: Sequence[str] = ()) -> Project:
     """Return the project that ``args`` name; ``command`` is the step that is looked for in a recording.
 
+    A command that works on the stacks ``names`` alone may get a project without those that are found.
     Raises :class:`Problems` with all that is wrong with it, and :class:`UsageProblem` for a wrong ``--replay``.
     """
     replay = None if args.replay is None else _open_replay(args, args.replay, command)
     given = args.environ.get("GITHUB_REPOSITORY", "") if args.repository is None else args.repository
     root, name = (replay.root, replay.repository) if replay else (args.root or Path(), given)
-    found = discover(root)
+    found = discover(root, wanted=names)
     if not isinstance(found, Discovered):
         raise Problems(found)
-    return Project(root, name or found.config.repository, found.config, found.stacks, found.warnings, replay)
+    config, warnings = found.config, found.warnings
+    if config.file is None and found.stacks and replay is None and (above := _above(root)):
+        said = f"is not here, and the one in {above} is not read: if it is for these stacks, name that with --root"
+        warnings += (Problem(NAMES[0], 0, "", said),)
+    return Project(
+        root, name or config.repository, config, found.stacks, warnings, replay, found.remarks, found.ignored
+    )
 
 
 def _open_replay(args: Arguments, recording: str, command: str) -> "Replay":

@@ -97,12 +97,19 @@ def _annotate(log: JobLog, rows: Sequence[Row], *, pending: bool) -> None:
     """
     for row in rows:
         for reason in (row.reason, row.drift_reason):
-            if reason is not None:
+            if reason is not None and row.failed:
                 log.annotate("error", visible(f"{row.stack}: {reason.text}"))
+    if excused := [visible(row.stack) for row in rows if row.excused]:
+        said = "Found, and not looked at in full; their rows say how to set them up or to ignore them"
+        log.annotate("notice", f"{said}: {_listed(excused)}")
     lost = [f"{visible(row.stack)} ({losses(row)})" for row in rows if losses(row)] if pending else []
     if lost:
-        more = [number(len(lost) - _MOST_NAMED, "more stack")] if len(lost) > _MOST_NAMED else []
-        log.annotate("notice", f"A deploy would delete or replace objects: {', '.join((*lost[:_MOST_NAMED], *more))}")
+        log.annotate("notice", f"A deploy would delete or replace objects: {_listed(lost)}")
+
+
+def _listed(stacks: Sequence[str]) -> str:
+    more = [number(len(stacks) - _MOST_NAMED, "more stack")] if len(stacks) > _MOST_NAMED else []
+    return ", ".join((*stacks[:_MOST_NAMED], *more))
 
 
 def _add_summary(context: CommandContext, rows: Sequence[Row], command: str) -> None:

@@ -1,4 +1,4 @@
-"""``sluiceway stacks``: what ``sluiceway.yaml`` declares. Starts no tool."""
+"""``sluiceway stacks``: what ``sluiceway.yaml`` declares, and what is found without it. Starts no tool."""
 
 from sluiceway.commands.arguments import Arguments, Exit, Format, UsageProblem
 from sluiceway.commands.output import Output

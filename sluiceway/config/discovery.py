@@ -1,12 +1,14 @@
-"""Turns the entries of ``sluiceway.yaml`` into stacks, and checks the files that they name. Starts no tool."""
+"""Gives the stacks of ``sluiceway.yaml`` and those found without it, and checks their files. Starts no tool."""
 
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
 from sluiceway.adapters.base import Adapter, ChecksNeighbours, ChecksPath, FileProblem
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.config.document import Finding, problems_of
+from sluiceway.config.found import Harvest, harvest
 from sluiceway.config.model import Config, Entry
 from sluiceway.config.reading import Find, PartialEntry, Reading, read
 from sluiceway.model.globs import glob_matches
@@ -17,17 +19,23 @@ from sluiceway.model.stacks import Problem, Stack
 
 @dataclass(frozen=True, slots=True)
 class Discovered:
-    """The stacks of a repo, sorted by id, without those that ``ignore`` leaves out. ``warnings`` stop nothing."""
+    """The stacks of a repo, sorted by id, without those that ``ignore`` leaves out, whose ids are ``ignored``.
+
+    ``warnings`` stop nothing, nor do ``remarks``, which are not worth telling at every start.
+    """
 
     config: Config
     stacks: tuple[Stack, ...]
     warnings: tuple[Problem, ...] = ()
+    remarks: tuple[Problem, ...] = ()
+    ignored: tuple[str, ...] = ()
 
 
-def discover(root: Path, find: Find = find_adapter) -> Discovered | tuple[Problem, ...]:
-    """Return the stacks that ``sluiceway.yaml`` in ``root`` declares, or all problems of the file and of theirs.
+def discover(root: Path, find: Find = find_adapter, wanted: Sequence[str] = ()) -> Discovered | tuple[Problem, ...]:
+    """Return the stacks that ``sluiceway.yaml`` in ``root`` declares and that are found, or all problems of both.
 
-    ``find`` gives the adapter of a tool, which says what a stack's files must hold.
+    ``find`` gives the adapter of a tool, which says what a stack's files must hold. Where only some ids are ``wanted``
+    and the file has them all, the repo is not searched for more.
     """
     reading = read(root, find)
     config = reading.config
@@ -38,11 +46,30 @@ def discover(root: Path, find: Find = find_adapter) -> Discovered | tuple[Proble
             earlier = by_path.setdefault(entry.stack.path, [])
             _check_files(reading, entry, root, find, earlier)
             earlier.append(entry.stack)
-    if reading.findings:
-        return reading.problems
+    ids = [entry.stack.id for entry in config.entries]
+    needed = {*wanted, *(other for entry in config.entries for other in entry.stack.depends_on)}
+    # Without the file's own keys nobody knows what it ignores.
+    is_unread = reading.findings and not (reading.root and isinstance(reading.root.data, dict))
+    searches = not is_unread and not (wanted and needed.issubset(ids))
+    found = harvest(reading, root, find) if searches else Harvest()
+    if reading.findings or found.problems:
+        return _once([*reading.problems, *found.problems])
     entries = [entry for entry in config.entries if not config.ignores(entry.stack.id)]
-    stacks = by_code_unit((entry.stack for entry in entries), key=lambda stack: stack.id)
-    return Discovered(config, tuple(stacks), (*_idle_globs(reading), *_gone(reading, entries, root)))
+    stacks = by_code_unit([*(entry.stack for entry in entries), *found.stacks], key=lambda stack: stack.id)
+    ids += found.ids
+    warnings = [*(_idle_globs(reading, ids) if searches else ()), *_gone(reading, entries, root), *found.warnings]
+    return Discovered(config, tuple(stacks), _once(warnings), tuple(found.remarks), tuple(filter(config.ignores, ids)))
+
+
+def _once(problems: Sequence[Problem]) -> tuple[Problem, ...]:
+    """Return the problems without those of found stacks that were told already: several stacks share a file."""
+    told: set[tuple[str, int, str]] = set()
+    kept = []
+    for it in problems:
+        if it.key or (it.file, it.line, it.problem) not in told:
+            kept.append(it)
+        told.add((it.file, it.line, it.problem))
+    return tuple(kept)
 
 
 def _check_files(reading: Reading, entry: Entry | PartialEntry, root: Path, find: Find, earlier: list[Stack]) -> None:
@@ -112,12 +139,19 @@ def _gone(reading: Reading, entries: list[Entry], root: Path) -> tuple[Problem, 
     return problems_of([Finding(reading.position(key), key, said) for key in keys], reading.file)
 
 
-def _idle_globs(reading: Reading) -> tuple[Problem, ...]:
+def _idle_globs(reading: Reading, ids: Sequence[str]) -> tuple[Problem, ...]:
     """Return a warning for each glob of ``ignore`` that leaves out no stack."""
-    ids = [entry.stack.id for entry in reading.config.entries]
     idle = [
-        Finding(reading.position(("ignore", index)), ("ignore", index), "matches no stack: remove it, or mend the glob")
+        Finding(reading.position(("ignore", index)), ("ignore", index), f"matches no stack{_remedy(glob, ids)}")
         for index, glob in enumerate(reading.config.ignore)
         if not any(glob_matches(glob, stack_id) for stack_id in ids)
     ]
     return problems_of(idle, reading.file)
+
+
+def _remedy(glob: str, ids: Sequence[str]) -> str:
+    """Say what helps a glob that matches nothing. The likeliest slip is a directory in place of its stacks' ids."""
+    meant = f"{glob.removesuffix('/**')}:*"
+    if any(glob_matches(meant, stack_id) for stack_id in ids):
+        return f"; did you mean `{meant}`?"
+    return ": remove it, or mend the glob"

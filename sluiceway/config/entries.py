@@ -93,15 +93,20 @@ def _named(draft: Draft, line_of: Callable[[Path], int]) -> str:
     return f"`stacks[{draft.index}]` (line {line_of(draft.at)})"
 
 
-def check_dependencies(drafts: list[Draft], ignored: Callable[[str], bool], *, all_known: bool) -> Iterator[Conflict]:
+def check_dependencies(
+    drafts: list[Draft], ignored: Callable[[str], bool], found: Callable[[], list[str]], *, all_known: bool
+) -> Iterator[Conflict]:
     """Yield a problem for each id in ``dependsOn`` that is unknown, ignored, the stack itself, or closes a circle.
 
+    ``found`` gives the ids of the stacks without an entry; it is called only for an id that no entry has.
     Without ``all_known`` some entry's id is hidden by another problem, so an id that is not found may be that one.
     """
     by_id: dict[str, Draft] = {}
     for draft in drafts:
         if draft.id:
             by_id.setdefault(draft.id, draft)
+    if any(wanted not in by_id for draft in drafts for _, wanted in draft.depends_on):
+        by_id |= {it: Draft(-1, None, it, id_given=False, depends_on=()) for it in found() if it not in by_id}
     unknown = count()
     for draft in drafts:
         for index, wanted in draft.depends_on:

@@ -168,8 +168,9 @@ class StackKeys(Options):
         description="Distinguishes stacks with the same path. The id becomes `path:name`.",
     )
     id: Maybe[Id] = Field(default=None, description="The stack's id. Defaults to `path` or `path:name`.")
-    tool: str = Field(
-        description="The tool that deploys the stack.",
+    tool: Maybe[str] = Field(
+        default=None,
+        description="The tool that deploys the stack. Without it, the entry adds settings to a stack that was found.",
         examples=["kubectl"],
     )
     options: Maybe[dict[str, Any]] = Field(default=None, description="The options of the tool.")
@@ -265,7 +266,9 @@ class FileKeys(Options):
         ),
         examples=["octo-org/shop"],
     )
-    stacks: list[StackKeys] = Field(default=[], description="The stacks of this repo.")
+    stacks: list[StackKeys] = Field(
+        default=[], description="The stacks of this repo, and settings of those that are found."
+    )
     drift: DriftKeys = Field(default=DriftKeys(), description="Drift settings for all stacks.")
     ignore: list[
         Annotated[

@@ -34,6 +34,8 @@ class Config:
     scan: ScanKeys = field(default_factory=ScanKeys)
     dashboard: DashboardKeys = field(default_factory=DashboardKeys)
     repository: str = ""
+    drift: bool = False
+    """Whether scans check the drift of a stack that says nothing itself."""
 
     def ignores(self, stack_id: str) -> bool:
         """Tell whether the stack of this id gets no row and no preview."""
@@ -59,16 +61,17 @@ def config_from(file: str, keys: FileKeys) -> Config:
         scan=keys.scan,
         dashboard=keys.dashboard,
         repository=keys.repository or "",
+        drift=keys.drift.enabled,
     )
 
 
-def entry_from(index: int, keys: StackKeys, options: Mapping[str, Any], for_all: FileKeys) -> Entry:
+def entry_from(index: int, keys: StackKeys, tool: str, options: Mapping[str, Any], for_all: FileKeys) -> Entry:
     """Return one entry, with what the file says ``for_all`` stacks where the entry says nothing itself."""
     own_drift = keys.drift.enabled if keys.drift else None
     stack = Stack(
         id=stack_id(keys.path, keys.name, keys.id),
         path=keys.path,
-        tool=keys.tool,
+        tool=tool,
         options=options,
         name=keys.name,
         inputs=tuple(keys.inputs),

@@ -10,7 +10,7 @@ from typing import Any, TypeVar
 from pydantic import BaseModel, ValidationError
 
 from sluiceway.adapters.base import Adapter
-from sluiceway.adapters.registry import find_adapter, known_tools
+from sluiceway.adapters.registry import FINDING, find_adapter, known_tools
 from sluiceway.config.document import (
     WHOLE_FILE,
     Finding,
@@ -26,11 +26,13 @@ from sluiceway.config.entries import Draft, check_dependencies, check_unique, dr
 from sluiceway.config.file import NAMES, read_source
 from sluiceway.config.keys import FileKeys, StackKeys
 from sluiceway.config.model import Config, config_from, entry_from
+from sluiceway.config.search import Search
 from sluiceway.config.validation_errors import findings_of, keys_of
 from sluiceway.model.paths import Path
 from sluiceway.model.stacks import Problem, Stack
 
 Find = Callable[[str], Adapter | None]
+_MOST_NAMED = 8
 Model = TypeVar("Model", bound=BaseModel)
 
 
@@ -53,6 +55,7 @@ class Reading:
 
     file: str
     config: Config
+    search: Search
     findings: list[Finding] = field(default_factory=list)
     root: Node | None = None
     partial: list[PartialEntry] = field(default_factory=list)
@@ -70,25 +73,33 @@ class Reading:
         return {finding.path[:length] for finding in self.findings for length in range(len(finding.path) + 1)}
 
     @property
+    def lists_stacks(self) -> bool:
+        """Whether the file has the key ``stacks``."""
+        return self.root is not None and "stacks" in self.root.children
+
+    @property
     def problems(self) -> tuple[Problem, ...]:
         """All that is wrong, in the order of the file."""
         return problems_of(self.findings, self.file)
 
 
 def read(root: FilePath, find: Find = find_adapter) -> Reading:
-    """Read the config file in ``root``, and no other file; never raises for what it holds.
+    """Read the config file in ``root``; never raises for what it holds.
 
-    A repo without the file has an empty config. ``find`` gives the adapter of a tool.
+    Other files are read only for what it says of stacks that are found. A repo without the file has an empty config.
+    ``find`` gives the adapter of a tool.
     """
-    source = read_source(root)
+    source, search = read_source(root), Search(root, FINDING, find)
     if source is None:
-        return Reading(NAMES[0], Config())
+        return Reading(NAMES[0], Config(), search)
     name, text = source
     if isinstance(text, Finding):
-        return Reading(name, Config(), [text])
+        return Reading(name, Config(), search, [text])
     node, findings = parse(text)
-    reading = Reading(name, Config(file=name), findings, node)
+    reading = Reading(name, Config(file=name), search, findings, node)
     if node is not None and isinstance(node.data, dict):
+        named = (entry.get("tool") for entry in _items(node.data.get("stacks")) if isinstance(entry, dict))
+        reading.search = Search(root, (*FINDING, *(tool for tool in named if isinstance(tool, str))), find)
         _validate(reading, node, cache(find))
     elif node is not None:
         reading.add((), f"expected a mapping. Known keys: {', '.join(keys_of(FileKeys))}")
@@ -108,20 +119,49 @@ def _validate(reading: Reading, root: Node, find: Find) -> None:
 
     drafts = drafts_of(stacks, wrong)
     all_known = len(drafts) == len(stacks) and all(draft.id for draft in drafts)
+    tools = {draft.index: _tool(reading, stacks[draft.index], draft) for draft in drafts}
+    named = {(tools[draft.index], draft.place) for draft in drafts}
+
+    def found() -> list[str]:
+        everything = reading.search.everywhere
+        return [it.id for it in everything if it.is_stack and (it.tool, (it.path, it.seen.name)) not in named]
+
     for path, problem in (
         *check_unique(drafts, lambda path: reading.position(path).line),
-        *check_dependencies(drafts, config.ignores, all_known=all_known),
+        *check_dependencies(drafts, config.ignores, found, all_known=all_known),
     ):
         reading.add(path, problem)
 
     wrong = reading.wrong_paths()
     reported = {finding.path for finding in reading.findings}
     hurt = [draft for draft in drafts if draft.at in wrong and draft.at not in reported]
-    reading.partial = [partial for draft in hurt if (partial := _partial(stacks[draft.index], draft, wrong))]
+    reading.partial = [it for draft in hurt if (it := _partial(stacks[draft.index], tools[draft.index], draft, wrong))]
     models = keys.stacks if keys else [_if_valid(StackKeys, entry) for entry in stacks]
     right = [(index, model) for index, model in enumerate(models) if model and ("stacks", index) not in wrong]
-    entries = tuple(entry_from(index, model, options[index], for_all) for index, model in right)
+    entries = tuple(entry_from(index, model, tools[index], options[index], for_all) for index, model in right)
     reading.config = replace(config, entries=entries)
+
+
+def _tool(reading: Reading, entry: dict[str, Any], draft: Draft) -> str:
+    """Return the tool that an entry names, else that of the stack found there. Without one, the entry has a problem."""
+    if "tool" in entry:
+        return entry["tool"] if isinstance(entry["tool"], str) else ""
+    if draft.place is None:
+        return ""
+    path, name = draft.place
+    seen = reading.search.at(path)
+    tools = {it.seen.name: it.tool for it in seen if it.is_stack}
+    if name is not None and name in tools:
+        return tools[name]
+    if why := next((it.seen for it in seen if not it.is_stack and it.seen.name in ("", name)), None):
+        reading.add(draft.at, f"names no stack that was found: {printable(why.file)} {why.problem}")
+    elif tools:
+        there = ", ".join([*tools][:_MOST_NAMED]) + (", …" if len(tools) > _MOST_NAMED else "")
+        wrong = "is required" if name is None else "no stack of this name was found"
+        reading.add((*draft.at, "name"), f"{wrong}: name one of {there}, or give the entry a `tool`")
+    else:
+        reading.add((*draft.at, "tool"), "is required: the tool that deploys the stack, since none was found there")
+    return ""
 
 
 def _items(value: Any) -> list[Any]:
@@ -178,9 +218,9 @@ def _point_to_options(reading: Reading, at: Path, entry: dict[str, Any], options
             reading.findings[place] = finding._replace(problem=problem)
 
 
-def _partial(entry: dict[str, Any], draft: Draft, wrong: set[Path]) -> PartialEntry | None:
+def _partial(entry: dict[str, Any], tool: str, draft: Draft, wrong: set[Path]) -> PartialEntry | None:
     """Return the valid keys of an entry, or None where its problems hide which stack it is."""
-    if draft.id is None or draft.place is None or (*draft.at, "tool") in wrong:
+    if draft.id is None or draft.place is None or not tool or (*draft.at, "tool") in wrong:
         return None
     at, given = (*draft.at, "options"), entry.get("options")
     options: dict[str, Any] = {}
@@ -193,4 +233,5 @@ def _partial(entry: dict[str, Any], draft: Draft, wrong: set[Path]) -> PartialEn
             options[key] = [value[index] for index in kept]
             moved.update({("options", key, place): ("options", key, index) for place, index in enumerate(kept)})
     env_file = None if (*draft.at, "envFile") in wrong else entry.get("envFile")
-    return PartialEntry(draft.index, Stack(draft.id, draft.place[0], entry["tool"], options, env_file=env_file), moved)
+    path, name = draft.place
+    return PartialEntry(draft.index, Stack(draft.id, path, tool, options, name, env_file=env_file), moved)

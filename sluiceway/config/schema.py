@@ -43,6 +43,8 @@ def _bind_options(stack: dict[str, Any], options: dict[str, Any]) -> None:
     stack["properties"]["tool"]["enum"] = list(options)
     # What may stand in it, the tool says: every known one has a strict schema below.
     del stack["properties"]["options"]["additionalProperties"]
+    # What is found by itself has a name, and no options without its tool.
+    stack["anyOf"] = [{"required": ["tool"]}, {"required": ["name"], "not": {"required": ["options"]}}]
     stack["allOf"] = [
         {"if": {"properties": {"tool": {"const": tool}}, "required": ["tool"]}, "then": then}
         for tool, then in options.items()

@@ -64,7 +64,7 @@ class Invocation:
                 result.problems.append(visible(f"{problem}."))
                 raise
             except Problems as found:
-                words = f"{found} in what sluiceway.yaml says: they are annotations of this run."
+                words = f"{found} in {found.where}: they are annotations of this run."
                 result.problems.append(visible(words))
                 raise
             finally:
@@ -132,6 +132,6 @@ def _check(args: Arguments, output: Output, result: Result) -> int:
 
 
 def _require_config(project: Project) -> None:
-    """Refuse a root without ``sluiceway.yaml``: every row would go, and the job be green."""
-    if project.config.file is None:
+    """Refuse a root with neither ``sluiceway.yaml`` nor a stack: every row would go, and the job be green."""
+    if project.config.file is None and not project.stacks:
         raise DashboardError(f"{project.why_no_stacks()} Where it lies elsewhere, say so by the action's `root`.")

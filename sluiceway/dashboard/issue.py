@@ -9,6 +9,7 @@ from sluiceway.dashboard.body import Board, is_dashboard, parse
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.github import Issue
 from sluiceway.dashboard.step import Step
+from sluiceway.model.order import sorted_unique
 from sluiceway.model.text import visible
 
 _LATER_VERSION = re.compile(r"[2-9]|[1-9][0-9]{1,8}")
@@ -68,6 +69,8 @@ def _require_ours(step: Step, issue: Issue) -> None:
             f"The dashboard {issue.url} was written by a later version of Sluiceway: it is left alone. "
             "Use that version, or close the issue and take its label off."
         )
+    if step.config.file is None:
+        _require_no_loss(step, issue, board)
     if board.root is None or board.root.project == step.directory:
         return
     # A tick on another project's row must not deploy what this one calls the same. Where that project's file is gone,
@@ -79,6 +82,22 @@ def _require_ours(step: Step, issue: Issue) -> None:
                 f"The dashboard {issue.url} shows {visible(Path(board.root.project, name).as_posix())}, "
                 "not this project: a repo has one dashboard. Declare the stacks of both in one sluiceway.yaml."
             )
+
+
+def _require_no_loss(step: Step, issue: Issue, board: Board) -> None:
+    """Refuse a root without ``sluiceway.yaml`` where rows would vanish: the root is wrong, or the file got lost.
+
+    Where the same root had none at the last scan either, a stack was taken out of the repo.
+    """
+    is_same = board.root is not None and board.root.unconfigured and board.root.project == step.directory
+    lost = [] if is_same else sorted_unique(board.rows.keys() - step.stacks.keys())
+    if lost:
+        more = f" and {len(lost) - 1} more" if lost[1:] else ""
+        raise DashboardError(
+            f"The dashboard {issue.url} shows {visible(lost[0])}{more}, which would vanish: there is no sluiceway.yaml "
+            f"in {step.context.project.root.absolute()}. Where it lies elsewhere, say so by the action's `root`. "
+            "If the rows are to go, commit one that holds `{}`."
+        )
 
 
 def _is_of_later_version(step: Step, issue: Issue, version: str) -> bool:

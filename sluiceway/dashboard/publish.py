@@ -27,6 +27,8 @@ from sluiceway.model.rows import Row
 from sluiceway.runs.deploy import is_from_before_values
 
 COLOR, ABOUT = "0e6ba8", "The dashboard of Sluiceway"
+MOST_SKIPPED = 20
+"""Skipped stacks that get a row: hundreds of samples must not take the room of the stacks that were asked for."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -133,7 +135,7 @@ class _Change:
         found = scanned(
             board,
             list(self._rows(board)),
-            later or Root(step.run.sha, step.run.id, previews.at, project=step.directory),
+            later or Root(step.run.sha, step.run.id, previews.at, None, step.directory, step.config.file is None),
             known={**step.stacks, **board.rows} if later else step.stacks,
             full=previews.full,
             open_rows=list(self._working_rows(board)),
@@ -164,9 +166,10 @@ class _Change:
         yield from (row for stack, row in idle.items() if is_superseded(step, board, stack))
         ended = {record.stack: record for record in self._records.values() if previews.ended(record)}
         self.kept.clear()
+        surplus = {row.stack for row in [row for row in previews.rows if row.skipped][MOST_SKIPPED:]}
         for row in previews.rows:
             stack, then = row.stack, previews.before.rows.get(row.stack)
-            if is_superseded(step, board, stack):
+            if is_superseded(step, board, stack) or (stack in surplus and stack not in board.rows):
                 continue
             if stack in ended and previews.instead:
                 yield self._drawn(previews.instead(ended[stack], row), board)

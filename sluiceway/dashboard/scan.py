@@ -35,7 +35,7 @@ class Scanned:
     @property
     def code(self) -> int:
         """The exit code."""
-        return Exit.FAILED if any(row.reason or row.drift_reason for row in self.rows) else Exit.DONE
+        return Exit.FAILED if any(row.failed for row in self.rows) else Exit.DONE
 
 
 def scan(step: Step, drift: bool | None = None) -> Scanned:

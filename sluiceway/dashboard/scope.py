@@ -123,6 +123,8 @@ def touched_stacks(versions: Sequence[Project], directory: str, files: Iterable[
     for project in versions:
         for stack in project.stacks:
             claims.setdefault(stack.id, []).extend(_globs_of(stack, project.root))
+    # What nobody asked for takes no file from the others: a project at the root would leave none shared.
+    asked_for = {stack.id for project in versions for stack in project.stacks if stack.origin != "unasked"}
     unrelated = versions[-1].config.scan.unrelated
     touched: set[str] = set()
     for file in sorted(os.path.relpath(file, directory or ".") for file in files):
@@ -133,7 +135,7 @@ def touched_stacks(versions: Sequence[Project], directory: str, files: Iterable[
             # A glob such as ``**/*.py`` means nothing above the project's root.
             if any(glob.startswith("../") == is_outside and glob_matches(glob, file) for glob in globs)
         }
-        if file in NAMES or not (owners or is_outside or any(glob_matches(g, file) for g in unrelated)):
+        if file in NAMES or not (owners & asked_for or is_outside or any(glob_matches(g, file) for g in unrelated)):
             return set(claims), file
         touched |= owners
     return touched, None

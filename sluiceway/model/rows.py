@@ -36,6 +36,7 @@ class Row:
     where drift was not asked for. ``seconds`` is wall time. ``done`` holds ``applied <address>`` and
     ``deleted <address>`` of a deploy. ``upkeep``: a deploy has something to put in order even if no object changes.
     ``refreshed``: the drift check found other changes than the preview did, so only a repair deploys this row.
+    ``excused``: nobody asked for this stack, so its reasons fail no run.
     """
 
     stack: str
@@ -54,6 +55,22 @@ class Row:
     upkeep: bool = False
     footprint: Footprint = field(default=Footprint(), repr=False, compare=False)
     refreshed: bool = False
+    excused: bool = False
+
+    @property
+    def failed(self) -> bool:
+        """Whether the row has a reason that fails its run."""
+        return not self.excused and (self.reason or self.drift_reason) is not None
+
+    @property
+    def skipped(self) -> bool:
+        """Whether there is no preview, and that is excused."""
+        return self.excused and self.state == "preview-failed"
+
+    @property
+    def shown_state(self) -> str:
+        """The word that heads the row: its outcome, else ``skipped`` or its state."""
+        return self.outcome or ("skipped" if self.skipped else self.state)
 
 
 def counts(changes: Iterable[Change]) -> dict[str, int]:

@@ -2,14 +2,18 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, Literal
 
-__all__ = ["Problem", "Stack"]
+__all__ = ["Origin", "Problem", "Stack"]
+
+Origin = Literal["entry", "found", "unasked"]
+"""Why a stack is there: an entry or a person named it; it was found; or it was found in a repo whose ``sluiceway.yaml``
+lists stacks, and none of its tool."""
 
 
 @dataclass(frozen=True, slots=True)
 class Stack:
-    """One entry of ``sluiceway.yaml`` that discovery accepted.
+    """An entry of ``sluiceway.yaml`` that discovery accepted, or a stack that it found.
 
     ``id`` is opaque: never split it back. ``path`` is relative to the root, with forward slashes, ``.`` for the root.
     ``options`` holds the tool's options as the records spell them, defaults left out. Time limits are whole minutes.
@@ -26,6 +30,7 @@ class Stack:
     depends_on: tuple[str, ...] = ()
     drift_enabled: bool = False
     env_file: str | None = None
+    origin: Origin = "entry"
 
 
 @dataclass(frozen=True, slots=True)

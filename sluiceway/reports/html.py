@@ -26,6 +26,7 @@ _LOOKS: Final = {
     **dict.fromkeys(("failed", "preview-failed", "moved", "refused"), "bad"),
     **dict.fromkeys(("pending", "drift"), "warm"),
     **dict.fromkeys(("deployed", "in-sync"), "good"),
+    "skipped": "plain",
 }
 """The CSS class of each state and outcome; what needs someone comes first."""
 

@@ -60,6 +60,7 @@ def row_document(row: Row) -> Document:
         driftReason=row.drift_reason and _reason(row.drift_reason),
         notes=list(row.notes),
         reason=row.reason and _reason(row.reason),
+        excused=row.excused or None,
         outcome=row.outcome,
         done=done and {"applied": done["applied"], "deleted": done["deleted"]},
     )

@@ -22,7 +22,7 @@ def rows_junit(
     """Return ``rows`` as the test suite of the command ``act``; ``options`` are those that a deploy has to repeat.
 
     What could not be looked at is an error, a deploy that did not go through is a failure. A difference is neither,
-    unless ``strict``: then it is a failure.
+    unless ``strict``: then it is a failure. An error that is excused is a skipped test.
     """
     views = [RowView(row) for row in rows]
     cases = [_case(act, it.row.stack, it.row.seconds, _trouble(it, strict=strict), _log(it, options)) for it in views]
@@ -45,10 +45,12 @@ def _trouble(view: RowView, *, strict: bool) -> tuple[str, str, str] | None:
     if view.state in {"moved", "refused", "failed"}:
         why = view.row.reason.text if view.row.reason else " ".join(view.row.notes)
         return "failure", view.state, why or f"The deploy ended as {view.state}."
-    for _, reason in view.reasons:
+    for _, reason in view.reasons if view.row.failed else ():
         return "error", reason.kind, reason.text
     if strict and view.state in {"pending", "drift"}:
         return "failure", view.state, ", ".join(count.words for count in view.counts)
+    for _, reason in view.reasons:
+        return "skipped", reason.kind, reason.text
     return None
 
 
@@ -61,7 +63,8 @@ def _case(act: str, name: str, seconds: float, trouble: tuple[str, str, str] | N
     case = Element("testcase", {"classname": f"sluiceway.{act}", "name": visible(name), "time": f"{seconds:.3f}"})
     if trouble is not None:
         kind, word, message = trouble
-        SubElement(case, kind, {"type": word, "message": visible(message)}).text = visible(message)
+        typed = {} if kind == "skipped" else {"type": word}
+        SubElement(case, kind, {**typed, "message": visible(message)}).text = visible(message)
     if log:
         SubElement(case, "system-out").text = log
     return case
@@ -74,7 +77,8 @@ def _document(act: str, cases: Sequence[Element], seconds: float, facts: dict[st
         "errors": str(sum(case.find("error") is not None for case in cases)),
         "time": f"{seconds:.3f}",
     }
-    suite = Element("testsuite", {"name": f"sluiceway {act}", **totals, "skipped": "0"})
+    skipped = sum(case.find("skipped") is not None for case in cases)
+    suite = Element("testsuite", {"name": f"sluiceway {act}", **totals, "skipped": str(skipped)})
     if facts:
         properties = SubElement(suite, "properties")
         for name, value in facts.items():

@@ -180,6 +180,9 @@ class RowDocument(TypedDict):
     driftReason: NotRequired[Annotated[ReasonDocument, Says("Why the drift check failed, if the preview did not.")]]
     notes: Annotated[list[str], Says("Remarks for the reader. They are not hashed.")]
     reason: NotRequired[Annotated[ReasonDocument, Says("Why the preview or the deploy failed.")]]
+    excused: NotRequired[
+        Annotated[bool, Says("True where the stack was found and nobody asked for it: its reasons fail no run.")]
+    ]
     outcome: NotRequired[Annotated[Outcome, Says("How the deploy ended.")]]
     done: NotRequired[Annotated[DoneDocument, Says("What the deploy did.")]]
 

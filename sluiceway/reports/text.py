@@ -28,6 +28,7 @@ _HEADS: Final[dict[str, tuple[str, Style]]] = {
     "drift": ("DRIFTED", "head"),
     "in-sync": ("IN SYNC", "plain"),
     "preview-failed": ("FAILED", "failed"),
+    "skipped": ("SKIPPED", "plain"),
     "deployed": ("DEPLOYED", "head"),
     "moved": ("MOVED", "failed"),
     "refused": ("REFUSED", "failed"),
@@ -92,7 +93,7 @@ def closing_lines(rows: Sequence[Row], options: Sequence[str] | None = ()) -> It
     """
     ready = waiting(rows)
     if len(rows) > 1:
-        states = Counter(state_words(row.outcome or row.state).removeprefix("preview ") for row in rows)
+        states = Counter(state_words(row.shown_state).removeprefix("preview ") for row in rows)
         yield line("")
         yield line(Span(f"{number(len(rows), 'stack')}: ", "head"), ", ".join(f"{n} {it}" for it, n in states.items()))
         # Said again: far above, it may have scrolled out of sight.
@@ -187,7 +188,13 @@ def _remarks(remarks: Iterable[Remark]) -> list[Span]:
 def _reasons(view: RowView) -> Iterator[Line]:
     for label, reason in view.reasons:
         about = "" if label == "Why" else f"{label}: "
-        yield line(Span("Why:  ", "failed"), about, visible(f"{reason.what}."), depth=1, hang=_WORDS)
+        yield line(
+            Span("Why:  ", "head" if view.row.excused else "failed"),
+            about,
+            visible(f"{reason.what}."),
+            depth=1,
+            hang=_WORDS,
+        )
         if reason.next_step:
             yield line(Span("Next: ", "head"), visible(reason.next_step), depth=1, hang=_WORDS)
 

@@ -95,7 +95,7 @@ class RowView:
 
     def __init__(self, row: Row) -> None:
         self.row = row
-        self.state: str = row.outcome or row.state
+        self.state = row.shown_state
         self.state_words = state_words(self.state)
         self.drift_words = f"{number(len(row.drift), 'object')} changed outside the code" if row.drift else ""
         self.counts = [*counted(row.changes), *([Count(self.drift_words)] if row.drift else [])]

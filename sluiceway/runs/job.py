@@ -23,7 +23,7 @@ class Job:
 
     root: Path
     stacks: tuple[Stack, ...]
-    """All that ``sluiceway.yaml`` declares, not only those at hand."""
+    """All of the project, not only those at hand."""
     find_adapter: Callable[[str], Adapter | None]
     repository: str
     shows: Callable[[str], bool]

@@ -1,5 +1,6 @@
 """Previews stacks, one or many side by side, with or without a drift check, and shows a tool's own diff."""
 
+import re
 from collections.abc import Iterator, Sequence
 from contextlib import nullcontext
 from dataclasses import dataclass, replace
@@ -9,7 +10,7 @@ from sluiceway.adapters.base import Preview
 from sluiceway.model.changes import Change, Diff, repeated_address, sort_changes
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.order import by_code_unit
-from sluiceway.model.reasons import unreadable
+from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import CannotCheck, DriftFound, Failure, ToolDiff
 from sluiceway.model.rows import Row, without_secrets
 from sluiceway.model.sealing import NOT_COVERED
@@ -51,7 +52,27 @@ def preview_stack(job: Job, stack: Stack, *, drift: bool = False) -> Row:
             row = preview_row(job, stack, private, drift=drift).row
     except Exception as error:  # noqa: BLE001 - one stack's bug is one failed row, whatever it is
         row = failed_row(stack, job.failure_of(stack, error), drift=drift)
-    return replace(row, seconds=job.clock() - started)
+    return replace(_excused(stack, row), seconds=job.clock() - started)
+
+
+def _excused(stack: Stack, row: Row) -> Row:
+    """Keep a stack that nobody asked for from failing the run, and say how to have it count, or be rid of it.
+
+    Where the repo asks for none of its tool, that holds for any reason: missing credentials look like any other error.
+    """
+    reason = row.reason or row.drift_reason
+    if reason is None or not (stack.origin == "unasked" or (stack.origin == "found" and _is_not_set_up(reason))):
+        return row
+    glob = re.sub(r'[][{}"*]|^!', "?", stack.id)
+    note = (
+        "This fails no run, since no entry of sluiceway.yaml names the stack. Give it one to make it count, "
+        f'or leave it out with `ignore: ["{glob}"]`.'
+    )
+    return replace(row, excused=True, notes=(*row.notes, note))
+
+
+def _is_not_set_up(reason: Reason) -> bool:
+    return reason.kind in ("tool-missing", "tool-too-old") or (reason.detail == "denied" and "login" in reason.names)
 
 
 def preview_stacks(

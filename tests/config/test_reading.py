@@ -93,6 +93,7 @@ dashboard:
 """
     assert config(text) == Config(
         file="sluiceway.yaml",
+        drift=True,
         entries=(
             Entry(
                 0,

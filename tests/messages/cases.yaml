@@ -1,6 +1,38 @@
 # Inputs that make Sluiceway print its messages, for catalog.py. A message without a case fails a test.
 
 problems:
+  - says: "Entries for Pulumi's stacks:"
+    files:
+      sluiceway.yaml: |
+        stacks:
+          - {path: infra}
+          - {path: infra, name: qa}
+          - {path: infra, name: test, tool: pulumi}
+          - {path: bare, name: dev}
+          - {path: bare, tool: pulumi}
+          - {path: web, name: dev, tool: pulumi}
+      infra/Pulumi.yaml: "name: shop\n"
+      infra/Pulumi.dev.yaml: ""
+      bare/Pulumi.yaml: "name: shop\n"
+      web/a.yaml: ""
+  - says: "Pulumi's files, in a repo that has not asked for its stacks:"
+    files:
+      sluiceway.yaml: |
+        stacks:
+          - {path: web, tool: kubectl, id: "infra:dev"}
+      web/a.yaml: "kind: ConfigMap\n"
+      infra/Pulumi.yaml: "name: shop\n"
+      infra/Pulumi.dev.yaml: ""
+      infra/Pulumi.prod.yml: ""
+      infra/Pulumi.dev copy.yaml: ""
+      away/Pulumi.yaml: "name: shop\nstackConfigDir: ../../elsewhere\n"
+      a\b/Pulumi.yaml: "name: shop\n"
+      deep/Pulumi.yaml: {repeat: ["[", 101]}
+      empty/Pulumi.yaml: ""
+      large/Pulumi.yaml: {repeat: ["#", 4200000]}
+      nameless/Pulumi.yaml: "runtime: go\n"
+      json/Pulumi.json: "{"
+      latin/Pulumi.json: {hex: "7b22e9223a317d"}
   - says: "Keys and values:"
     files:
       sluiceway.yaml: |
@@ -387,6 +419,7 @@ problems:
       net/main.tf: ""
 
 unseen: # and why no case can show it
+  "the others were not searched": it takes 200,000 directories
   "as in the colours of a terminal": said of manifests; sluiceway.yaml is refused for it before it is parsed
   "it has no default": every key says what it is for
   "is a link that leads round in a circle": a newer Python follows it, and says that it leads nowhere

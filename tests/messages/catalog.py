@@ -32,6 +32,7 @@ PROBLEMS = (
     "adapters/opentofu/code/files.py",
     "adapters/opentofu/options.py",
     "adapters/options.py",
+    "adapters/pulumi/projects.py",
     "config/*.py",
     "workflows/*.py",
     "yaml_errors.py",

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from sluiceway.adapters.base import FileProblem
+from sluiceway.adapters.base import FileProblem, Sighting
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Runner
@@ -24,9 +24,30 @@ class PulumiAdapter:
 
         return PulumiOptions
 
-    def check_files(self, stack: Stack, root: Path) -> list[FileProblem]:  # noqa: ARG002
+    def check_files(self, stack: Stack, root: Path) -> list[FileProblem]:
         """Return what is wrong with the project file and the stack file."""
-        return []
+        from sluiceway.adapters.pulumi.projects import check
+
+        return check(stack, root)
+
+    @property
+    def marks(self) -> Sequence[str]:
+        """The names of a project file."""
+        from sluiceway.adapters.pulumi.projects import PROJECT_FILES
+
+        return PROJECT_FILES
+
+    def find(self, path: str, root: Path) -> list[Sighting]:
+        """Return a stack for each stack file of the project in ``path``."""
+        from sluiceway.adapters.pulumi.projects import sightings
+
+        return sightings(path, root)
+
+    def reads(self, stack: Stack, root: Path) -> tuple[str, ...]:
+        """Return the program, plugins, packages and stack file that lie outside of the stack's directory."""
+        from sluiceway.adapters.pulumi.projects import reads
+
+        return reads(stack, root)
 
     def prepare(self, stacks: Sequence[Stack], root: Path, runner: Runner) -> dict[str, Failure]:  # noqa: ARG002
         """Prepare nothing: a program's packages are the workflow's to install."""

@@ -16,7 +16,8 @@ VERSION = "1"
 class Root:
     """The facts of the root marker: the last scan's commit, run id and time; when all stacks were last scanned.
 
-    ``project`` is the directory of the project that it shows, empty for the repo's top.
+    ``project`` is the directory of the project that it shows, empty for the repo's top; ``unconfigured`` says that it
+    had no ``sluiceway.yaml``.
     """
 
     scan_sha: str = ""
@@ -24,6 +25,7 @@ class Root:
     scan_at: datetime | None = None
     full_scan_at: datetime | None = None
     project: str = ""
+    unconfigured: bool = False
 
 
 @dataclass(frozen=True, slots=True)

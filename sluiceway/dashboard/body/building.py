@@ -24,6 +24,7 @@ _SECTIONS = (
     ("Pending", ("pending",)),
     ("Drifted", ("drift",)),
     ("Preview failed", ("preview-failed",)),
+    ("Found, and not set up", ("skipped",)),
 )
 _KEEP_DELETES = 10
 """A summary that names deletes counts as this many times smaller than it is, so that other rows give way before it."""
@@ -110,6 +111,7 @@ def _root_marker(root: Root) -> Marker:
         "scan-at": stamp(root.scan_at) if root.scan_at else "",
         "full-scan-at": stamp(root.full_scan_at) if root.full_scan_at else "",
         "project": root.project,
+        "unconfigured": "1" if root.unconfigured else "",
     }
     return Marker("dashboard", {key: value for key, value in keys.items() if value})
 

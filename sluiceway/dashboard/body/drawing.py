@@ -149,7 +149,8 @@ class _Drawing:
         }
         known = {key: str(value) for key, value in found.items() if value}
         failed = failure_keys(self._failed if failure else None, why=why)
-        return Marker("row", {"stack": self._row.stack, "state": self._row.state, **known, **failed})
+        state = "skipped" if self._row.skipped else self._row.state
+        return Marker("row", {"stack": self._row.stack, "state": state, **known, **failed})
 
     def texts(self) -> tuple[str, ...]:
         """Return the row in full, its summary and its first line alone, each only if it is shorter than the last."""

@@ -65,6 +65,7 @@ def _root(marker: Marker) -> Root:
         stamped(keys.get("scan-at", "")),
         stamped(keys.get("full-scan-at", "")),
         keys.get("project", ""),
+        "unconfigured" in keys,
     )
 
 

@@ -15,7 +15,7 @@ LIMIT = 65_536
 AIM = 58_000
 """What a body is shortened to, so that later notes and rows still fit."""
 
-KNOWN_STATES = ("deploying", "queued", "pending", "drift", "preview-failed", "in-sync")
+KNOWN_STATES = ("deploying", "queued", "pending", "drift", "preview-failed", "in-sync", "skipped")
 """The states that are acted on. A row of another is carried as it is."""
 WORKING = ("deploying", "queued")
 """The states of a stack whose deployment record is open."""

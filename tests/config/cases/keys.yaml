@@ -176,7 +176,7 @@ an entry has a path and a tool:
   invalid:
     - values:
         - {path: web}
-      problem: 'tool: is required: the tool that deploys the stack'
+      problem: 'tool: is required: the tool that deploys the stack, since none was found there'
     - values:
         - {tool: kubectl}
       problem: "path: is required: the stack's directory (for kubectl also a single file), relative to the root of the\
@@ -184,7 +184,7 @@ an entry has a path and a tool:
     - values:
         - {path: web, options: {prune: true}}
       problem:
-        - 'tool: is required: the tool that deploys the stack'
+        - 'tool: is required: the tool that deploys the stack, since none was found there'
         - "options: options are a tool's: they need `tool` beside them"
     - values:
         - {path: web, tool: helm}

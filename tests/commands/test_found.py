@@ -1,0 +1,97 @@
+"""A repo with stacks that were found: what fails a run, and what does not."""
+
+from xml.etree.ElementTree import fromstring
+
+import pytest
+
+from sluiceway.model.changes import Change
+from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
+from tests.fakes import FindingAdapter, lay_out, pulumi_project
+
+MISSING = Reason("tool-missing", "pulumi can't be started", "Install it.")
+OLD = Reason("tool-too-old", "pulumi is too old")
+NO_LOGIN = Reason("tool-error", "Nobody is logged in", detail="denied", names={"login": "missing"})
+DENIED = Reason("tool-error", "The account may not", detail="denied")
+THROWS = Reason("tool-error", "The program failed")
+
+
+@pytest.fixture
+def pulumi(program, monkeypatch):
+    lay_out(program.root, pulumi_project("infra", "dev"))
+    return FindingAdapter().install(monkeypatch)
+
+
+@pytest.mark.parametrize(
+    ("text", "codes"),
+    [
+        ("stacks: [{path: web, tool: fake}]", [0, 0, 0, 0, 0]),
+        ("tickers: admin", [0, 0, 0, 1, 1]),
+        (None, [0, 0, 0, 1, 1]),
+        ("stacks: [{path: infra, name: dev}]", [1, 1, 1, 1, 1]),
+    ],
+)
+def test_a_failure_counts_as_far_as_the_stack_was_asked_for(program, pulumi, text, codes):
+    file = program.root / "sluiceway.yaml"
+    file.write_text(text) if text else file.unlink()
+    found = []
+    for reason in (MISSING, OLD, NO_LOGIN, DENIED, THROWS):
+        pulumi.previews = {"infra:dev": Failure(reason)}
+        found.append(program("preview").code)
+    assert found == codes
+
+
+@pytest.mark.parametrize("command", ["preview", "drift", "diff", "deploy"])
+def test_who_names_a_stack_asks_for_it(program, pulumi, command):
+    pulumi.version = MISSING
+    assert program(command, "./infra/:dev").code == 1
+
+
+def test_a_skipped_stack_is_green_in_every_report(program, pulumi, monkeypatch):
+    pulumi.version = MISSING
+    monkeypatch.setenv("GITHUB_ACTIONS", "true")
+    ended = program("drift", "--exit-code", *(f"--output={form}=r.{form}" for form in ("junit", "markdown", "html")))
+    assert (ended.code, "::error" in ended.err, "::warning" in ended.err) == (0, False, False)
+    assert "::notice::Found, and not looked at in full" in ended.err
+    for words in ("SKIPPED   infra:dev", "Install it.", '`ignore: ["infra:dev"]`', "3 stacks: 2 in sync, 1 skipped"):
+        assert words in ended.out
+    suite = fromstring((program.root / "r.junit").read_bytes())[0]  # noqa: S314 - our own
+    assert [suite.get(name) for name in ("tests", "errors", "failures", "skipped")] == ["3", "0", "0", "1"]
+    assert "### `infra:dev`: skipped" in (program.root / "r.markdown").read_text()
+    assert 'data-state="skipped"' in (program.root / "r.html").read_text()
+    (row,) = [it for it in program("preview", "--format=json").json["stacks"] if "excused" in it]
+    assert (row["stack"], row["state"], row["reason"]["kind"]) == ("infra:dev", "preview-failed", "tool-missing")
+
+
+def test_a_drift_check_is_excused_too_and_a_difference_is_still_one(program, pulumi):
+    pulumi.drifts = {"infra:dev": Failure(THROWS)}
+    assert program("drift", "--exit-code").code == 0
+    pulumi.previews = {"infra:dev": [Change("urn", "Item", "a", "create")]}
+    assert program("preview", "--exit-code").code == 3
+
+
+def test_exit_code_never_says_in_sync_of_a_repo_of_which_nothing_was_seen(program, pulumi):
+    (program.root / "sluiceway.yaml").unlink()
+    assert program("preview", "--exit-code").code == 0
+    pulumi.version = MISSING
+    assert program("preview", "--exit-code").code == 2
+
+
+@pytest.mark.usefixtures("pulumi")
+def test_only_check_tells_of_a_project_without_a_stack(program):
+    lay_out(program.root, pulumi_project("bare"))
+    ended = program("check")
+    assert (ended.code, ended.out.startswith("bare/Pulumi.yaml: warning: is a project without a stack")) == (0, True)
+    assert "bare" not in program("preview").err
+
+
+@pytest.mark.usefixtures("pulumi")
+def test_an_ignored_stack_is_said_to_be(program):
+    program.declare("web", extra="ignore: ['infra:*']")
+    assert "infra:dev is left out by `ignore`" in program("preview", "infra:dev").err
+
+
+@pytest.mark.usefixtures("pulumi")
+def test_a_file_further_up_is_pointed_to(program):
+    (program.root / ".git").mkdir()
+    assert "is not read: if it is for these stacks, name that with --root" in program("preview", "--root=infra").err
