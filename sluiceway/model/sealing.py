@@ -1,6 +1,7 @@
 """Seals: keyed digests of the values that the code states, so that an approval covers values without showing them."""
 
 import hashlib
+import hmac
 import json
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
@@ -29,6 +30,13 @@ class Seals:
     digests: Mapping[str, str] | None = field(repr=False)
     why: str = ""
     target: str = ""
+
+    @classmethod
+    def keyed(cls, key: str, stated: Mapping[str, str], target: str = "") -> "Seals":
+        """Return the seals of what is ``stated`` of each address."""
+        secret = key.encode("utf-8", "surrogatepass")
+        texts = {it: f"{it!a}{stated[it]}".encode("utf-8", "surrogatepass") for it in stated}
+        return cls({it: hmac.digest(secret, text, "sha256").hex() for it, text in texts.items()}, target=target)
 
     def over(self, changes: Iterable[Change]) -> str:
         """Return the seal of a row with these changes. An object that is not among them counts for nothing."""

@@ -4,6 +4,7 @@ All text from outside passes :func:`visible` before a person sees it.
 """
 
 import re
+from collections.abc import Sequence
 
 _MARKUP = re.compile(r"[\\`*_\[\]<>&|~#@!$]")
 _ENTITIES = {"<": "&lt;", ">": "&gt;", "&": "&amp;"}
@@ -65,6 +66,12 @@ def escaped(text: str) -> str:
 def _inert(text: str) -> str:
     broken = _LINKING.sub("\\g<0>\u200b", text)
     return _MARKUP.sub(lambda found: _ENTITIES.get(found[0], f"\\{found[0]}"), broken)
+
+
+def listed(names: Sequence[str], most: int = 5) -> str:
+    """Write names one after the other: at most ``most``, and how many more there are."""
+    more = f" and {len(names) - most} more" if len(names) > most else ""
+    return ", ".join(names[:most]) + more
 
 
 def number(count: int, noun: str) -> str:

@@ -17,6 +17,7 @@ from sluiceway.adapters.kubernetes.objects import (
     text,
 )
 from sluiceway.adapters.kubernetes.secrets import from_base64, values_of_secret
+from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.reasons import Reason, unreadable
 
 HOOK, HOOK_DELETE, POLICY = "helm.sh/hook", "helm.sh/hook-delete-policy", "helm.sh/resource-policy"
@@ -42,13 +43,8 @@ _SEPARATOR = re.compile(r"^---[^\n]*\n?", re.MULTILINE)
 _NOTHING = re.compile(r"(?:[ \t\r\n\x85\u2028\u2029]++|#[^\r\n\x85\u2028\u2029]*+)*+")
 
 
-class UnreadableManifest(Exception):
+class UnreadableManifest(Unreadable):
     """A document that is no YAML of an object. ``place`` names it; nothing of its text is carried."""
-
-    def __init__(self, place: str, expected: str) -> None:
-        super().__init__(f"{place}: expected {expected}")
-        self.place = place
-        self.expected = expected
 
 
 @dataclass(frozen=True, slots=True)

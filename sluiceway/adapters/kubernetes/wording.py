@@ -5,15 +5,12 @@ from collections.abc import Iterable, Mapping, Sequence
 from sluiceway.model.changes import Change
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.rows import field_paths
+from sluiceway.model.text import listed
+
+__all__ = ["UNUSUAL", "conflict_names", "fields_and_holders", "listed"]
 
 UNUSUAL = "with an unusual name"
 """Stands in a reason for a name that is not safe to show, like the phrase ``object`` of ``errors/cluster.yaml``."""
-
-
-def listed(names: Sequence[str], most: int = 5) -> str:
-    """Write names one after the other: at most ``most``, and how many more there are."""
-    more = f" and {len(names) - most} more" if len(names) > most else ""
-    return ", ".join(names[:most]) + more
 
 
 def fields_and_holders(changes: Iterable[Change]) -> str:

@@ -2,13 +2,13 @@
 
 from collections.abc import Iterator, Sequence
 
+from sluiceway.adapters.json_trees import Tree, canonical, child, holds_true, items, mapping, text
 from sluiceway.adapters.opentofu.code.states import location
 from sluiceway.adapters.opentofu.code.unplanned import Code, Part, Scope
 from sluiceway.adapters.opentofu.code.variables import given
 from sluiceway.adapters.opentofu.commands import Commands
 from sluiceway.adapters.opentofu.plan import notes
 from sluiceway.adapters.opentofu.plan.changes import Planned
-from sluiceway.adapters.opentofu.plan.trees import Tree, canonical, child, holds_true, items, mapping, text
 from sluiceway.model.stacks import Stack
 
 

@@ -12,6 +12,7 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.opentofu.code.modules import Module, is_local, text_of
 from sluiceway.adapters.opentofu.code.variables import flags_in
 from sluiceway.adapters.opentofu.tools import ALWAYS, LOGGING, TOOLS, release
+from sluiceway.adapters.private_files import temporary_files_in
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command
@@ -22,9 +23,6 @@ _ADDED = ("TF_CLI_ARGS", "TF_CLI_ARGS_plan", "TF_CLI_ARGS_apply", "TF_CLI_ARGS_s
 _HARMLESS = ("-parallelism", "-var", "-var-file", "-compact-warnings")
 _SHOW_TAKES_VARIABLES = (1, 15, 0)
 """The first Terraform that does. Every OpenTofu that is served does, and needs them to decrypt a plan."""
-
-_LONGEST_TMPDIR = 80
-"""Bytes. A provider listens on a socket in there, and the path of a socket has 104 at most."""
 
 
 class Commands:
@@ -115,8 +113,7 @@ class Commands:
         if workspace := place.stack.options.get("workspace") or self._instead_of_selected():
             env["TF_WORKSPACE"] = workspace
         placeholders = {"<data>": str(self.home / "data"), **({f"<{file.name}>": str(file)} if file else {})}
-        # As tuning, because no recording may hold what depends on the length of a path.
-        tuning = {"TMPDIR": str(place.private)} if len(bytes(place.private)) <= _LONGEST_TMPDIR else {}
+        tuning = temporary_files_in(place.private)
         return Command(
             (self.tool.program, *words),
             place.directory,

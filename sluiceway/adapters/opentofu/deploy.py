@@ -9,28 +9,23 @@ from sluiceway.adapters.opentofu.errors import failure, left_behind
 from sluiceway.adapters.opentofu.initialising import initialise
 from sluiceway.adapters.opentofu.messages import Heard
 from sluiceway.adapters.opentofu.preview import read_plan
-from sluiceway.adapters.opentofu.saved_plan import SavedPlan, digest_of, new_file
+from sluiceway.adapters.opentofu.saved_plan import SavedPlan
+from sluiceway.adapters.private_files import PLAN_CHANGED, digest_of, new_file
 from sluiceway.model.changes import Change
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
+from sluiceway.model.text import listed
 
 _STATE_WOULD_BE_LOST = Reason(
     "preparation-failed",
     "Nothing was deployed: there is no backend and CI is set, so the state would be gone with this machine",
     "Add a backend. If this machine keeps the checkout, set localState: true in the stack's options.",
 )
-_FILE_CHANGED = Reason(
-    "tool-error",
-    "The plan file changed after it was made, so nothing was applied",
-    "Preview again, and approve what it shows.",
-    detail="set-changed",
-)
 _CUT_SHORT = (
     "the apply was cut short: the state may lack what was done, and its lock may be left behind. The next preview "
     "names the lock's ID; free it with `{} force-unlock ID`"
 )
-_MOST = 5
 
 
 def deploy(place: Workplace, plan: Plan) -> Deployed | Failure:
@@ -41,7 +36,7 @@ def deploy(place: Workplace, plan: Plan) -> Deployed | Failure:
     if ready.loses_state and place.environment.get("CI", "").lower() not in ("", "0", "false"):
         return Failure(_STATE_WOULD_BE_LOST, refused=True)
     if digest_of(saved.file) != saved.digest:
-        return Failure(_FILE_CHANGED, moved=True)
+        return Failure(PLAN_CHANGED, moved=True)
     heard = Heard(ready.log, "5 minutes")
     command = ready.commands.apply(saved.file, heard.take)
     try:
@@ -87,8 +82,7 @@ def _done(finished: Sequence[tuple[str, str]], changes: Sequence[Change]) -> Ite
 
 def _unfinished(addresses: list[str]) -> Iterator[str]:
     if addresses:
-        more = f" and {len(addresses) - _MOST} more" if addresses[_MOST:] else ""
-        yield f"begun and not finished: {', '.join(sorted(addresses)[:_MOST])}{more}. A new preview shows what is left"
+        yield f"begun and not finished: {listed(sorted(addresses))}. A new preview shows what is left"
 
 
 def _with_hint(reason: Reason, saved: SavedPlan) -> Reason:

@@ -6,10 +6,11 @@ from dataclasses import replace
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.opentofu.initialising import initialise
 from sluiceway.adapters.opentofu.plan.attributes import Changed, Sides, changed
-from sluiceway.adapters.opentofu.plan.changes import Planned, UnknownStep, edit, managed, named, steps_of
-from sluiceway.adapters.opentofu.plan.trees import Unreadable
-from sluiceway.adapters.opentofu.preview import Reading, preview_of, read_plan, reason_of
-from sluiceway.adapters.opentofu.saved_plan import SavedPlan, new_file
+from sluiceway.adapters.opentofu.plan.changes import Planned, edit, managed, named, steps_of
+from sluiceway.adapters.opentofu.preview import Reading, preview_of, read_plan
+from sluiceway.adapters.opentofu.saved_plan import SavedPlan
+from sluiceway.adapters.private_files import new_file
+from sluiceway.adapters.unreadable import UnknownStep, Unreadable
 from sluiceway.model.changes import Change
 from sluiceway.model.order import naturally, sorted_unique
 from sluiceway.model.paths import Path, write_path
@@ -28,9 +29,9 @@ def drift(place: Workplace, first: Preview) -> DriftFound | Failure:
         return reading
     try:
         found = tuple(drifted(reading, first.diff.changes))
-    except (Unreadable, UnknownStep) as error:
+    except Unreadable as error:
         with reading.saved:
-            return Failure(reason_of(error))
+            return Failure(error.reason)
     preview = preview_of(ready, reading, keep=first.plan is not None)
     if isinstance(preview, Failure):
         return preview

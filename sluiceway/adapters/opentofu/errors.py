@@ -1,15 +1,10 @@
 """Why a command failed, in our own words: the known errors of ``errors.yaml``, and how else a command can end."""
 
-import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from functools import cache
-from pathlib import Path
-from typing import Any
-
-import yaml
 
 from sluiceway.adapters.exits import not_exited, unexplained
+from sluiceway.adapters.known_errors import known_errors
 from sluiceway.adapters.opentofu.messages import Diagnostic, plain_diagnostics
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
@@ -18,13 +13,6 @@ from sluiceway.processes import Command, Outcome
 _TAKE_THE_LOCK = ("plan", "apply")
 _PREAMBLE = "encountered problems during initiali"
 """Terraform's ``init`` announces the errors in the code with one more."""
-
-
-@cache
-def known_errors() -> list[dict[str, Any]]:
-    """Return the entries of the table, in the order in which they are tried."""
-    entries: list[dict[str, Any]] = yaml.safe_load(Path(__file__).with_name("errors.yaml").read_text("utf-8"))
-    return entries
 
 
 def failure(command: Command, outcome: Outcome, said: Sequence[Diagnostic] = ()) -> Failure:
@@ -47,7 +35,7 @@ def failure(command: Command, outcome: Outcome, said: Sequence[Diagnostic] = ())
 
 def left_behind(command: Command, said: Sequence[Diagnostic]) -> tuple[str, ...]:
     """Return a note for a state that was not saved and for a lock that was not given back, whatever else happened."""
-    found = _known(said, command.argv[0], command.argv[1], only="noted")
+    found = _known(said, command.argv[0], command.argv[1], only_noted=True)
     return tuple(dict.fromkeys(it.reason.text for it in found))
 
 
@@ -64,17 +52,13 @@ def _lock_left(program: str, does: str, outcome: Outcome) -> tuple[str, ...]:
     return (note,)
 
 
-def _known(errors: Sequence[Diagnostic], program: str, does: str, only: str = "id") -> Iterator[Failure]:
-    """Yield a failure for each entry that fits one of ``errors`` and has the key ``only``."""
-    for entry in known_errors() if errors else ():
-        for error in errors if only in entry else ():
-            found = re.match(entry["pattern"], f"{error.summary}\n{error.detail}", re.DOTALL)
-            if found and does in entry.get("commands", (does,)):
-                names = {**_place(error), **{key: name for key, name in found.groupdict().items() if name}}
-                words = {"tool": program, "object": "an object", "at": _at(error), **names}
-                what, step = (entry[key].format_map(words) for key in ("what", "next"))
-                reason = Reason(entry.get("kind", "tool-error"), what, step, detail=entry.get("detail"), names=names)
-                yield Failure(reason, moved=entry.get("moved", False))
+def _known(errors: Sequence[Diagnostic], program: str, does: str, *, only_noted: bool = False) -> Iterator[Failure]:
+    """Yield a failure for each entry that fits one of ``errors``."""
+    for entry in known_errors(__file__) if errors else ():
+        for error in errors if entry.noted or not only_noted else ():
+            words = {"tool": program, "object": "an object", "at": _at(error)}
+            if found := entry.failure(f"{error.summary}\n{error.detail}", does, _place(error), words):
+                yield found
 
 
 def _unknown(errors: Sequence[Diagnostic], outcome: Outcome, doing: str, *, is_init: bool) -> Reason:

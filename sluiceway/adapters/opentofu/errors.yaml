@@ -1,13 +1,7 @@
 # Errors of OpenTofu and Terraform that Sluiceway explains. The first entry that fits the tool's first error counts.
 #
-# pattern   matched at the start of the error's summary, a line break, and its detail. Only its named groups are shown.
-# commands  the commands that it holds for; all, if left out
-# noted     where it is not the first error, it is a note on the row
-# kind      of the reason: tool-error, if left out.
-# detail    of the reason
-# moved     a deploy ends as moved: nothing was applied
-# what      what happened, and next: what to do. {tool} is the program, {object} the error's address,
-#           {at} " at <address>, <file>:<line>" as far as that is known.
+# known_errors.py explains the keys. A pattern is matched against the error's summary, a line break, and its detail.
+# {tool} is the program, {object} the error's address, {at} " at <address>, <file>:<line>" as far as that is known.
 
 - id: state-not-saved
   pattern: Failed to (?:save|persist) state

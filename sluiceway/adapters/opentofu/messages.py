@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
 
-from sluiceway.adapters.opentofu.plan.trees import mapping, text
+from sluiceway.adapters.json_trees import mapping, text
 from sluiceway.job_log.masking import Concealed, Gap
 from sluiceway.model.text import visible
 

@@ -1,6 +1,5 @@
 """Plans a stack, and makes a preview of the plan."""
 
-import hmac
 from collections.abc import Mapping
 from contextlib import ExitStack
 from dataclasses import dataclass, field, replace
@@ -8,19 +7,21 @@ from pathlib import Path
 
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.exits import succeeded
+from sluiceway.adapters.json_trees import Tree, loaded, text
 from sluiceway.adapters.opentofu.approval import stated_by, target_of
 from sluiceway.adapters.opentofu.code.states import workspace_of
 from sluiceway.adapters.opentofu.errors import failure
 from sluiceway.adapters.opentofu.initialising import ReadyStack, initialise
 from sluiceway.adapters.opentofu.messages import Heard
 from sluiceway.adapters.opentofu.plan import notes
-from sluiceway.adapters.opentofu.plan.changes import Planned, UnknownStep, planned_changes
+from sluiceway.adapters.opentofu.plan.changes import Planned, planned_changes
 from sluiceway.adapters.opentofu.plan.secrets import Secrets
-from sluiceway.adapters.opentofu.plan.trees import Tree, Unreadable, loaded, text
-from sluiceway.adapters.opentofu.saved_plan import SavedPlan, digest_of, lineage_in, lineage_of, new_file
+from sluiceway.adapters.opentofu.saved_plan import SavedPlan, lineage_in, lineage_of
 from sluiceway.adapters.opentofu.tools import json_of
+from sluiceway.adapters.private_files import digest_of, new_file
+from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.changes import Diff
-from sluiceway.model.reasons import Reason, unreadable
+from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import Failure, ToolDiff
 from sluiceway.model.sealing import Seals
 
@@ -54,25 +55,13 @@ def read_plan(ready: ReadyStack, file: Path, *, refresh: bool) -> Reading | Fail
         unless_read.callback(file.unlink, missing_ok=True)
         try:
             reading = _planned(ready, file, heard, refresh=refresh)
-        except (Unreadable, UnknownStep) as error:
-            reading = Failure(reason_of(error))
+        except Unreadable as error:
+            reading = Failure(error.reason)
         # Not before: only the plan tells all that is secret.
         ready.log.tell(heard.diagnostics)
         if isinstance(reading, Reading):
             unless_read.pop_all()
         return reading
-
-
-def reason_of(error: Unreadable | UnknownStep) -> Reason:
-    """Return the reason of a plan that we can't make sense of."""
-    if isinstance(error, Unreadable):
-        return unreadable(error.place, error.expected)
-    return Reason(
-        "unknown-step",
-        f"The plan has a step for {error.address} that Sluiceway does not know: {error.step or 'none at all'}",
-        "Nothing was concluded from it. Update Sluiceway, or report it with the tool's version.",
-        names={"object": error.address, "step": error.step},
-    )
 
 
 def _planned(ready: ReadyStack, file: Path, heard: Heard, *, refresh: bool) -> Reading | Failure:
@@ -144,9 +133,7 @@ def _without_secret(ready: ReadyStack) -> Mapping[str, str]:
 def _seals(key: str, stated: Mapping[str, str], target: str) -> Seals:
     if stated and not key:
         return Seals(None, _NO_STATE, target)
-    secret = key.encode("utf-8", "surrogatepass")
-    digests = {it: hmac.digest(secret, f"{it!a}{stated[it]}".encode(), "sha256").hex() for it in stated}
-    return Seals(digests, target=target)
+    return Seals.keyed(key, stated, target)
 
 
 def _lineage(ready: ReadyStack, reading: Reading) -> str | Failure:

@@ -1,6 +1,5 @@
 """The plan file. It holds the state, the code and every variable in the clear."""
 
-import hashlib
 import json
 import zipfile
 import zlib
@@ -9,7 +8,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Self
 
-from sluiceway.adapters.opentofu.plan.trees import child, text
+from sluiceway.adapters.json_trees import child, text
 from sluiceway.model.changes import Change
 
 
@@ -28,22 +27,6 @@ class SavedPlan:
 
     def __exit__(self, *_ended: object) -> None:
         self.file.unlink(missing_ok=True)
-
-
-def new_file(directory: Path, name: str) -> Path:
-    """Make an empty plan file. The tools keep the mode of one that is there, and else let everybody read it."""
-    file = directory / name
-    file.touch(mode=0o600, exist_ok=False)
-    return file
-
-
-def digest_of(file: Path) -> str:
-    """Return the SHA-256 of a file; nothing where it is gone."""
-    try:
-        with file.open("rb") as stream:
-            return hashlib.file_digest(stream, "sha256").hexdigest()
-    except OSError:
-        return ""
 
 
 def lineage_in(file: Path) -> str | None:

@@ -9,6 +9,7 @@ from sluiceway.adapters.kubectl.cluster.diff_sides import load_sides, load_whole
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.object_changes import differing
 from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.paths import Path
 
 _HUNK = re.compile(r"@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@")
@@ -16,13 +17,8 @@ _NO_NEWLINE = "\\ "
 """How the line begins that says ``No newline at end of file``, in the language of the job."""
 
 
-class UnreadableDiff(Exception):
+class UnreadableDiff(Unreadable):
     """Output that is not what the adapter's diff program prints. Names the place, never what was found there."""
-
-    def __init__(self, place: str, expected: str) -> None:
-        super().__init__(f"{place}: expected {expected}")
-        self.place = place
-        self.expected = expected
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
+from sluiceway.adapters.json_trees import Tree, canonical, child, holds_true, items, keys, text
 from sluiceway.adapters.opentofu.plan.secrets import ObjectSecrets
-from sluiceway.adapters.opentofu.plan.trees import Tree, canonical, child, holds_true, items, keys, text
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import Float
 

@@ -1,14 +1,14 @@
 """The changes of a plan: of objects, of outputs, and Terraform's actions."""
 
-import re
 from collections import Counter
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from sluiceway.adapters.json_trees import Tree, canonical, child, holds_true, items, mapping, text
 from sluiceway.adapters.opentofu.plan.attributes import Changed, Sides, changed, replace_paths
 from sluiceway.adapters.opentofu.plan.secrets import ObjectSecrets, Secrets
-from sluiceway.adapters.opentofu.plan.trees import Tree, Unreadable, canonical, child, holds_true, items, mapping, text
+from sluiceway.adapters.unreadable import UnknownStep, Unreadable
 from sluiceway.model.changes import Change, Edit, EditOp, Op, ShownValue, Tracking
 from sluiceway.model.order import naturally, sorted_unique
 from sluiceway.model.paths import Path, write_path
@@ -26,15 +26,6 @@ _STEPS: dict[tuple[str, ...], Op] = {
     ("forget", "create"): "create",
     ("create", "forget"): "create",
 }
-
-
-class UnknownStep(Exception):
-    """The plan does something to ``address`` that we have no word for. Never leaves the adapter."""
-
-    def __init__(self, address: str, steps: tuple[str, ...]) -> None:
-        super().__init__(address)
-        self.address = address
-        self.step = ",".join(step if re.fullmatch("[a-z-]{1,30}", step) else "?" for step in steps[:5])
 
 
 @dataclass(frozen=True, slots=True)

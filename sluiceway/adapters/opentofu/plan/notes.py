@@ -4,9 +4,10 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
+from sluiceway.adapters.json_trees import Tree, canonical, child, items, mapping, text
 from sluiceway.adapters.opentofu.plan.changes import Planned
 from sluiceway.adapters.opentofu.plan.secrets import prior_resources
-from sluiceway.adapters.opentofu.plan.trees import Tree, canonical, child, items, mapping, text
+from sluiceway.model.text import listed
 
 _MOST = 3
 INSTANCE_KEY = re.compile(r'\[(?:"(?:[^"\\]|\\.)*+"|[0-9]++)\]')
@@ -29,8 +30,7 @@ def notes(plan: Tree, changes: Sequence[Planned], workspace: str) -> Iterator[st
 def about(changes: Iterable[Planned], what: str) -> Iterator[str]:
     """Yield one note for all of ``changes``, if there are any."""
     if addresses := [it.change.address for it in changes]:
-        more = f" and {len(addresses) - _MOST} more" if addresses[_MOST:] else ""
-        yield f"{', '.join(addresses[:_MOST])}{more}: {what}"
+        yield f"{listed(addresses, _MOST)}: {what}"
 
 
 def is_first(plan: Tree) -> bool:

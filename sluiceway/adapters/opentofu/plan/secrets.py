@@ -4,7 +4,7 @@ from collections.abc import Container, Iterator
 from functools import cached_property
 from typing import Any
 
-from sluiceway.adapters.opentofu.plan.trees import Tree, child, items, keys, mapping
+from sluiceway.adapters.json_trees import Tree, child, items, keys, mapping
 from sluiceway.job_log.masking import SHORTEST, Concealed
 
 _DISTINCT = 8

@@ -1,26 +1,19 @@
-"""Parsed JSON of the tools, in which a node may be anything, and a number is kept as it was written."""
+"""Parsed JSON of a tool, in which a node may be anything, and a number is kept as it was written."""
 
 import json
 from collections.abc import Iterator
 from typing import Any
 
+from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.trees import Float
 
 DEEPEST = 200
-"""How deep the JSON of a plan may be nested."""
+"""How deep the JSON may be nested."""
 
 Tree = dict[str, Any]
 
 
-class Unreadable(Exception):
-    """The JSON does not have at ``place`` what is ``expected`` there. Never leaves the adapter, and holds no value."""
-
-    def __init__(self, place: str, expected: str) -> None:
-        super().__init__(place, expected)
-        self.place, self.expected = place, expected
-
-
-def loaded(printed: bytes, place: str) -> Tree:
+def loaded(printed: bytes | str, place: str) -> Tree:
     """Return the object that a command printed. Each number is a :class:`Float`: no two become one by rounding."""
     too_deep = Unreadable(place, f"JSON that is nested at most {DEEPEST} levels deep")
     try:
