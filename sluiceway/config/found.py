@@ -4,7 +4,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from sluiceway.config.document import Finding, printable, problems_of
-from sluiceway.config.reading import Find, Reading
+from sluiceway.config.model import Entry
+from sluiceway.config.reading import Find, PartialEntry, Reading
 from sluiceway.config.search import MOST, Found
 from sluiceway.model.stacks import Origin, Problem, Stack
 
@@ -26,7 +27,7 @@ class Harvest:
 def harvest(reading: Reading, root: Path, find: Find) -> Harvest:
     """Return what the repo holds besides the entries of ``reading``."""
     config, result = reading.config, Harvest()
-    entries = [*config.entries, *reading.partial]
+    entries: list[Entry | PartialEntry] = [*config.entries, *reading.partial]
     named = {(it.stack.tool, it.stack.path, it.stack.name) for it in entries}
     by_id = {it.stack.id: it.index for it in entries}
     needed = {wanted for it in entries for wanted in it.stack.depends_on}

@@ -50,7 +50,8 @@ class Search:
 
     @cached_property
     def _finders(self) -> dict[str, FindsStacks]:
-        return {tool: adapter for tool in self._tools if isinstance(adapter := self._find(tool), FindsStacks)}
+        adapters: dict[str, object] = {tool: self._find(tool) for tool in self._tools}
+        return {tool: adapter for tool, adapter in adapters.items() if isinstance(adapter, FindsStacks)}
 
     def at(self, path: str) -> list[Found]:
         """Return what is in the directory ``path``, also where :attr:`everywhere` does not look."""

@@ -11,6 +11,7 @@ problems:
           - {path: bare, name: dev}
           - {path: bare, tool: pulumi}
           - {path: web, name: dev, tool: pulumi}
+          - {path: web}
       infra/Pulumi.yaml: "name: shop\n"
       infra/Pulumi.dev.yaml: ""
       bare/Pulumi.yaml: "name: shop\n"

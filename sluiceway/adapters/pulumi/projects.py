@@ -135,7 +135,7 @@ def _too_deep(data: bytes) -> int:
     for event in yaml.parse(data, yaml.CBaseLoader):
         depth += isinstance(event, yaml.CollectionStartEvent) - isinstance(event, yaml.CollectionEndEvent)
         if depth > DEEPEST:
-            return int(event.start_mark.line) + 1
+            return event.start_mark.line + 1 if event.start_mark else 1
         if isinstance(event, yaml.DocumentEndEvent):
             break
     return 0
