@@ -49,7 +49,7 @@ def report(  # noqa: PLR0913 - what is reported, and how
     context.output.write_files(partial(render, [*(row for row in before if row.stack not in new), *found]))
     if args.github:
         _annotate(context.log, found, pending=command != "deploy" and not args.quiet)
-        _add_summary(context, found, command)
+        add_summary(context, found, command)
     elif not args.quiet:
         _point_to_the_log(context, found)
     return found
@@ -112,14 +112,14 @@ def _listed(stacks: Sequence[str]) -> str:
     return ", ".join((*stacks[:_MOST_NAMED], *more))
 
 
-def _add_summary(context: CommandContext, rows: Sequence[Row], command: str) -> None:
+def add_summary(context: CommandContext, rows: Sequence[Row], command: str) -> None:
     """Add the report of ``rows`` to what the step's summary holds, unless there is none or it is not wanted.
 
     One that can't be written is said and no failure: the report is on stdout.
     """
     args = context.args
     name = args.environ.get("GITHUB_STEP_SUMMARY")
-    if not name or args.no_summary or args.in_demo:
+    if not (name and args.github) or args.no_summary or args.in_demo:
         return
     from sluiceway.reports.markdown import summary_markdown  # noqa: PLC0415 - only in a GitHub job
 

@@ -5,14 +5,14 @@ from datetime import datetime
 from secrets import token_hex
 
 from sluiceway.commands.arguments import Exit
-from sluiceway.commands.reporting import report
+from sluiceway.commands.reporting import add_summary, report
 from sluiceway.dashboard.body import Board, FailedDeploy, Recent, cleared, draw, failed_why, replaced, with_recent
 from sluiceway.dashboard.errors import DashboardError, GitHubError
 from sluiceway.dashboard.github import State
 from sluiceway.dashboard.issue import board_of, find_dashboard
 from sluiceway.dashboard.records import Record, find_rival, own_statuses, read_record, set_status
 from sluiceway.dashboard.scan import fresh_rows
-from sluiceway.dashboard.scope import SUPERSEDED, is_superseded, unknown_row
+from sluiceway.dashboard.scope import SUPERSEDED, TICK_AGAIN, is_superseded, unknown_row
 from sluiceway.dashboard.step import Step
 from sluiceway.dashboard.writing import BEFORE_VALUES, comment, signed, write
 from sluiceway.model.rows import Outcome, Row
@@ -34,6 +34,7 @@ _WHY_MOVED = {
     NO_KEY_HERE: "The job that deploys can't read the key that covers values.",
 }
 """The hints in the command line's note on a stack that moved, and the same for who ticked."""
+CANCELLED = "The run was cancelled, and could not preview this stack"
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,7 +82,7 @@ def _decline(step: Step, record: Record) -> int:
         step.notice(f"{words}: it was deployed.")
         return Exit.DONE
     if not record.open:
-        why = f"it ended as {record.state}. {record.description}"
+        why = f"it ended as {record.state}. {record.description} To try again, tick its row again."
     elif (own := step.run.require_attempt()) == owner:
         why = "another job of this run deploys it."
     elif owner is None:
@@ -124,9 +125,13 @@ def _deploy(step: Step, record: Record) -> _Deploy:
     # What failed half-way shows nothing that a person could approve, so what is left is previewed. So is a stack with
     # something left to put in order, which only a preview's notes tell.
     is_stuck = outcome == "failed" or (outcome == "moved" and row.reason is not None)
-    again = is_stuck or (row.upkeep and row.state == "in-sync" and not step.job.interrupted())
-    shown = preview_stack(step.job, stack, drift=approval.drift) if again else row
+    again = is_stuck or (row.upkeep and row.state == "in-sync")
+    shown = preview_stack(step.job, stack, drift=approval.drift) if again and not step.job.interrupted() else row
     report(step.context, [row], "deploy")
+    if step.job.interrupted() and (is_stuck or shown.reason or shown.drift_reason):
+        shown = unknown_row(stack.id, stack.tool, CANCELLED, TICK_AGAIN)
+    elif shown is not row:  # the dashboard links to this run for the whole of its row
+        add_summary(step.context, [shown], "preview, after the deploy")
     # The note on what moved is for the command line: it has hashes and an option.
     shown = replace(shown, notes=tuple(note for note in shown.notes if not tells_of_move(note, approval.hash)))
     reason = row.reason or row.drift_reason

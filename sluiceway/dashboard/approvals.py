@@ -27,7 +27,7 @@ class Tickers:
     """Tells who may deploy a stack, and asks GitHub about each person once."""
 
     def __init__(self, step: Step) -> None:
-        self._config = step.config
+        self._rule = step.tickers
         self._permission = cache(step.github.permission)
 
     def why_not(self, login: str, stack: str) -> str | None:
@@ -39,8 +39,7 @@ class Tickers:
             return f"{login} is no person; only a person can approve."
         if permission.role < Role.WRITE:
             return f"{login} has no write access to this repository."
-        entry = self._config.entry(stack)
-        rule = entry.tickers if entry else self._config.tickers
+        rule = self._rule(stack)
         if isinstance(rule, str):
             may = permission.role >= Role[rule.upper()]
             return None if may else f"{login} lacks the right `{rule}`, which `tickers` asks for."

@@ -19,9 +19,9 @@ AT_ONCE = 20
 def auto(step: Step, work: Work) -> int:
     """Do ``work`` and return the exit code. A part that fails does not keep the rest from being done."""
     code = Exit.DONE if work == "scan" else _deploy_ticks(step)
-    if work != "ticks" or step.result.rescan:
+    if work != "ticks" or (step.result.rescan and not step.job.interrupted()):
         with _going_on(step):
-            scanned = scan(step)
+            scanned = scan(step, only_due=work == "ticks")
             code = max(code, scanned.code)
             # A tick that was set while the issue was written has lost its own wake-up, and one that waited may go on.
             if scanned.board and any(row.deployable and row.ticked for row in scanned.board.rows.values()):
@@ -33,7 +33,7 @@ def auto(step: Step, work: Work) -> int:
 def _deploy_ticks(step: Step) -> int:
     """Settle, resolve and apply, until nothing is left that can be deployed now."""
     code, has_ticks = int(Exit.DONE), True
-    while True:
+    while not step.job.interrupted():  # a run that is cancelled takes up no more ticks
         with _going_on(step):
             settle(step)
         if has_ticks:
@@ -49,6 +49,7 @@ def _deploy_ticks(step: Step) -> int:
         for job in jobs:
             with _going_on(step, f"{job['stack']}: "):
                 code = max(code, apply(step, job["deployment"]))
+    return code
 
 
 @contextmanager

@@ -9,7 +9,7 @@ from sluiceway.dashboard.body.ticks import is_answered
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.github import Kind, Revision
 from sluiceway.dashboard.step import Step
-from sluiceway.dashboard.writing import STALE, with_notes, write
+from sluiceway.dashboard.writing import MAY_BE_HIDDEN, STALE, with_notes, write
 
 FIRST, MOST = 50, 400
 """How many edits are asked for at first, and where that doesn't reach back to who ticked."""
@@ -38,7 +38,8 @@ def _read(step: Step, number: int) -> tuple[Board, list[IssueEdit], Ticks]:
         if not found.behind:
             return parse(history.body), edits, found
     raise DashboardError(
-        "GitHub's edit history lags behind the dashboard: whose ticks these are can't be told. Run this again."
+        "GitHub's edit history lags behind the dashboard: whose ticks these are can't be told. Run this again. "
+        f"{MAY_BE_HIDDEN}"
     )
 
 

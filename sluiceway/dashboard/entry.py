@@ -2,7 +2,7 @@
 
 import sys
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from pathlib import Path
@@ -14,6 +14,7 @@ from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.commands.output import Output
 from sluiceway.commands.project import Problems, Project, open_project
 from sluiceway.dashboard import events, sharding
+from sluiceway.dashboard.answers import tell_stuck
 from sluiceway.dashboard.apply import apply
 from sluiceway.dashboard.auto import auto
 from sluiceway.dashboard.errors import DashboardError
@@ -24,11 +25,12 @@ from sluiceway.dashboard.scan import scan
 from sluiceway.dashboard.settle import settle
 from sluiceway.dashboard.step import Step
 from sluiceway.job_log.log import JobLog
-from sluiceway.model.text import number, visible
+from sluiceway.model.text import visible
 from sluiceway.reports.result_file import Command
 
 LARGEST_MATRIX = 256
 """GitHub refuses a matrix of more jobs."""
+NO_PROJECT = "sluiceway.yaml is missing or has problems, which the run lists. The tick stays until that is mended."
 
 
 def _now() -> datetime:
@@ -101,17 +103,21 @@ class Invocation:
             case "settle":
                 settle(step, LARGEST_MATRIX)
             case "resolve":
-                if more := resolve(step, LARGEST_MATRIX).no_room:
-                    room = f"a matrix has room for {LARGEST_MATRIX}"
-                    step.notice(f"{number(more, 'tick')} more: {room}. The next run takes them.")
+                resolve(step, LARGEST_MATRIX, f"A matrix has room for {LARGEST_MATRIX}. The next run takes the rest.")
         return Exit.DONE
 
     @contextmanager
     def _step(self, args: Arguments, output: Output, run: WorkflowRun, result: Result) -> Iterator[Step]:
         """Open the project and GitHub, in a repository and on a branch that may have a dashboard."""
         github = self.github or connect({**args.environ, "GITHUB_REPOSITORY": run.repository})
-        with open_context(args, output, self.command) as context:
-            _require_config(context.project)
+        with ExitStack() as held:
+            try:
+                context = held.enter_context(open_context(args, output, self.command))
+                _require_config(context.project)
+            except (Problems, DashboardError):
+                if self.command in ("auto", "resolve") and not run.fork:
+                    tell_stuck(github, run, NO_PROJECT)
+                raise
             # No tool gets the token; should one learn it some other way, it must not print it.
             context.concealed.add(
                 token for name in ("INPUT_TOKEN", "GITHUB_TOKEN") if (token := args.environ.get(name))

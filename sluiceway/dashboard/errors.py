@@ -4,6 +4,7 @@
     * GitHubError
         * NotFound
         * Denied
+            * NoHistory
         * Invalid
         * Unreachable
         * Outdated
@@ -24,6 +25,10 @@ class NotFound(GitHubError):
 
 class Denied(GitHubError):
     """The token is not valid, or may not do this (401, 403)."""
+
+
+class NoHistory(Denied):
+    """The token may not read an issue's edit history, the only place that tells who ticked."""
 
 
 class Invalid(GitHubError):

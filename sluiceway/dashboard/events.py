@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any, Literal
 
 from sluiceway.commands.github_run import WorkflowRun
-from sluiceway.dashboard.body import is_dashboard
+from sluiceway.dashboard.body import Board, is_dashboard, parse
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.model.text import visible
 
@@ -78,13 +78,23 @@ def _other_branch(run: WorkflowRun) -> str | None:
     return f"The dashboard shows the branch {visible(run.default_branch)}, not {here}."
 
 
+def edited_dashboard(run: WorkflowRun) -> tuple[int, Board] | None:
+    """Return the number of the dashboard whose edit by a person began this run, and what it showed after that."""
+    if run.event != "issues" or _work_for_edit(run.payload) != "ticks":
+        return None
+    issue = run.payload["issue"]
+    return (issue["number"], parse(str(issue.get("body") or ""))) if isinstance(issue.get("number"), int) else None
+
+
 def _work_for_edit(payload: Mapping[str, Any]) -> Work | Skip:
     issue, sender = _mapping(payload.get("issue")), _mapping(payload.get("sender"))
     if payload.get("action") != "edited" or "body" not in _mapping(payload.get("changes")):
         return Skip("The text of the issue wasn't edited.")
     if sender.get("type") == "Bot":
         return Skip("A bot edited the issue: only a person's edit starts anything.")
-    if _mapping(issue.get("user")).get("type") != "Bot" or not is_dashboard(str(issue.get("body") or "")):
+    # An edit that damaged the first line is ours too: its run draws the dashboard anew.
+    bodies = (issue.get("body"), _mapping(_mapping(payload.get("changes"))["body"]).get("from"))
+    if _mapping(issue.get("user")).get("type") != "Bot" or not any(is_dashboard(str(body or "")) for body in bodies):
         return Skip("The issue that was edited is no dashboard.")
     return "ticks"
 

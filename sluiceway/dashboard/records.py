@@ -18,6 +18,10 @@ ENVIRONMENT = "sluiceway"
 """The GitHub environment of a stack that names none."""
 MOST = 300
 """How many of an environment's newest records are read; more where the oldest of them are still open."""
+REQUESTS_A_DEPLOY = 24
+"""What a tick costs from its record to its row, with room for writes that cross (docs/figures.md)."""
+_REQUESTS_KEPT = 50
+"""What is left for settling, a scan and a comment."""
 _RIVALS_LOOKED_AT = 10
 _TYPES: Mapping[str, type] = {"hash": str, "ticker": str, "ticked": str, "run": str, "attempt": int, "drift": bool}
 
@@ -212,6 +216,12 @@ def _by_latest(step: Step, deployment: Deployment, latest: Status | None) -> Rec
 def open_by_stack(records: Iterable[Record]) -> dict[str, Record]:
     """Return the open record of each stack; of several, which only a race leaves for a moment, the oldest."""
     return {record.stack: record for record in sorted(records, key=lambda one: -one.id) if record.open}
+
+
+def affordable(step: Step, under_way: int) -> int | None:
+    """Return how many more deploys the hour's requests carry beside those ``under_way``; None without a limit."""
+    allowance = step.github.allowance()
+    return None if allowance is None else max(0, (allowance.left - _REQUESTS_KEPT) // REQUESTS_A_DEPLOY - under_way)
 
 
 def open_record(step: Step, approval: Approval) -> Record:

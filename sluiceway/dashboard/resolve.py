@@ -4,16 +4,19 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 
+from sluiceway.dashboard.answers import tell_rerun, tell_stuck, tell_waiting
 from sluiceway.dashboard.approvals import Refusal, review_ticks
-from sluiceway.dashboard.body import KNOWN_STATES, Board, cleared, replaced
+from sluiceway.dashboard.body import KNOWN_STATES, Board, Tick, cleared, replaced
 from sluiceway.dashboard.body.board import is_ticked
 from sluiceway.dashboard.edit_history import read_ticks
-from sluiceway.dashboard.errors import GitHubError
+from sluiceway.dashboard.errors import DashboardError, GitHubError, NoHistory
+from sluiceway.dashboard.events import edited_dashboard
 from sluiceway.dashboard.github import Issue, State
-from sluiceway.dashboard.issue import closed_dashboard, find_dashboard
+from sluiceway.dashboard.issue import board_of, closed_dashboard, find_dashboard
 from sluiceway.dashboard.records import (
     Approval,
     Record,
+    affordable,
     find_rival,
     matrix_entry,
     open_by_stack,
@@ -22,52 +25,64 @@ from sluiceway.dashboard.records import (
     set_status,
     working_row,
 )
-from sluiceway.dashboard.scope import is_superseded
+from sluiceway.dashboard.scope import is_superseded, unscanned_stacks, unseen_stacks
 from sluiceway.dashboard.step import Step
 from sluiceway.dashboard.writing import comment_on_stacks, with_notes, write
 from sluiceway.runs.dependencies import dependencies
 
 _DEPLOYED = ("in-sync", "drift")
 """The states of a stack that holds nobody back: all that its code says is deployed (decision 0110)."""
+UNSCANNED = (
+    "The branch is at {}, with changes that bear on it and that no scan has seen. It is scanned first: the tick is "
+    "deployed only if its row stays the same."
+)
+NO_REQUESTS = (
+    "GitHub's hourly limit of requests has no room for its deploy now. The first run after {} takes it: to start one, "
+    "tick “Scan all stacks now”."
+)
 
 
 @dataclass
 class TicksLeft:
-    """How many ticks stay: ``waiting`` for stacks that nobody deploys yet, or because there was ``no_room``."""
+    """How many ticks stay: ``waiting`` for other stacks, a scan or the rate limit, or because there was ``no_room``."""
 
     waiting: int = 0
     no_room: int = 0
 
 
-def resolve(step: Step, most: int) -> TicksLeft:
+def resolve(step: Step, most: int, why_no_more: str = "") -> TicksLeft:
     """Open up to ``most`` records, and add those that can be applied now to the result's matrix.
 
-    Where GitHub stops answering, the records that were opened are in the matrix all the same: the record is what
-    counts, and the issue is a cache.
+    ``why_no_more`` is told to those whose ticks are left for that, unless this job comes back for them. Where GitHub
+    stops answering, the records that were opened are in the matrix all the same: the record is what counts, and the
+    issue is a cache.
     """
-    step.run.require_attempt()
+    attempt = step.run.require_attempt()
     issue = _dashboard(step)
     if issue is None:
         return TicksLeft()
-    board, found = read_ticks(step, issue.number)
-    step.result.rescan = board.rescan
-    if not (found.ticks or found.stray):
+    try:
+        board, found = read_ticks(step, issue.number)
+        _ask_for_scan(step, board)
+        records = read_records(step).values() if found.ticks or found.stray or attempt.number > 1 else ()
+        ticks = {tick.stack: tick for tick in found.ticks if not _is_left_to_a_later_run(step, board, tick)}
+        approvals, refusals = review_ticks(step, list(ticks.values()), records)
+    except NoHistory as error:
+        tell_stuck(step.github, step.run, str(error))
+        step.lacks_history(error)
+        _ask_for_scan(step, board_of(issue))
         return TicksLeft()
-    ticks = []
-    for tick in found.ticks:
-        if is_superseded(step, board, tick.stack):
-            step.notice(f"{tick.stack} stays ticked: its row is of a later commit than this run. A newer run takes it.")
-        else:
-            ticks.append(tick)
-    records = read_records(step).values()
-    approvals, refusals = review_ticks(step, ticks, records)
+    except DashboardError as error:
+        tell_stuck(step.github, step.run, f"{error} The tick stays for the next run.")
+        raise
+    tell_rerun(step, board, records)
+    if not (found.ticks or found.stray):
+        if not (step.result.deployments or step.result.rescan):
+            step.say(f"No box is ticked: nothing is deployed. To deploy a stack, tick its row in {issue.url}")
+        return TicksLeft()
     batch = _Batch(step, board, open_by_stack(records), {one.id for one in records if not one.open}, refusals)
     try:
-        for done, approval in enumerate(approvals):
-            if len(batch.opened) == most:
-                batch.left.no_room = len(approvals) - done
-                break
-            batch.take(approval)
+        batch.take_all(approvals, most, why_no_more)
     finally:
         batch.report()
         try:
@@ -75,24 +90,40 @@ def resolve(step: Step, most: int) -> TicksLeft:
         finally:
             if notes := {one.stack: one.why for one in refusals if one.comment}:
                 comment_on_stacks(step, issue.number, "Not deployed", notes)
+            tell_waiting(step, issue.number, {ticks[stack]: why for stack, why in batch.waiting.items()})
     return batch.left
 
 
 def _dashboard(step: Step) -> Issue | None:
     """Return the open dashboard; say so where there is none, or where the event is of another issue."""
-    issue = find_dashboard(step)
-    if issue is None:
-        if closed := closed_dashboard(step):
-            step.notice(f"The dashboard {closed.url} is closed: nothing is deployed from it. A scan opens it again.")
-        else:
-            step.notice("There is no dashboard yet: the first scan makes it.")
-        return None
-    step.result.url = issue.url
-    edited = step.run.payload.get("issue")
-    other = edited.get("number") if isinstance(edited, dict) else None
-    if isinstance(other, int) and other != issue.number:  # as one that an earlier token opened
-        step.notice(f"The issue #{other} is not the dashboard: {issue.url} is. What is ticked there deploys nothing.")
+    issue, edited, why = find_dashboard(step), edited_dashboard(step.run), ""
+    if issue is not None:
+        step.result.url = issue.url
+        if edited and edited[0] != issue.number:  # as one that an earlier token opened
+            why = f"The issue #{edited[0]} is not the dashboard: {issue.url} is. What is ticked there deploys nothing."
+    elif closed := closed_dashboard(step):
+        why = f"The dashboard {closed.url} is closed: nothing is deployed from it. A scan opens it again."
+    else:
+        why = "There is no dashboard yet: the first scan makes it."
+    if why:
+        step.notice(why)
+        tell_stuck(step.github, step.run, why)
     return issue
+
+
+def _ask_for_scan(step: Step, board: Board) -> None:
+    """Have a scan follow where somebody ticked its box, or where a stack has no row that a preview drew."""
+    unseen = unseen_stacks(step, board)
+    if unseen:
+        step.notice(f"The dashboard lacks a preview of {', '.join(unseen)}: a scan draws it anew.")
+    step.result.rescan |= board.rescan or bool(unseen)
+
+
+def _is_left_to_a_later_run(step: Step, board: Board, tick: Tick) -> bool:
+    """Tell, and say, that a tick is on a row of a later commit. It has started a run of its own, which has that."""
+    if is_later := is_superseded(step, board, tick.stack):
+        step.notice(f"{tick.stack} stays ticked: its row is of a later commit than this run. A newer run takes it.")
+    return is_later
 
 
 @dataclass
@@ -100,6 +131,7 @@ class _Batch:
     """The records that one ``resolve`` opens. ``under_way`` are all open ones by stack, ``ended`` the ids of the rest.
 
     ``rivals`` are open records of other runs that came to light: a row names them, by which they are found again.
+    ``waiting`` says why stacks stay ticked.
     """
 
     step: Step
@@ -110,16 +142,40 @@ class _Batch:
     opened: list[Record] = field(default_factory=list)
     rivals: list[Record] = field(default_factory=list)
     left: TicksLeft = field(default_factory=TicksLeft)
+    waiting: dict[str, str] = field(default_factory=dict)
 
-    def take(self, approval: Approval) -> None:
-        """Open a record for a tick, queued behind the records of the stacks that it depends on."""
+    def take_all(self, approvals: Sequence[Approval], most: int, why_no_more: str) -> None:
+        """Open records for up to ``most`` ticks, and for no more than the hour's requests can see to the end."""
+        step = self.step
+        unscanned = unscanned_stacks(step, self.board) if approvals else set()
+        # Asked once, before the records are paid for: their cost is part of a deploy's.
+        room = affordable(step, sum(not record.waiting for record in self.under_way.values()))
+        allowance = step.github.allowance()
+        for approval in approvals:
+            stack = approval.stack
+            before = sorted(dependencies(step.stacks[stack], list(step.stacks.values())))
+            if unscanned.intersection((stack, *before)):
+                step.result.rescan = True
+                self._leave(stack, UNSCANNED.format(step.run.sha[:7]))
+            elif allowance and len(self.opened) == room:
+                self._leave(stack, NO_REQUESTS.format(f"{allowance.until.astimezone(step.settings.zone):%H:%M %Z}"))
+            elif len(self.opened) == most:
+                self.left.no_room += 1
+                self.waiting |= {stack: why_no_more} if why_no_more else {}
+            else:
+                self._take(approval, before)
+
+    def _leave(self, stack: str, why: str) -> None:
+        self.left.waiting += 1
+        self.waiting[stack] = why
+
+    def _take(self, approval: Approval, before: Sequence[str]) -> None:
+        """Open a record for a tick, queued behind the records of the stacks ``before`` it."""
         step, stack, rows = self.step, approval.stack, self.board.rows
-        before = sorted(dependencies(step.stacks[stack], list(step.stacks.values())))
         behind = {other: self.under_way[other].id for other in before if other in self.under_way}
         stuck = [one for one in before if one not in behind and (one not in rows or rows[one].state not in _DEPLOYED)]
         if stuck:
-            self.left.waiting += 1
-            step.notice(f"{stack} stays ticked: it depends on {', '.join(stuck)}, which must be deployed.")
+            self._leave(stack, f"It depends on {', '.join(stuck)}, which must be deployed first: tick that too.")
         elif record := self._open(replace(approval, behind=behind)):
             # A record that waits links to no run: whichever starts it will own it.
             words = f"Waits for {', '.join(behind)}." if behind else "Its deploy follows."
@@ -157,6 +213,10 @@ class _Batch:
                 result.matrix.append(matrix_entry(step, record))
             result.deployments.append(record.document("waiting" if record.waiting else "queued"))
             step.say(f"{record.stack}: record {record.id}, ticked by {record.approval.ticker}. {record.description}")
+        # GitHub shows ten notices of a step, so those that wait for the same share one.
+        for why in dict.fromkeys(self.waiting.values()):
+            stacks = [stack for stack, own in self.waiting.items() if own == why]
+            step.notice(f"{', '.join(stacks)} {'stay' if stacks[1:] else 'stays'} ticked. {why}")
         for one in self.refusals:
             if one.ticker:
                 result.refused.append({"stack": one.stack, "ticker": one.ticker, "why": one.why})

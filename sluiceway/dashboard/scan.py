@@ -38,13 +38,14 @@ class Scanned:
         return Exit.FAILED if any(row.failed for row in self.rows) else Exit.DONE
 
 
-def scan(step: Step, drift: bool | None = None) -> Scanned:
+def scan(step: Step, drift: bool | None = None, *, only_due: bool = False) -> Scanned:
     """Preview what is due, and write the issue. ``drift`` overrides what ``sluiceway.yaml`` says of drift checks.
 
-    What another run deploys or draws meanwhile is previewed again (decision 0113).
+    ``only_due`` leaves out what can wait for the next push. What another run deploys or draws meanwhile is previewed
+    again (decision 0113).
     """
     board = board_of(find_dashboard(step))
-    scope = scan_scope(step, board)
+    scope = scan_scope(step, board, only_due=only_due)
     step.say(scope.why)
     if scope.outdated:
         step.notice(f"{scope.why} Nothing is scanned.")

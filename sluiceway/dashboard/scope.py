@@ -1,10 +1,11 @@
-"""Which stacks commits touch: what the scan of a push previews, and what an old checkout may not speak for.
+"""Which stacks commits touch: what a scan previews, what no scan has seen, and what an old checkout may not speak for.
 
 Where GitHub can't tell which files changed, all stacks count as touched (decisions 0109 and 0113).
 """
 
 import os
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -12,7 +13,8 @@ from sluiceway.adapters.base import ReadsElsewhere
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.commands.project import Project
 from sluiceway.config.file import NAMES
-from sluiceway.dashboard.body import Board, OpenReason, missing
+from sluiceway.dashboard.body import Board, OpenReason, Root, missing
+from sluiceway.dashboard.errors import Unreachable
 from sluiceway.dashboard.step import Step
 from sluiceway.model.globs import glob_matches
 from sluiceway.model.order import sorted_unique
@@ -21,6 +23,8 @@ from sluiceway.model.stacks import Stack
 from sluiceway.model.text import visible
 
 SUPERSEDED = "A later commit, which touches this stack, was scanned while this run was at work"
+TICK_AGAIN = "The next run, or “Scan all stacks now”, draws this row anew; if it has a box then, tick it again."
+_NO_SCAN = "there was no scan to compare with"
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,34 +40,61 @@ class Scope:
     outdated: bool = False
 
 
-def scan_scope(step: Step, board: Board) -> Scope:
-    """Return what a scan has to preview.
+def scan_scope(step: Step, board: Board, *, only_due: bool = False) -> Scope:
+    """Return what a scan has to preview; with ``only_due`` what can't wait for the next push, unless all is asked for.
 
     A push is compared with the last commit that was scanned, since GitHub may drop the run of a push that waited.
     """
-    run, everything = step.run, tuple(step.stacks)
+    run, everything, only_due = step.run, tuple(step.stacks), only_due and not board.rescan
     untouched = untouched_stacks(step, board, run.sha)
     if untouched is not None and board.root is not None:
-        rest, later = tuple(stack for stack in everything if stack in untouched), board.root.scan_sha[:7]
+        wanted, later = unseen_stacks(step, board) if only_due else everything, board.root.scan_sha[:7]
+        rest = tuple(stack for stack in wanted if stack in untouched)
         if run.event == "push" or not rest:
             return Scope((), f"A later commit ({later}) was scanned already.", outdated=True)
         scanned = f"{len(rest)} of {len(everything)} stacks are scanned"
-        return Scope(rest, f"{scanned}: a later commit ({later}) touches the others.")
-    if run.event != "push":
+        return Scope(rest, f"{scanned}: a later commit ({later}) touches the others.", full=not only_due)
+    if run.event != "push" and not only_due:
         return Scope(everything, "All stacks are scanned.")
+    touched, why_all = _since_scan(step, board)
     if run.payload.get("forced") is True:  # what was scanned may be later than what the branch has now
-        return Scope(everything, "All stacks are scanned: the branch was moved by force.")
-    if board.root is None or not (board.root.scan_sha and run.sha and board.root.full_scan_at):
-        return Scope(everything, "All stacks are scanned: there was no scan to compare with.")
-    changed = step.github.compare(board.root.scan_sha, run.sha)
-    if changed is None or changed.files is None:
-        return Scope(everything, "All stacks are scanned: GitHub can't tell what changed.")
-    touched, shared = _touched_by(step, changed.files)
-    if shared is not None:
-        return Scope(everything, f"All stacks are scanned: {visible(shared)} belongs to none alone.")
-    more = {*missing(board, everything), *_unreliable(board)}.intersection(everything) - touched
+        why_all = "the branch was moved by force"
+    if why_all or board.root is None or not board.root.full_scan_at:
+        return Scope(everything, f"All stacks are scanned: {why_all or _NO_SCAN}.")
+    more = {*unseen_stacks(step, board), *(() if only_due else _unreliable(board))}.intersection(everything) - touched
     why = f"The pushed files belong to {len(touched)} of {len(everything)} stacks; {len(more)} more need a look."
     return Scope(sorted_unique(touched | more), why, full=False)
+
+
+def unseen_stacks(step: Step, board: Board) -> tuple[str, ...]:
+    """Return the stacks that this checkout can speak for and that have no row, or one that no preview drew."""
+    without = (row.stack for row in board.rows.values() if row.unseen and row.stack in step.stacks)
+    found = step.stacks if board.root is None else sorted_unique((*missing(board, step.stacks), *without))
+    return tuple(stack for stack in found if not is_superseded(step, board, stack))
+
+
+def unscanned_stacks(step: Step, board: Board) -> set[str]:
+    """Return the stacks that commits between the last scan and this checkout touch: their rows may be past."""
+    if not step.run.sha or untouched_stacks(step, board, step.run.sha) is not None:
+        return set()
+    return _since_scan(step, board)[0]
+
+
+def _since_scan(step: Step, board: Board) -> tuple[set[str], str]:
+    """Return the stacks that changed from the last scan to the checkout, and why where all count as changed."""
+    scanned = board.root.scan_sha if board.root else ""
+    if not (scanned and step.run.sha):
+        return set(step.stacks), _NO_SCAN
+    if scanned == step.run.sha:
+        return set(), ""
+    if scanned not in step.touched:
+        changed = step.github.compare(scanned, step.run.sha)
+        if changed is None or changed.files is None:
+            step.touched[scanned] = set(step.stacks), "GitHub can't tell what changed"
+        else:
+            touched, shared = _touched_by(step, changed.files)
+            step.touched[scanned] = touched, "" if shared is None else f"{visible(shared)} belongs to none alone"
+    return step.touched[scanned]
 
 
 def _unreliable(board: Board) -> Iterator[str]:
@@ -81,27 +112,39 @@ def is_superseded(step: Step, board: Board, stack: str, sha: str | None = None) 
 
 def untouched_stacks(step: Step, board: Board, sha: str) -> frozenset[str] | None:
     """Return the stacks that no commit between ``sha`` and the last scan touches; None unless ``sha`` is the older."""
-    scanned = board.root.scan_sha if board.root else ""
-    if not sha or scanned in ("", sha):
+    root = board.root
+    if root is None or not sha or root.scan_sha in ("", sha):
         return None
-    if (sha, scanned) not in step.untouched:
-        step.untouched[sha, scanned] = _compared(step, sha, scanned)
-    return step.untouched[sha, scanned]
+    if (sha, root.scan_sha) not in step.untouched:
+        step.untouched[sha, root.scan_sha] = _compared(step, sha, root)
+    return step.untouched[sha, root.scan_sha]
 
 
-def _compared(step: Step, sha: str, scanned: str) -> frozenset[str] | None:
-    def leads(base: str, head: str) -> bool:
+def _compared(step: Step, sha: str, root: Root) -> frozenset[str] | None:
+    def leads(base: str, head: str) -> bool | None:
         found = step.github.compare(base, head)
         return found is not None and found.ahead
 
     # The branch may have been moved by force. So its tip is never the older, nor is any commit on it older than one
     # that is on it no more.
-    branch = f"heads/{step.run.default_branch}"
-    if step.github.commit(branch) == sha or (since := step.github.compare(sha, scanned)) is None:
+    branch, scanned = f"heads/{step.run.default_branch}", root.scan_sha
+    with suppress(Unreachable):  # the answer holds the commit's diff, which GitHub may give up on
+        if step.github.commit(branch) == sha:
+            return None
+    if (since := step.github.compare(sha, scanned)) is None:
         return None
-    if (not since.ahead and leads(scanned, sha)) or (leads(sha, branch) and not leads(scanned, branch)):
+    if not since.ahead:
+        is_later = leads(scanned, sha)
+        if is_later or (is_later is None and sha == step.run.sha and _began_after(step, root.scan_run)):
+            return None
+    if leads(sha, branch) and leads(scanned, branch) is False:
         return None
     return frozenset() if since.files is None else frozenset(step.stacks) - _touched_by(step, since.files)[0]
+
+
+def _began_after(step: Step, run: str) -> bool:
+    """Tell whether this run got its id after another, so that its commit is the later where GitHub can't compare."""
+    return (len(step.run.id), step.run.id) > (len(run), run)
 
 
 def unknown_row(stack: str, tool: str, why: str, advice: str = "The next scan shows it.") -> Row:

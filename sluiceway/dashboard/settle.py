@@ -12,6 +12,7 @@ from sluiceway.dashboard.github import State
 from sluiceway.dashboard.issue import board_of, find_dashboard
 from sluiceway.dashboard.records import (
     Record,
+    affordable,
     matrix_entry,
     open_by_stack,
     read_record,
@@ -20,7 +21,7 @@ from sluiceway.dashboard.records import (
     shown_records,
     working_row,
 )
-from sluiceway.dashboard.scope import SUPERSEDED, is_superseded, unknown_row
+from sluiceway.dashboard.scope import SUPERSEDED, TICK_AGAIN, is_superseded, unknown_row, unseen_stacks
 from sluiceway.dashboard.step import Step
 from sluiceway.dashboard.writing import write
 from sluiceway.model.rows import Row
@@ -37,11 +38,16 @@ def settle(step: Step, most: int | None = None) -> None:
     records, tickers = read_records(step, before), Tickers(step)
     end_dead(step, records)
     for record in list(records.values()):
-        if record.waiting and len(step.result.matrix) != most and not is_superseded(step, before, record.stack):
+        if not record.waiting or len(step.result.matrix) == most or is_superseded(step, before, record.stack):
+            continue
+        if affordable(step, len(step.result.matrix)) == 0:
+            step.notice("Queued stacks wait for a later run: GitHub's hourly limit of requests is nearly used up.")
+        else:
             records[record.id] = _move_on(step, tickers, records, record)
     if issue is not None:
         step.result.url = issue.url
-        write(step, issue.number, lambda board: _redrawn(step, board, records, before))
+        written = write(step, issue.number, lambda board: _redrawn(step, board, records, before))
+        step.result.rescan |= bool(unseen_stacks(step, written.board))
 
 
 def end_dead(step: Step, records: dict[int, Record]) -> None:
@@ -127,5 +133,5 @@ def _with_ended(step: Step, board: Board, row: DashboardRow, record: Record | No
         return replaced(board, draw(fresh, step.settings))
     why = record.description if record else "Its deployment record is gone."
     failed = FailedDeploy(record.since, record.run, why) if record else row.failed
-    fresh = unknown_row(stack, tool, why.rstrip("."), "The next scan draws this row anew.")
+    fresh = unknown_row(stack, tool, why.rstrip("."), TICK_AGAIN)
     return replaced(board, draw(fresh, step.settings, failed=failed))

@@ -14,6 +14,7 @@ from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.commands.output import Output, write_whole
 from sluiceway.commands.reporting import report
 from sluiceway.dashboard import events
+from sluiceway.dashboard.answers import tell_stuck
 from sluiceway.dashboard.github import State
 from sluiceway.dashboard.issue import board_of, find_dashboard
 from sluiceway.dashboard.publish import Previews, publish
@@ -31,6 +32,7 @@ CLOCKS_DIFFER = timedelta(seconds=10)
 """How much GitHub's clock and a runner's may differ."""
 LONGEST_DEPLOY = timedelta(hours=6)
 """How long a deploy takes from its tick on, at most: GitHub ends a job by then."""
+STILL_TICKED = "The scan left its row as it was. The next run takes the tick: to start one, untick it and tick again."
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,6 +94,7 @@ def merge(step: Step, files: Sequence[str]) -> Scanned:
 
     reported = report(step.context, list(rows.values()), "scan")
     written = publish(step, Previews(reported, before, done, full=True, ended=ended, instead=instead))
+    tell_stuck(step.github, step.run, STILL_TICKED, written.board)
     return Scanned(reported, written.board)
 
 

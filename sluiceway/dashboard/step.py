@@ -1,6 +1,7 @@
 """The workflow step that a dashboard command runs as: its project, its run, GitHub, its log and its result."""
 
 import os
+import posixpath
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -11,7 +12,7 @@ from sluiceway.commands.context import CommandContext
 from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.config import Config
 from sluiceway.dashboard import body
-from sluiceway.dashboard.errors import DashboardError
+from sluiceway.dashboard.errors import DashboardError, NoHistory
 from sluiceway.dashboard.github import Actor, GitHub, Kind
 from sluiceway.dashboard.result import Result
 from sluiceway.model.stacks import Stack
@@ -30,6 +31,9 @@ class Step:
     result: Result
     untouched: dict[tuple[str, str], frozenset[str] | None] = field(default_factory=dict)
     """The cache of :func:`sluiceway.dashboard.scope.untouched_stacks`."""
+    touched: dict[str, tuple[set[str], str]] = field(default_factory=dict)
+    """The cache of what the commits since a scanned one touch."""
+    noticed: set[str] = field(default_factory=set)
 
     @cached_property
     def bot(self) -> Actor:
@@ -59,6 +63,7 @@ class Step:
     def settings(self) -> body.BodySettings:
         """The settings of the issue's body."""
         config = self.config.dashboard
+        rules = {self.tickers(stack) for stack in self.stacks} or {self.config.tickers}
         return body.BodySettings(
             repository_url=self.run.repository_url,
             zone=ZoneInfo(config.time_zone),
@@ -67,7 +72,14 @@ class Step:
             deploys=self.config.deploys,
             recently_deployed=config.recently_deployed,
             in_sync_section=config.in_sync_section,
+            file=posixpath.join(self.directory, self.config.file or ""),
+            tickers=rules.pop() if len(rules) == 1 else None,
         )
+
+    def tickers(self, stack: str) -> str | tuple[str, ...]:
+        """Return who may deploy a stack: the least role, or logins."""
+        entry = self.config.entry(stack)
+        return entry.tickers if entry else self.config.tickers
 
     @property
     def config(self) -> Config:
@@ -84,8 +96,15 @@ class Step:
         self.context.log.say(visible(text))
 
     def notice(self, text: str) -> None:
-        """Write a notice, which GitHub shows beside the run."""
-        self.context.log.annotate("notice", visible(text))
+        """Write a notice, once, which GitHub shows beside the run."""
+        if text not in self.noticed:
+            self.noticed.add(text)
+            self.context.log.annotate("notice", visible(text))
+
+    def lacks_history(self, error: NoHistory) -> None:
+        """Report that the edit history is refused, unless the dashboard is read-only: only ticks need it."""
+        if not self.config.dashboard.read_only:
+            self.fail(str(error))
 
     def fail(self, text: str) -> None:
         """Report an error, once, and go on: the command will end red."""

@@ -10,8 +10,9 @@ from datetime import datetime, timedelta
 from itertools import accumulate
 from typing import TypeVar
 
+from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.dashboard.body import AIM, WORKING, Board, TooLarge, build, cleared, parse, rebased, same
-from sluiceway.dashboard.errors import DashboardError, Denied, Outdated
+from sluiceway.dashboard.errors import DashboardError, Denied, NoHistory, Outdated
 from sluiceway.dashboard.step import Step
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.text import code, escaped
@@ -30,6 +31,7 @@ STALE = (
     "look at it again, then tick it."
 )
 BEFORE_VALUES = "The tick is from before ticks covered values too: tick again."
+MAY_BE_HIDDEN = "If that stays so, GitHub hides the history from this token, and no tick deploys anything."
 GONE = "A tick was on what its row showed before. That row has no box now, or is gone."
 
 
@@ -142,7 +144,11 @@ class _Draft:
     def _around_our_write(self) -> tuple[str, str]:
         """Return the body just before our write, and the body now."""
         for again, most in enumerate(LOOKS):
-            history = self.step.github.history(self.number, most=most, again=again)
+            try:
+                history = self.step.github.history(self.number, most=most, again=again)
+            except NoHistory as error:  # the rows are still worth showing, and no tick can count that would be lost
+                self.step.lacks_history(error)
+                return self.base, self.body
             for edit, before in zip(history.edits, history.edits[1:], strict=False):
                 # While the history lags, an older edit of ours may have the same text.
                 is_recent = edit.at >= self.since - _CLOCKS_DIFFER
@@ -150,7 +156,8 @@ class _Draft:
                     self.since = history.edits[0].at
                     return (self.base if before.body is None else before.body), history.body
         raise DashboardError(
-            "GitHub's edit history doesn't hold what was just written: whether a tick was lost can't be told."
+            "GitHub's edit history doesn't hold what was just written: whether a tick was lost can't be told. "
+            f"{MAY_BE_HIDDEN}"
         )
 
 
@@ -193,12 +200,22 @@ def _fitting(found: T | TooLarge) -> T:
 
 def comment_on_stacks(step: Step, number: int, heading: str, notes: Mapping[str, str]) -> None:
     """Write one comment with a note for each stack, cut to what GitHub takes."""
-    lines = [f"- {code(stack)}: {escaped(note)}" for stack, note in notes.items()]
+    text = stacks_comment(step.run, heading, notes)
+    comment(step, number, text, " ".join(f"{stack}: {note}" for stack, note in notes.items()))
+
+
+def stacks_comment(run: WorkflowRun, heading: str, notes: Mapping[str, str]) -> str:
+    """Return the text of a comment with a note for each stack, cut to what GitHub takes."""
+    lines = [stack_line(stack, note) for stack, note in notes.items()]
     sizes = accumulate(len(line.encode("utf-16-le")) // 2 + 1 for line in lines)
     shown = [line for line, size in zip(lines, sizes, strict=True) if size <= AIM]
     more = [f"- and {len(lines) - len(shown)} more, which the log of the run names"] if len(shown) < len(lines) else []
-    text = "\n".join([f"{heading} ([run {step.run.id}]({step.run.url})):", "", *shown, *more])
-    comment(step, number, text, " ".join(f"{stack}: {note}" for stack, note in notes.items()))
+    return "\n".join([f"{heading} ([run {run.id}]({run.url})):", "", *shown, *more])
+
+
+def stack_line(stack: str, note: str) -> str:
+    """Return the line of one stack in a comment."""
+    return f"- {code(stack)}: {escaped(note)}"
 
 
 def comment(step: Step, number: int, text: str, plain: str) -> None:

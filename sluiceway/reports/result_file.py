@@ -70,7 +70,7 @@ class ResultDocument(TypedDict):
     deployments: Annotated[list[DeploymentDocument], Says("In the order in which they were dealt with.")]
     refused: Annotated[list[RefusalDocument], Says("Ticks that deploy nothing.")]
     matrix: Annotated[list[GoDocument], Says("What is to be deployed by apply jobs.")]
-    rescan: Annotated[bool, Says("Someone ticked the box that asks for a scan of all stacks.")]
+    rescan: Annotated[bool, Says("A scan is due: its box is ticked, a row is missing, or a tick waits for one.")]
     problems: Annotated[list[_Sentence], Says("Why the outcome is failed, as far as no row says it.")]
 
 

@@ -242,10 +242,13 @@ def heard(nodes: dict[str, Any], node: Any) -> Iterator[str]:
 
 
 HEARD = """\
+This is Sluiceway's dashboard of the stacks in sluiceway.yaml: \
+anyone with write access may tick a box to deploy exactly what its row shows.
 9 stacks: 1 deploying, 1 queued, 3 pending, 1 drifted, 1 preview failed, 2 in sync.
 2 objects would be deleted or replaced, in 1 stack.
-Scanned 2026-11-30 13:30 CET at commit 0123abc (run 4711). All stacks were last scanned 2026-11-30 13:30 CET.
-Tick a box to deploy exactly what its row shows.
+Scanned 2026-11-30 13:30 CET at commit 0123abc (run 4711).
+All stacks were last scanned 2026-11-30 13:30 CET. If that is long ago, see whether the workflow still runs: \
+in a public repository GitHub turns it off after 60 days without activity.
 [ ] Scan all stacks now
 Deploying
 shop: deploying since 2026-11-30 13:30 CET, ticked by octocat, run 12

@@ -24,8 +24,7 @@ def rooted(world: World, version: str) -> str:
 def test_a_version_that_a_person_wrote_is_a_damaged_first_line(world: World, ada: Person, version: str) -> None:
     ada.tick(1, "**`web`**")
     ada.edit(1, rooted(world, version))
-    assert world.job("issues", world.edited()).code == 0
-    outcome = world.job("schedule")
+    outcome = world.job("issues", world.edited())
     assert (outcome.code, world.cluster.deploys, len(world.server.state.issues)) == (0, [], 1)
     assert world.dashboard.body.startswith(ROOT)
     assert (world.row("web").ticked, "look at it again" in world.row("web").text()) == (False, True)

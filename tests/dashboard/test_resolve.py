@@ -186,7 +186,8 @@ def test_a_run_opens_no_more_records_than_github_takes_jobs(
     with world.workflow("issues"):
         first = world.command("resolve")
     assert [go["stack"] for go in first.result["matrix"]] == ["db"]
-    assert (world.row("web").ticked, "1 tick more: a matrix has room for 1." in first.log) == (True, True)
+    assert (world.row("web").ticked, "web stays ticked. A matrix has room for 1." in first.log) == (True, True)
+    assert "`web`: A matrix has room for 1." in world.issue().comments[-1].body
     with world.workflow("issues"):
         second = world.command("resolve")
     assert [go["stack"] for go in second.result["matrix"]] == ["web"]

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from itertools import accumulate, pairwise
 
 from sluiceway.dashboard.body.board import VERSION, Board, Recent, Root
-from sluiceway.dashboard.body.formatting import BodySettings, code_span
+from sluiceway.dashboard.body.formatting import BodySettings, code_span, link
 from sluiceway.dashboard.body.markers import OPENS, Marker, stamp
 from sluiceway.dashboard.body.rows import AIM, KNOWN_STATES, LIMIT, PLAIN, TICKED, UNTICKED, DashboardRow, units
 from sluiceway.model.order import by_code_unit
@@ -28,6 +28,9 @@ _SECTIONS = (
 )
 _KEEP_DELETES = 10
 """A summary that names deletes counts as this many times smaller than it is, so that other rows give way before it."""
+_DAYS_BETWEEN_SCANS = 7
+"""Of more days without a scan of all stacks the body says how many: no usual schedule leaves them."""
+_MOST_TICKERS = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,11 +70,14 @@ class _Draft:
     def body(self, *, worst_head: bool = False) -> str:
         """Return the body; with ``worst_head`` as if its head had to say that all rows are shortened."""
         root, settings, rows = self._board.root or Root(), self._settings, self._rows
-        parts = [str(_root_marker(root)), _counts(rows), *_destroyed(rows), _scanned(root, settings)]
+        parts = [str(_root_marker(root)), _opening(settings), _counts(rows), *_destroyed(rows)]
+        parts += _scanned(root, settings)
         if short := sum(worst_head or row.short or self._texts[row.stack] != row.texts[0] for row in rows):
-            verb, run = "is" if short == 1 else "are", settings.run(root.scan_run, "run of the scan")
+            # The run of a narrowed scan shows only the rows that it drew.
+            is_whole = root.full_scan_at in (None, root.scan_at)
+            run = settings.run(root.scan_run, "run of the scan") if is_whole else "run of a scan of all stacks"
+            verb = "is" if short == 1 else "are"
             parts.append(f"{number(short, 'row')} {verb} shortened to fit here; the {run} shows all.")
-        parts += _instructions(rows, settings)
         if not settings.read_only:
             parts.append(f"{TICKED if self._board.rescan else UNTICKED}Scan all stacks now {Marker('rescan')}")
         parts += _sections(rows, settings, self._texts)
@@ -130,22 +136,44 @@ def _destroyed(rows: Sequence[DashboardRow]) -> Iterator[str]:
         yield f"**{objects} would be deleted or replaced**, in {stacks}."
 
 
-def _scanned(root: Root, settings: BodySettings) -> str:
+def _scanned(root: Root, settings: BodySettings) -> Iterator[str]:
+    """Yield when stacks were scanned. Once the workflow is off nobody writes here, so the body says it beforehand."""
     if root.scan_at is None:
-        return "Not scanned yet."
+        yield "Not scanned yet."
+        return
     commit = f" at commit {settings.commit(root.scan_sha)}" if root.scan_sha else ""
     run = f" ({settings.run(root.scan_run)})" if root.scan_run else ""
-    full = f" All stacks were last scanned {settings.when(root.full_scan_at)}." if root.full_scan_at else ""
-    return f"Scanned {settings.when(root.scan_at)}{commit}{run}.{full}"
+    yield f"Scanned {settings.when(root.scan_at)}{commit}{run}."
+    if root.full_scan_at:
+        days = (root.scan_at - root.full_scan_at).days
+        late = f", {days} days before that" if days > _DAYS_BETWEEN_SCANS else ""
+        yield (
+            f"**All stacks were last scanned {settings.when(root.full_scan_at)}{late}.** If that is long ago, see "
+            f"whether {link('the workflow', f'{settings.repository_url}/actions')} still runs: in a public repository "
+            "GitHub turns it off after 60 days without activity."
+        )
 
 
-def _instructions(rows: Sequence[DashboardRow], settings: BodySettings) -> Iterator[str]:
+def _opening(settings: BodySettings) -> str:
+    """Return the sentence that says what this issue is, what a tick does, and who may tick."""
+    path = settings.file.replace("%", "%25").replace("#", "%23").replace("?", "%3F")
+    file = link(code_span(settings.file), f"{settings.repository_url}/blob/HEAD/{path}")
     if settings.read_only:
-        yield "This dashboard is read-only (`dashboard.readOnly`): its rows have no boxes."
+        use = "it is read-only (`dashboard.readOnly`), so its rows have no boxes and nobody can deploy from here"
     elif not settings.deploys:
-        yield "Deploys are turned off (`deploys: false`): rows have no boxes."
-    elif any(row.deployable for row in rows):
-        yield "Tick a box to deploy exactly what its row shows."
+        use = "deploys are turned off (`deploys: false`), so its rows have no boxes and nobody can deploy from here"
+    else:
+        use = f"{_tickers(settings)} may tick a box to deploy exactly what its row shows"
+    return f"This is Sluiceway's dashboard of the stacks in {file}: {use}."
+
+
+def _tickers(settings: BodySettings) -> str:
+    rule = settings.tickers
+    if isinstance(rule, str):
+        return "anyone with write access" if rule == "write" else f"anyone with the right {code_span(rule)}"
+    if rule and len(rule) <= _MOST_TICKERS and not settings.redact:
+        return f"{' or '.join(map(code_span, rule))}, with write access,"
+    return "anyone with write access whom the stack's `tickers` allows"
 
 
 def _sections(rows: Sequence[DashboardRow], settings: BodySettings, texts: Mapping[str, str]) -> Iterator[str]:

@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from sluiceway.dashboard.body.formatting import BodySettings, code_span, cut, link
+from sluiceway.dashboard.body.formatting import BodySettings, code_span, cut, for_the_dashboard, link
 from sluiceway.dashboard.body.markers import Marker, stamp
 from sluiceway.dashboard.body.rows import (
     AIM,
@@ -84,7 +84,7 @@ def queued(
 
 def failed_why(reason: Reason, settings: BodySettings) -> str:
     """Return why a deploy failed, for :class:`FailedDeploy`: without names on a redacted dashboard."""
-    return cut(_sentence(reason, settings))
+    return cut(for_the_dashboard(_sentence(reason, settings), settings, again="tick it again"))
 
 
 def _open_record(  # noqa: PLR0913, PLR0917 - those of its two callers
@@ -145,6 +145,7 @@ class _Drawing:
             "deletes": deletes,
             "drift": len(self._view.drift),
             "upkeep": int(self._upkeep),
+            "unseen": int(isinstance(self._row.reason, OpenReason)),
             "repair": int(self.has_box and self._row.refreshed and not self._view.drift),
         }
         known = {key: str(value) for key, value in found.items() if value}
@@ -190,7 +191,7 @@ class _Drawing:
         view, row = self._view, self._row
         yield from self._warnings(whole=whole)
         for label, reason in view.reasons:
-            sentence = _sentence(reason, self._settings)
+            sentence = for_the_dashboard(_sentence(reason, self._settings), self._settings)
             yield f"- {label}: {escaped(sentence if whole else cut(sentence))}"
         if self._failed:
             yield f"- **The last deploy failed**{self._failure(self._failed, whole=whole)}"
@@ -221,7 +222,7 @@ class _Drawing:
     def _notes(self, *, listed: bool) -> Iterator[str]:
         notes = self._row.notes
         if listed:
-            yield from (f"- Note: {escaped(note)}" for note in notes)
+            yield from (f"- Note: {escaped(for_the_dashboard(note, self._settings))}" for note in notes)
         elif notes:
             unsealed = " A tick does not cover values." if any(note.startswith(NOT_COVERED) for note in notes) else ""
             yield f"- {number(len(notes), 'note')}, not listed here.{unsealed}"

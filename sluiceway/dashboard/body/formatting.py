@@ -3,6 +3,7 @@
 import re
 from dataclasses import dataclass
 from datetime import UTC, datetime, tzinfo
+from functools import partial
 from unicodedata import bidirectional
 
 from sluiceway.model.text import code, escaped
@@ -14,6 +15,18 @@ _LEFT_TO_RIGHT = "\u200e"
 _RIGHT_TO_LEFT = {"R", "AL", "AN"}
 _CUT = 300
 """Characters of a sentence that goes into a marker, or stands on a row that is shortened."""
+_TYPED = tuple(
+    (re.compile(typed), words)
+    for typed, words in (
+        (r"\b[Rr]un it again\b", "{again}"),
+        (r"\b[Pp]review again\b", "scan again"),
+        (r"`sluiceway deploy [^`]{1,300}`", "a tick"),
+        (r"`sluiceway drift` gives the hash of a deploy with --repair-drift", "with `drift.enabled` the row has a box"),
+        (r"deploy the hash of `sluiceway drift [^`]{1,300}` with --repair-drift", "scan again and tick the row"),
+        (r"Check drift, and deploy with --repair-drift", "turn on `drift.enabled`, then tick the row"),
+        (r"`sluiceway drift`", "a scan with `drift.enabled`"),
+    )
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,7 +34,8 @@ class BodySettings:
     """Settings of the body (``dashboard.*`` and ``deploys``).
 
     ``repository_url`` is the repository's page without a slash at its end; ``zone`` the time zone in which times are
-    written. Title, label and pin are the issue's, not the body's.
+    written; ``file`` the path of ``sluiceway.yaml``; ``tickers`` the rule of all stacks, None where theirs differ.
+    Title, label and pin are the issue's, not the body's.
     """
 
     repository_url: str
@@ -31,6 +45,8 @@ class BodySettings:
     deploys: bool = True
     recently_deployed: int = 10
     in_sync_section: bool = True
+    file: str = "sluiceway.yaml"
+    tickers: str | tuple[str, ...] | None = "write"
 
     @property
     def boxes(self) -> bool:
@@ -75,6 +91,20 @@ def link(words: str, url: str) -> str:
         return words
     plain = _UNSAFE.sub(lambda found: "".join(f"%{byte:02X}" for byte in found[0].encode("utf-8", "replace")), url)
     return f"[{words}]({plain})"
+
+
+def for_the_dashboard(sentence: str, settings: BodySettings, *, again: str = "scan again") -> str:
+    """Return a reason or a note with what a person does here, in place of what they would type into a terminal."""
+    if not settings.boxes:  # then a terminal is how they deploy
+        return sentence
+    for typed, words in _TYPED:
+        sentence = typed.sub(partial(_said, words.format(again=again)), sentence)
+    return sentence
+
+
+def _said(words: str, found: re.Match[str]) -> str:
+    begins = found.start() == 0 or found.string.endswith(". ", 0, found.start())
+    return words[0].upper() + words[1:] if begins else words
 
 
 def cut(sentence: str, *, end: int = 0) -> str:

@@ -135,6 +135,11 @@ class DashboardRow:
         return self.state == "in-sync" and "upkeep" in self.marker.keys
 
     @property
+    def unseen(self) -> bool:
+        """Whether it stands in the place of a preview that nobody could make: the next run makes one."""
+        return "unseen" in self.marker.keys
+
+    @property
     def deployable(self) -> bool:
         """Whether a tick of this row is one: it has a box, a hash, and a state with something to deploy."""
         return self.ticked is not None and self.hash is not None and (self.state in DEPLOYABLE or self.upkeep)

@@ -17,7 +17,7 @@ from urllib.parse import parse_qsl, urlsplit
 
 from sluiceway.dashboard.errors import Denied, GitHubError, Invalid, NotFound, Unreachable
 from sluiceway.dashboard.github.http import EtagCache, NoResponse, Request, Response, Transport
-from sluiceway.dashboard.github.models import listed
+from sluiceway.dashboard.github.models import Allowance, listed
 
 T = TypeVar("T")
 
@@ -29,6 +29,7 @@ SECONDARY = 60.0
 PAGE = 100
 """The most items that GitHub puts on a page."""
 LONGEST_MESSAGE = 200
+PERMISSIONS_ADVICE = " `sluiceway check` says what the job's `permissions` lack."
 
 _A_YEAR = 3.2e7
 _LIMIT_TYPES = {"RATE_LIMIT", "RATE_LIMITED"}
@@ -69,6 +70,13 @@ class Api:
         self._send = EtagCache(transport)
         self._clock = clock
         self._conceal = conceal
+        self._allowances: dict[bool, Allowance] = {}
+
+    def allowance(self) -> Allowance | None:
+        """Return the lower of what REST and GraphQL, which count apart, last said is left; None without a limit."""
+        now = self._clock.now()
+        current = (one for one in self._allowances.values() if one.until.timestamp() > now)
+        return min(current, key=lambda one: one.left, default=None)
 
     def call(
         self,
@@ -132,6 +140,10 @@ class Api:
         pause = self._clock.jitter(2.0**number)
         if isinstance(response, NoResponse):
             return _Retry(response.why, pause, unsure=response.sent)
+        left, reset = (_number(response.headers.get(f"x-ratelimit-{name}")) for name in ("remaining", "reset"))
+        if left is not None and reset is not None:
+            until = datetime.fromtimestamp(min(reset, self._clock.now() + _A_YEAR), UTC)
+            self._allowances[request.path is None] = Allowance(int(left), until)
         if _is_rate_limit(response):
             wait = self._rate_limit_wait(response.headers, number)
             until = datetime.fromtimestamp(self._clock.now() + min(wait, _A_YEAR), UTC)
@@ -176,7 +188,7 @@ class Api:
     def _quoted(self, request: Request, data: Any) -> str:
         """Return GitHub's message on one line, cut and without the token, and what to do about a missing permission."""
         words = self._conceal(" ".join(_message(data).split()))[:LONGEST_MESSAGE].rstrip(".") or "without a word"
-        advice = " `sluiceway check` says what the job's `permissions` lack." if words == _LACKS_PERMISSION else ""
+        advice = PERMISSIONS_ADVICE if words == _LACKS_PERMISSION else ""
         return f"{words} ({request.name}).{advice}"
 
 

@@ -6,13 +6,14 @@ from typing import Any, TypeVar
 from urllib.parse import quote
 
 import sluiceway
-from sluiceway.dashboard.errors import DashboardError, Invalid, NotFound, Outdated
+from sluiceway.dashboard.errors import DashboardError, Denied, Invalid, NoHistory, NotFound, Outdated, Unreachable
 from sluiceway.dashboard.github import queries
-from sluiceway.dashboard.github.api import PAGE, TRIES, Api, Clock
+from sluiceway.dashboard.github.api import PAGE, PERMISSIONS_ADVICE, TRIES, Api, Clock
 from sluiceway.dashboard.github.endpoint import Endpoint
 from sluiceway.dashboard.github.http import Request
 from sluiceway.dashboard.github.models import (
     Actor,
+    Allowance,
     Comment,
     Comparison,
     Deployment,
@@ -44,6 +45,10 @@ REVISIONS_A_PAGE = 20
 """How many revisions, of up to 65,536 characters each, are asked for at once."""
 LONGEST_DESCRIPTION = 140
 """GitHub refuses a longer description of a status."""
+NO_HISTORY = (
+    "This token may not read the issue's edit history (userContentEdits), which alone tells who ticked: no tick "
+    "deploys anything. Give the action the token of a GitHub App, or set `dashboard.readOnly`."
+)
 
 
 class GitHub:
@@ -64,13 +69,23 @@ class GitHub:
         login = self._api.graphql(queries.VIEWER, {}, lambda data: text(data["viewer"]["login"]))
         return Actor(login, Kind.BOT if login.endswith("[bot]") else Kind.PERSON)  # GraphQL calls each viewer a user
 
+    def allowance(self) -> Allowance | None:
+        """Return what the last answers said is left of the hour's requests; None where they name no limit."""
+        return self._api.allowance()
+
     def permission(self, login: str) -> Permission | None:
         """Return what an account may do here now; None where there is no such account."""
         return self._get_or_none(f"/collaborators/{_part(login)}/permission", Permission.parse)
 
     def compare(self, base: str, head: str) -> Comparison | None:
-        """Return what changed between two commits; None where one is gone, as after a force push."""
-        return self._get_or_none(f"/compare/{_part(base)}...{_part(head)}", Comparison.parse)
+        """Return what changed between two commits; None where one is gone, as after a force push.
+
+        Of a diff that GitHub gives up on, with 500 or 422, nothing is known.
+        """
+        try:
+            return self._get_or_none(f"/compare/{_part(base)}...{_part(head)}", Comparison.parse)
+        except (Invalid, Unreachable):
+            return Comparison(files=None, ahead=None)
 
     def commit(self, ref: str) -> str | None:
         """Return the sha that a branch, a tag or a sha stands for now; None where there is none."""
@@ -155,15 +170,20 @@ class GitHub:
         if not self._query(queries.PINNED, lambda data: data["issue"]["isPinned"] is True, number=issue.number):
             self._api.graphql(queries.PIN, {"issue": issue.node_id}, dict)
 
+    def last_comments(self, number: int) -> dict[int, str]:
+        """Return the texts, by id, of those of an issue's last comments that are ours."""
+
+        def parse(data: Json) -> dict[int, str]:
+            ours = (one for one in data["issue"]["comments"]["nodes"] if one["viewerDidAuthor"])
+            return {int(one["fullDatabaseId"]): text(one["body"]) for one in ours}
+
+        return self._query(queries.LAST_COMMENTS, parse, number=number, last=LOOKED_THROUGH)
+
     def comment(self, number: int, body: str) -> None:
         """Comment on an issue. Where the answer is lost, a new and equal comment of ours is looked for first."""
 
-        def parse(data: Json) -> set[int]:
-            ours = (one for one in data["issue"]["comments"]["nodes"] if one["viewerDidAuthor"])
-            return {int(one["fullDatabaseId"]) for one in ours if _alike(one["body"], body)}
-
         def equals() -> set[int]:
-            return self._query(queries.LAST_COMMENTS, parse, number=number, last=LOOKED_THROUGH)
+            return {one for one, said in self.last_comments(number).items() if _alike(said, body)}
 
         known, route = equals(), f"POST /issues/{number}/comments"
         self._write(route, {"body": body}, lambda data: int(data["id"]), lambda: max(equals() - known, default=None))
@@ -172,13 +192,21 @@ class GitHub:
         """Return an issue's body and up to ``most`` revisions; the body and the first 20 are read at one moment.
 
         ``again`` is how often it was asked for before and lacked the newest revision: it waits so much longer first.
+        Raises :class:`NoHistory` where GitHub refuses them, by an error or by null.
         """
 
         def parse(data: Json) -> tuple[str, list[Revision], str | None]:
-            return text(data["issue"]["body"]), *_connection(data["issue"]["userContentEdits"], Revision.parse)
+            edits = data["issue"]["userContentEdits"]
+            if edits is None or edits["nodes"] is None or None in edits["nodes"]:
+                raise Denied("GitHub answers with null in its place.")
+            return text(data["issue"]["body"]), *_connection(edits, Revision.parse)
 
         def page(wanted: int, after: str | None) -> tuple[str, list[Revision], str | None]:
-            return self._query(queries.HISTORY, parse, number=number, first=min(wanted, REVISIONS_A_PAGE), after=after)
+            first = min(wanted, REVISIONS_A_PAGE)
+            try:
+                return self._query(queries.HISTORY, parse, number=number, first=first, after=after)
+            except (Denied, Invalid) as error:
+                raise NoHistory(f"{NO_HISTORY} {str(error).removesuffix(PERMISSIONS_ADVICE)}") from None
 
         if again:
             self._api.pause(again - 1)

@@ -245,13 +245,13 @@ class Deployment:
 
 @dataclass(frozen=True, slots=True)
 class Comparison:
-    """What lies between two commits. ``ahead``: the second is the first, or comes after it.
+    """What lies between two commits. ``ahead``: the second is the first, or comes after it; None: not known.
 
     ``files`` is None where any file may have changed: there are 300 or more, or the second commit is not ahead.
     """
 
     files: frozenset[str] | None
-    ahead: bool
+    ahead: bool | None
 
     @classmethod
     def parse(cls, data: Json) -> Self:
@@ -278,6 +278,14 @@ class Run:
 def content(data: Any) -> bytes:
     """Return the bytes of a file; none where GitHub sends none, as of a directory or a file over 1 MB."""
     return b64decode(text(data["content"])) if isinstance(data, dict) and data.get("encoding") == "base64" else b""
+
+
+@dataclass(frozen=True, slots=True)
+class Allowance:
+    """How many requests are left of a rate limit, and until when."""
+
+    left: int
+    until: datetime
 
 
 def text(given: Any) -> str:

@@ -66,12 +66,20 @@ def test_a_whole_body() -> None:
     text = body(given_board)
     rows = ("  ", "- **`", "- [ ] **`", "<", "- f")
     assert [line for line in text.split("\n") if line and not line.startswith(rows)] == [
+        (
+            "This is Sluiceway's dashboard of the stacks in "
+            "[`sluiceway.yaml`](https://github.example/o/r/blob/HEAD/sluiceway.yaml): "
+            "anyone with write access may tick a box to deploy exactly what its row shows."
+        ),
         "**6 stacks**: 1 deploying, 1 queued, 1 pending, 1 drifted, 1 in sync, 1 in another state.",
         "**1 object would be deleted or replaced**, in 1 stack.",
         "Scanned 2026-11-30 13:30 CET at commit [`0123abc`](https://github.example/o/r/commit/0123abc" + "0" * 33 + ") "
-        "([run 4711](https://github.example/o/r/actions/runs/4711)). "
-        "All stacks were last scanned 2026-11-30 13:30 CET.",
-        "Tick a box to deploy exactly what its row shows.",
+        "([run 4711](https://github.example/o/r/actions/runs/4711)).",
+        (
+            "**All stacks were last scanned 2026-11-30 13:30 CET.** If that is long ago, see whether "
+            "[the workflow](https://github.example/o/r/actions) still runs: in a public repository GitHub turns it off "
+            "after 60 days without activity."
+        ),
         "- [ ] Scan all stacks now <!-- sluiceway:rescan -->",
         "## Deploying",
         "## Pending",
@@ -93,15 +101,16 @@ def test_a_whole_body() -> None:
 
 def test_an_empty_board() -> None:
     text = body(Board())
-    assert text.split("\n\n")[:3] == ['<!-- sluiceway:dashboard v="1" -->', "**No stacks.**", "Not scanned yet."]
+    marker, _opening, *said = text.split("\n\n")
+    assert [marker, *said[:2]] == ['<!-- sluiceway:dashboard v="1" -->', "**No stacks.**", "Not scanned yet."]
     assert parse(text).root == Root()
 
 
 def test_without_deploys_and_read_only_the_body_says_why_there_are_no_boxes() -> None:
     off, closed = replace(SETTINGS, deploys=False), replace(SETTINGS, read_only=True)
-    assert "Deploys are turned off (`deploys: false`)" in body(board(draw(pending("a"), off)), off)
+    assert "deploys are turned off (`deploys: false`)" in body(board(draw(pending("a"), off)), off)
     text = body(board(draw(pending("a"), closed)), closed)
-    assert "This dashboard is read-only" in text
+    assert "it is read-only (`dashboard.readOnly`)" in text
     assert rendered(text).boxes == []
 
 

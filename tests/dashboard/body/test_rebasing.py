@@ -61,7 +61,7 @@ def test_nothing_in_between() -> None:
 
 
 def test_a_text_edit_in_between_is_overwritten() -> None:
-    edited = BASE.replace("Tick a box", "Tick me").replace("1 update", "nothing")
+    edited = BASE.replace("tick a box", "tick me").replace("1 update", "nothing")
     assert after(BASE, edited, scan(BASE)) == Rebased(scan(BASE))
 
 

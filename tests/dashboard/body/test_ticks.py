@@ -119,7 +119,7 @@ def test_the_newest_tick_counts() -> None:
 
 def test_a_text_edit_by_somebody_else_is_not_the_tick() -> None:
     setter = person(A)
-    assert found(bot(PLAIN), setter, person(A.replace("Tick a box", "Tick me"), "hubot"))["a"].by == setter
+    assert found(bot(PLAIN), setter, person(A.replace("tick a box", "tick me"), "hubot"))["a"].by == setter
 
 
 def test_bots_and_deleted_accounts_are_told() -> None:

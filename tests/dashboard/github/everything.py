@@ -36,6 +36,8 @@ def use_everything(github: GitHub, sha: str, run: int) -> dict[str, object]:
         "add_label": github.add_label(issue.number, "other"),
         "ensure_label": github.ensure_label("third", color="0e8a16", description=""),
         "comment": github.comment(issue.number, "words"),
+        "last_comments": github.last_comments(issue.number),
+        "allowance": github.allowance(),
     }
 
 

@@ -97,3 +97,17 @@ def test_a_limit_is_told_by_its_headers_whatever_the_words(
         assert api([limited, DONE], clock).call(WRITE, lambda response: response) == DONE
 
     assert clock.waits == waits
+
+
+def test_the_lower_of_the_two_limits_is_what_is_left_until_its_hour_is_over() -> None:
+    clock = StandInClock()
+    reset = str(int(clock.now()) + 60)
+    limits = [{}, *({"x-ratelimit-remaining": left, "x-ratelimit-reset": reset} for left in ("17", "900"))]
+    api = Api(lambda _request: Response(200, limits.pop(0), {"data": {}}), clock, str)
+    api.call(Request("GET", "/a"), id)
+    assert api.allowance() is None  # as on a server of one's own
+    api.call(Request("GET", "/a"), id)
+    api.graphql("query", {}, id)
+    assert api.allowance().left == 17
+    clock.sleep(61)
+    assert api.allowance() is None

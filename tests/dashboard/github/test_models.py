@@ -6,11 +6,11 @@ from typing import Any
 
 import pytest
 
-from sluiceway.dashboard.errors import Denied, GitHubError, Invalid, NotFound, Unreachable
+from sluiceway.dashboard.errors import Denied, GitHubError, Invalid, NoHistory, NotFound, Unreachable
 from sluiceway.dashboard.github import Actor, Deployment, GitHub, Kind, Role
 from sluiceway.dashboard.github.api import Api
 from sluiceway.dashboard.github.http import Request, Response
-from sluiceway.dashboard.github.models import Permission
+from sluiceway.dashboard.github.models import Comparison, Permission
 from tests.dashboard.github.standin import StandInClock
 
 ACCOUNT = {"login": "ada", "type": "User"}
@@ -53,11 +53,11 @@ def test_nonsense_is_no_answer_and_never_a_crash(data: Any) -> None:
         lambda: github.comment(1, "words"),
         lambda: github.create_deployment(sha="a", task="t", environment="e", payload={}, description=""),
         lambda: github.latest_statuses("e", 9),
-        lambda: github.compare("a", "b"),
         lambda: github.run(1, 1),
     ):
         with pytest.raises(Unreachable):
             call()
+    assert github.compare("a", "b") == Comparison(files=None, ahead=None)
 
 
 @pytest.mark.parametrize("data", [None, {}, ["words"], [{"id": None}], [{"id": 1}]])
@@ -84,7 +84,7 @@ def test_a_list_that_lacks_something_is_unreadable_not_shorter(nodes: Any) -> No
 
     with pytest.raises(Unreachable):
         github.latest_statuses("e", 9)
-    with pytest.raises(Unreachable):
+    with pytest.raises(NoHistory if nodes is None or None in nodes else Unreachable):
         github.history(1)
 
 

@@ -110,11 +110,16 @@ class _Root:
             "number": issue.number,
             "body": issue.body,
             "isPinned": issue.pinned,
-            "userContentEdits": lambda first, after=None: _connection(
-                self._edits(issue), first, after, _edit, gone=max(0, len(issue.versions) - VERSIONS_KEPT)
-            ),
+            "userContentEdits": lambda first, after=None: self._history(issue, first, after),
             "comments": lambda last: {"nodes": [self._comment(one) for one in issue.comments[-last:]]},
         }
+
+    def _history(self, issue: Issue, first: int, after: str | None) -> Tree | None:
+        if self._state.history == "refused":
+            raise Refusal("FORBIDDEN", "Resource not accessible by integration")
+        edits = self._edits(issue) if self._state.history == "shown" else []
+        page = _connection(edits, first, after, _edit, gone=max(0, len(issue.versions) - VERSIONS_KEPT))
+        return None if self._state.history == "null" else page
 
     def _edits(self, issue: Issue) -> list[Version]:
         until = self._state.clock.at - timedelta(seconds=self._state.lag)

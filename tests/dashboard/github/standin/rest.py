@@ -327,6 +327,8 @@ def _compare(rest: Rest, asked: Asked) -> Answered:
     one, other = rest.state.resolve(base), rest.state.resolve(head)
     if one is None or other is None:
         raise Refused(404, "Not Found")
+    if rest.state.diffs_fail:
+        raise Refused(rest.state.diffs_fail, "Server Error: Sorry, this diff is taking too long to generate.")
     return Answered(200, rest.shapes.comparison(one, other))
 
 

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from hashlib import sha1
-from typing import Any
+from typing import Any, Literal
 
 START = datetime(2026, 3, 2, 8, 0, tzinfo=UTC)
 ROLES = {
@@ -205,6 +205,10 @@ class State:
         self.checks_fail = False
         self.lag = 0.0
         """Seconds that an edit needs until the history of its issue holds it."""
+        self.history: Literal["shown", "refused", "null", "empty"] = "shown"
+        """What a token gets of an issue's edits. What GitHub gives the job's own token is not known."""
+        self.diffs_fail = 0
+        """The status with which each comparison is given up on, as one that takes too long is."""
         self.clock = Clock()
         self._ids: Iterator[int] = iter(range(5_000_001_001, 10**10))  # more than 32 bits, as GitHub's
         self.accounts: dict[str, Account] = {}

@@ -1,0 +1,55 @@
+"""The body's words for a person: what the issue is, when it was scanned, and what to do without a terminal."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from sluiceway.dashboard.body import Board, draw
+from sluiceway.dashboard.body.formatting import for_the_dashboard
+from tests.dashboard.body.boards import AT, ROOT, SETTINGS, board, body, pending
+from tests.dashboard.body.rendering import rendered
+from tests.dashboard.world import World
+
+BY_RULE = "anyone with write access whom the stack's `tickers` allows may tick"
+
+
+@pytest.mark.parametrize(
+    ("more", "entries", "who"),
+    [
+        ("tickers: maintain\n", {}, "anyone with the right `maintain` may tick"),
+        ("tickers: [ada, bob]\n", {}, "`ada` or `bob`, with write access, may tick"),
+        ("tickers: [ada]\ndashboard: {redact: true}\n", {}, BY_RULE),
+        ("", {"web": "tickers: admin"}, BY_RULE),
+    ],
+)
+def test_the_first_sentence_says_who_may_tick(world: World, more: str, entries: dict[str, str], who: str) -> None:
+    world.declare(more, **entries)
+    world.job("push")
+    assert world.dashboard.body.split("\n\n")[1].endswith(f": {who} a box to deploy exactly what its row shows.")
+
+
+def test_the_name_of_a_project_stays_text_in_the_first_sentence() -> None:
+    text = body(board(), replace(SETTINGS, file="a) [x] <!-- @b #1\n/sluiceway.yaml"))
+    assert "/blob/HEAD/a%29%20%5Bx%5D%20%3C!--%20@b%20%231%0A/sluiceway.yaml): anyone" in text.split("\n")[2]
+    assert rendered(text).boxes == [False]
+
+
+@pytest.mark.parametrize(("days", "words"), [(7, "2026-11-23 13:30 CET.**"), (61, "CEST, 61 days before that.**")])
+def test_a_schedule_that_has_stopped_is_told_in_days(days: int, words: str) -> None:
+    assert words in body(Board(replace(ROOT, full_scan_at=AT - timedelta(days=days))))
+
+
+@pytest.mark.parametrize(
+    ("typed", "shown"),
+    [
+        ("It was ended. Run it again.", "It was ended. Scan again."),
+        ("See what it is now, and preview again.", "See what it is now, and scan again."),
+        ("the inventory is behind: `sluiceway deploy app` mends it", "the inventory is behind: a tick mends it"),
+        ("Not whole. `sluiceway drift` asks the cluster", "Not whole. A scan with `drift.enabled` asks the cluster"),
+    ],
+)
+def test_no_row_sends_a_person_to_a_terminal_unless_it_has_no_boxes(typed: str, shown: str) -> None:
+    assert for_the_dashboard(typed, SETTINGS) == shown
+    assert for_the_dashboard(typed, replace(SETTINGS, read_only=True)) == typed
+    assert "sluiceway d" not in draw(replace(pending("a"), notes=(typed,)), SETTINGS).text()
