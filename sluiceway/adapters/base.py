@@ -70,6 +70,11 @@ class Workplace:
     """Gives that of a neighbour's tools."""
     relay: Callable[[str], None] = lambda _text: None
     """Writes a line to the job log as a tool's stderr is written: for a tool that reports on stdout."""
+    requests: int = 1
+    """How many requests the stack's tools may have under way at once: its share of what the job asks of a server.
+
+    It is 1 only while recording and replaying, where neither the machine nor chance may decide which commands run.
+    """
 
     @property
     def directory(self) -> Path:

@@ -33,6 +33,8 @@ from sluiceway.processes.temp_dirs import keep_no_core, private_directory, sweep
 from sluiceway.runs.job import Job
 
 _MOST_AT_ONCE = 8
+_REQUESTS = 32
+"""Requests under way, of all stacks together. An API server has seats for 600, and shares them out among its users."""
 _SHORTEST_KEY = 32
 
 
@@ -67,6 +69,7 @@ class CommandContext:
             private=self.private,
             conceal=self.concealed.add,
             concurrency=self.args.concurrency or cores(),
+            requests=_REQUESTS if project.replay is None else 1,
             interrupted=lambda: interrupted_by() is not None,
             set_up=self._set_up,
             report_bug=self._report_bug,

@@ -40,6 +40,8 @@ class Command:
     """Texts behind which nothing more of stderr is relayed."""
     tried: bool = False
     """Whether another command stands in where this one fails: none of its stderr is relayed."""
+    tried_above: int | None = None
+    """The exit code above which it counts as ``tried``. Its stderr is then held back until it has ended."""
     newer: tuple[str, ...] = ()
     """The last words of ``argv`` that older recordings lack. If all, their replay succeeds with no output."""
     sieve: Callable[[], Sieve] | None = None
@@ -56,6 +58,11 @@ class Command:
     """Gets each line of stdout as it comes."""
     patient: bool = False
     """Whether its grace counts from its last output, so that it is not killed while it still prints."""
+
+    def is_given_up(self, outcome: "Outcome") -> bool:
+        """Tell whether the command ended with an exit code above ``tried_above``."""
+        code = outcome.exit_code if outcome.ended == "exited" else None
+        return self.tried_above is not None and code is not None and code > self.tried_above
 
 
 def with_originals(text: str, originals: Mapping[str, str]) -> str:

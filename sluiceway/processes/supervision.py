@@ -76,11 +76,14 @@ class RunningCommand:
 
     def wait(self) -> Outcome:
         """Wait until the command ended and return how. Raises only what a relay raised, or for a bug."""
-        self._held.release()
+        if self._command.tried_above is None:
+            self._held.release()
         self._ended.wait()
         if self._error is not None:
             raise self._error
         assert self._outcome is not None  # noqa: S101  # one of the two is set before _ended is
+        if not self._command.is_given_up(self._outcome):
+            self._held.release()
         return self._outcome
 
     def join(self) -> None:

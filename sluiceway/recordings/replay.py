@@ -169,13 +169,15 @@ class _Replayed:
         text = stderr.decode("utf-8", "replace")
         if self.recorded.exit_code is None:
             return Outcome("not-started", stderr=text)
-        stderr_filter = StderrFilter(self.command)
-        _pass_on(stderr, lambda line: self._relay(stderr_filter(line)))
+        outcome = Outcome("exited", self.recorded.exit_code, stdout, text, replayed=True)
+        if not self.command.is_given_up(outcome):
+            stderr_filter = StderrFilter(self.command)
+            _pass_on(stderr, lambda line: self._relay(stderr_filter(line)))
         if self.command.shown:
             _pass_on(stdout, self.replayer.shown, keep_colour=True)
         if self.command.watch is not None:
             _pass_on(stdout, self.command.watch)
-        return Outcome("exited", self.recorded.exit_code, stdout, text, replayed=True)
+        return outcome
 
     def _relay(self, line: str | None) -> None:
         if line is not None:

@@ -3,7 +3,7 @@
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from threading import Lock
 
@@ -35,6 +35,8 @@ class Job:
     conceal: Callable[[Iterable[str]], None]
     concurrency: int = 1
     """How many stacks are previewed side by side."""
+    requests: int = 1
+    """How many requests all stacks together may have under way; 1 while recording and replaying."""
     observe: Callable[[Stack, Preview | Failure], None] = lambda _stack, _preview: None
     """Sees each preview as the adapter returned it."""
     clock: Callable[[], float] = time.monotonic
@@ -66,6 +68,10 @@ class Job:
             raise LookupError(stack.tool)
         return adapter
 
+    def shared_by(self, stacks: int) -> "Job":
+        """Return this job for so many stacks side by side: each has its share of the requests, and at least two."""
+        return replace(self, requests=min(self.requests, max(2, self.requests // stacks)))
+
     def failure_of(self, stack: Stack, error: Exception) -> Failure:
         """Report what an adapter let through while it worked on ``stack``, and return it as a failure."""
         self.report_bug(stack, error)
@@ -93,6 +99,7 @@ class Job:
                 relay=lambda text: self.relay(stack, text),
                 next_second=lambda: time.sleep(1 - time.time() % 1),
                 built=self._built.get(stack.id),
+                requests=self.requests,
             )
 
     def _environment_of(self, stack: Stack) -> Mapping[str, str] | None:

@@ -84,6 +84,8 @@ def preview_stacks(
     run.
     """
     ordered = by_code_unit({stack.id: stack for stack in stacks}.values(), key=lambda stack: stack.id)
+    workers = max(1, min(job.concurrency, len(ordered)))
+    job = job.shared_by(workers)
 
     def row(stack: Stack) -> Row:
         progress.begin(stack)
@@ -92,8 +94,7 @@ def preview_stacks(
         return result
 
     job.make_ready(ordered)
-    workers = min(job.concurrency, len(ordered))
-    if workers <= 1:
+    if workers == 1:
         yield from map(row, ordered)
         return
     # Most starts are for one stack, and the import is not free.

@@ -58,5 +58,5 @@ def test_without_the_right_to_list_each_object_is_asked_for_and_nobody_is_told(a
     applied.hook(f'set -- "$@"; exec "$kubectl" --token={token} "$@"')
     answer = applied.preview()
     assert answer.changes == expected(applied.namespace)
-    assert len(answer.argv("get")) == 3
+    assert len(answer.argv("get")) == 2 + 3  # the list and the Secret, then all of the set in three pieces
     assert "forbidden" not in answer.err

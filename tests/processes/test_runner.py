@@ -114,6 +114,12 @@ class TestOutcome:
         outcome = bench.run("import os, signal; os.kill(os.getpid(), signal.SIGKILL)")
         assert (outcome.ended, outcome.exit_code) == ("exited", -signal.SIGKILL)
 
+    def test_its_stderr_is_dropped_above_the_exit_code_that_it_is_tried_to(self, bench: Bench) -> None:
+        program = "import sys; print(sys.argv[1], file=sys.stderr); sys.exit(int(sys.argv[1]))"
+        with bench.runner() as runner:
+            outcomes = [runner.run(replace(bench.command(program, code), tried_above=1)) for code in "12"]
+        assert ([outcome.stderr for outcome in outcomes], bench.relayed) == (["1\n", "2\n"], ["1"])
+
     def test_waiting_again_gives_the_same(self, bench: Bench) -> None:
         with bench.runner() as runner:
             running = runner.start(bench.command("print(1)"))

@@ -76,3 +76,15 @@ def test_an_exception_is_explained_by_the_job(world: World) -> None:
     adapter = FakeAdapter(previews={"a": OSError(CANARY)})
     job = world.job(adapter, stacks("a"), explain=lambda _error: reason)
     assert preview_stack(job, job.stacks[0]).reason == reason
+
+
+def test_stacks_side_by_side_share_the_requests_of_the_job(world: World) -> None:
+    def shares(count: int, concurrency: int, requests: int) -> set[int]:
+        adapter, given, seen = FakeAdapter("fake"), stacks(*map(str, range(count))), set()
+        preview = adapter.preview
+        adapter.preview = lambda place, keep: seen.add(place.requests) or preview(place, keep=keep)
+        list(preview_stacks(world.job(adapter, given, concurrency=concurrency, requests=requests), given))
+        return seen
+
+    assert [shares(1, 8, 32), shares(2, 8, 32), shares(9, 8, 32)] == [{32}, {16}, {4}]
+    assert [shares(3, 3, 4), shares(3, 3, 1)] == [{2}, {1}]

@@ -2,7 +2,8 @@
 
 import hashlib
 import os
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
@@ -22,7 +23,8 @@ DEFAULT_MANAGER = "kubectl"
 # The files in the stack's private directory. Recordings hold these names.
 MANIFESTS = "manifests.yaml"  # the whole set
 PART = "part.yaml"  # some of its objects
-PARTS = "parts"  # a directory with the set in several files, for `concurrency`
+PARTS = "parts"  # a directory with the set in several files, for a diff of several objects at once
+PIECES = "pieces"  # a directory with a file for each of several reads at once
 PRUNE = "prune.yaml"  # the names of the objects to prune
 NAMED = "alone.yaml"  # the names of objects to read or patch
 KEY = "key.yaml"  # the name of the object whose uid is the key of the seals
@@ -91,11 +93,6 @@ class Target:
         """The field manager that the stack applies as."""
         return self.field_manager or DEFAULT_MANAGER
 
-    @property
-    def concurrent(self) -> bool:
-        """Whether ``kubectl diff`` asks about several objects at once."""
-        return (self.concurrency or 1) > 1
-
     def context_flags(self) -> tuple[str, ...]:
         """Return the flag that chooses the cluster."""
         return _flag("context", self.context)
@@ -135,6 +132,10 @@ class Commands:
     file: str = MANIFESTS
     expected: tuple[str, ...] = ()
 
+    def at_once(self, count: int) -> "Commands":
+        """Return the commands whose diff asks about so many objects at once."""
+        return replace(self, target=replace(self.target, concurrency=count if count > 1 else None))
+
     def write(self, file: str, content: bytes) -> str:
         """Write a private file of mode 0600, never through a link, and return its digest."""
         flags = os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_NOFOLLOW | os.O_CLOEXEC
@@ -154,6 +155,20 @@ class Commands:
         for file in files or (MANIFESTS, PART, PATCH, PRUNE, PROBE):
             (self.private / file).unlink(missing_ok=True)
 
+    @contextmanager
+    def holding(self, directory: str, contents: Sequence[bytes]) -> Iterator[list[str]]:
+        """Keep a private directory with a file for each of ``contents``, and give their names."""
+        (self.private / directory).mkdir(mode=0o700, exist_ok=True)
+        files = [f"{directory}/{number:02}.yaml" for number in range(len(contents))]
+        try:
+            for file, content in zip(files, contents, strict=True):
+                self.write(file, content)
+            yield files
+        finally:
+            for file in files:
+                self.remove(file)
+            (self.private / directory).rmdir()
+
     def kustomize(self) -> Command:
         """Render a kustomization; reads files and reaches no cluster."""
         return replace(self._command("kustomize", "."), cut_all=_KUSTOMIZE_QUOTES)
@@ -162,10 +177,13 @@ class Commands:
         """Ask what an apply of the set would change."""
         flags = (*self.target.apply_flags(), *_flag("concurrency", self.target.concurrency))
         shown = ("--show-managed-fields",) if managed_fields else ()
-        file = PARTS if self.target.concurrent else self.file
-        command = self._command("diff", "--server-side", *flags, *shown, *self._from(file))
+        command = self._command("diff", "--server-side", *flags, *shown, *self._from(self.file))
         env = {**command.env, "KUBECTL_EXTERNAL_DIFF": DIFF_PROGRAM}
         return replace(command, env=env, answers=_CONFLICT, chatter=(*_RETRIED, *self.expected))
+
+    def diff_with_holders(self) -> Command:
+        """Ask the same, with the managed fields on both sides."""
+        return self.diff(managed_fields=True)
 
     def diff_for_a_person(self) -> Command:
         """Show the same diff with the job's own diff program and kuberc."""
@@ -223,6 +241,10 @@ class Commands:
         """Ask what the API serves of ``<group>`` or ``<group>/<version>``."""
         command = self._command("get", *self.target.context_flags(), f"--raw=/apis/{part}")
         return replace(command, answers=frozenset({NOT_SERVED}))
+
+    def server_version(self) -> Command:
+        """Ask the server for what any account may know."""
+        return self._attempt("get", *self.target.context_flags(), "--raw=/version")
 
     def names(self) -> Command:
         """Name every object of the set. Reaches no cluster and writes nothing: the annotation is only a pretext."""

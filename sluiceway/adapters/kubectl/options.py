@@ -67,7 +67,7 @@ class KubectlOptions(Options):
     )
     concurrency: Maybe[Annotated[int, Whole(1, 64)]] = Field(
         default=None,
-        description="How many objects `kubectl diff` requests in parallel. Defaults to one.",
+        description="How many objects `kubectl diff` requests in parallel. By default up to 16, in sets of 8 or more.",
     )
     inventory_labels: Maybe[dict[MetadataKey, LabelValue]] = Field(
         json_schema_extra={"additionalProperties": False},

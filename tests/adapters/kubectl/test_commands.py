@@ -18,7 +18,7 @@ CASES = load_cases("commands")
 
 ROOT = Path("/repo")
 SET, PRUNE, PROBE = "/private/manifests.yaml", "/private/prune.yaml", "/private/probe.yaml"
-PARTS, ALONE, KEY = "/private/parts", "/private/alone.yaml", "/private/key.yaml"
+ALONE, KEY = "/private/alone.yaml", "/private/key.yaml"
 FULL = Target("c", "n", prune=True, force_conflicts=True, field_manager="m", concurrency=4)
 CLUSTER = ("--context=c", "--namespace=n")
 APPLY = (*CLUSTER, "--force-conflicts", "--field-manager=m")
@@ -40,12 +40,12 @@ def test_the_version_is_asked_in_the_root_of_the_repo_and_reaches_no_cluster() -
 
 @for_each(
     [
-        (made().diff(), ("diff", "--server-side", *APPLY, "--concurrency=4", "-f", PARTS)),
+        (made().diff(), ("diff", "--server-side", *APPLY, "--concurrency=4", "-f", SET)),
         (
             made().diff(managed_fields=True),
-            ("diff", "--server-side", *APPLY, "--concurrency=4", "--show-managed-fields", "-f", PARTS),
+            ("diff", "--server-side", *APPLY, "--concurrency=4", "--show-managed-fields", "-f", SET),
         ),
-        (made().diff_for_a_person(), ("diff", "--server-side", *APPLY, "--concurrency=4", "-f", PARTS)),
+        (made().diff_for_a_person(), ("diff", "--server-side", *APPLY, "--concurrency=4", "-f", SET)),
         (made().apply(), ("apply", "--server-side", *APPLY, "-f", SET)),
         (
             made().get_set(),

@@ -10,6 +10,7 @@ from sluiceway.adapters.kubectl.client_side.probes import ask_defaults
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff, UnreadableDiff
 from sluiceway.adapters.kubectl.cluster.readings import Pair, Pairing, run_diff
+from sluiceway.adapters.kubectl.commands import Commands
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.managed_fields import (
     MADE_UP,
@@ -82,7 +83,7 @@ def _with_managed_fields(kubectl: Kubectl, pairs: list[Pair]) -> list[Pair] | Fa
     which lists and maps it holds item by item: a dry run tells.
     """
     bare = {p.address for p in pairs if p.live and was_applied(p.live) and not entries_of(p.live)}
-    diffs = run_diff(kubectl, kubectl.commands.diff(managed_fields=True)) if bare else []
+    diffs = run_diff(kubectl, Commands.diff_with_holders) if bare else []
     if isinstance(diffs, Failure):
         return diffs
     entries = {diff.merged.address: diff.merged.metadata.get("managedFields") for diff in diffs if diff.merged}

@@ -12,7 +12,7 @@ from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.cluster.json_output import read_stream
 from sluiceway.adapters.kubectl.cluster.live_objects import patch_managed_fields
 from sluiceway.adapters.kubectl.cluster.readings import Pair, run_diff
-from sluiceway.adapters.kubectl.commands import DEFAULT_MANAGER
+from sluiceway.adapters.kubectl.commands import DEFAULT_MANAGER, Commands
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.field_managers import deploys, is_client_side
 from sluiceway.adapters.kubernetes.field_sets import compare
@@ -50,7 +50,7 @@ def move_entries(kubectl: Kubectl, manifests: Sequence[Manifest], shown: Mapping
     if reason := patch_managed_fields(kubectl, manifests, lambda live: _moved(live, kubectl.target.manager)):
         return reason
     kubectl = kubectl.only(manifests)
-    diffs = run_diff(kubectl, kubectl.commands.diff(managed_fields=True))
+    diffs = run_diff(kubectl, Commands.diff_with_holders)
     if isinstance(diffs, Failure):
         return diffs.reason
     for diff in diffs:

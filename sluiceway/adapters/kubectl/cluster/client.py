@@ -1,13 +1,12 @@
 """kubectl, set up for one stack and the objects that its commands are about."""
 
-from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
+from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.base import Workplace, working_directory
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.json_output import read_objects
-from sluiceway.adapters.kubectl.commands import PART, PARTS, Commands, Target
+from sluiceway.adapters.kubectl.commands import PART, Commands, Target
 from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests import documents
 from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
@@ -75,20 +74,6 @@ class Kubectl:
         """Conceal what live Secrets hold: an old value can stand in an annotation that kubectl does not mask."""
         self.place.conceal(value for live in objects if live.is_secret for value in values_of_secret(live.tree))
 
-    @contextmanager
-    def in_parts(self) -> Iterator[None]:
-        """Keep the set in several files during a diff: ``--concurrency`` works across files only (decision 0099)."""
-        if not self.target.concurrent:
-            yield
-            return
-        private = self.commands.private
-        (private / PARTS).mkdir(mode=0o700, exist_ok=True)
-        files = [f"{PARTS}/{number:02}.yaml" for number in range(self.target.concurrency or 1)]
-        try:
-            content = (private / self.commands.file).read_bytes().decode()
-            for file, part in zip(files, documents.deal(content, len(files)), strict=False):
-                self.commands.write(file, part.encode())
-            yield
-        finally:
-            self.commands.remove(*files)
-            (private / PARTS).rmdir()
+    def content(self) -> str:
+        """Return the text of the file that ``commands`` name."""
+        return (self.commands.private / self.commands.file).read_bytes().decode()

@@ -2,31 +2,39 @@
 
 ``kubectl get -f`` asks for one object at a time. Of a kind that a set holds many of in one namespace, all are read with
 one request and those of the set picked out, where the job may list them (decision 0071). Secrets are never listed: a
-list would bring the values of everybody else's.
+list would bring the values of everybody else's. Many other objects are read by a few processes side by side.
 """
 
 import json
+import math
 import re
-from collections.abc import Callable, Iterable, Sequence
+from collections import deque
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import replace
 
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.json_output import read_objects
 from sluiceway.adapters.kubectl.cluster.readings import Readings
-from sluiceway.adapters.kubectl.commands import KEY, KEY_DENIED, NAMED, PATCH
+from sluiceway.adapters.kubectl.commands import KEY, KEY_DENIED, NAMED, PATCH, PIECES
 from sluiceway.adapters.kubectl.errors import failed
+from sluiceway.adapters.kubectl.manifests import documents
 from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
 from sluiceway.adapters.kubectl.manifests.locating import locate
 from sluiceway.adapters.kubernetes.digests import KEY_OBJECT, is_key
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, is_of_the_cluster
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
-from sluiceway.processes import Command, Outcome
+from sluiceway.processes import Command, Outcome, Running
 
 MANY = 50
 """From how many objects of one kind in one namespace on a list is asked for. One more kubectl costs as much processor
 time as about fifty requests. Where the diff asks side by side, requests in turn would outlast it sooner."""
+
+PER_READER = 20
+MOST_READERS = 4
+"""A read by name gets one more kubectl for each ``PER_READER`` objects, up to so many: each of them logs in anew."""
 
 _LISTABLE = re.compile(r"(?!Secret\.v1\.\Z)[A-Za-z][A-Za-z0-9]*\.v[a-z0-9]+\.[a-z0-9.-]*")
 """What may stand on a command line, and is no Secret."""
@@ -49,54 +57,116 @@ def to_list(manifests: Iterable[Manifest], concurrency: int | None = None) -> di
 
 def read_set(kubectl: Kubectl) -> Readings | Failure:
     """Read the live objects of the set and the key of its seals. Where a list is refused, each object is asked for."""
-    commands, start, key = kubectl.commands, kubectl.place.runner.start, not kubectl.place.seal_key
+    commands, key = kubectl.commands, not kubectl.place.seal_key
     if key:
         commands.write(KEY, key_file(kubectl.target.namespace, kubectl.manifests))
     groups = to_list(kubectl.manifests, kubectl.target.concurrency)
-    if not groups:
-        return _with_key(kubectl, kubectl.run(commands.get_set(key=key)), [])
-    lists = [start(commands.get_list(dict.fromkeys(map(_resource, group)), at)) for at, group in groups.items()]
+    if groups and (found := _by_lists(kubectl, groups, key=key)):
+        return found
+    count = _readers(kubectl, len(kubectl.objects))
+    if count == 1:
+        return _with_key(kubectl, [kubectl.run(commands.get_set(key=key))], [])
+    # Pieces of the set itself, not its names: what kubectl finds in it is held against what we found.
+    with commands.holding(PIECES, [piece.encode() for piece in documents.cut(kubectl.content(), count)]) as files:
+        return _with_key(kubectl, _side_by_side(kubectl, _gets(kubectl, files, key=key)), [])
+
+
+def _by_lists(kubectl: Kubectl, groups: dict[str | None, list[Manifest]], *, key: bool) -> Readings | Failure | None:
+    """List ``groups``, and read the other objects by name; None where a list is refused."""
+    lists = [kubectl.commands.get_list(dict.fromkeys(map(_resource, group)), at) for at, group in groups.items()]
     in_lists = {manifest.identity for group in groups.values() for manifest in group}
-    others = [manifest for manifest in kubectl.manifests if manifest.identity not in in_lists]
-    commands.write(NAMED, names_file(others))
-    rest = start(commands.get_files(*([NAMED] if others else []), key=key)) if others or key else None
-    found: list[LiveObject] = []
-    for running, group in zip(lists, groups.values(), strict=True):
-        objects = _objects(running.wait())
-        if isinstance(objects, Reason):
-            return _with_key(kubectl, kubectl.run(commands.get_set(key=key)), [])
-        wanted = {(m.api_version, m.kind, m.name) for m in group}
-        found.extend(live for live in objects if (live.api_version, live.kind, live.name) in wanted)
-    return _with_key(kubectl, rest.wait(), found) if rest else Readings(live=tuple(found))
+    with _naming(kubectl, [manifest for manifest in kubectl.manifests if manifest.identity not in in_lists]) as files:
+        outcomes = _side_by_side(kubectl, [*lists, *_gets(kubectl, files, key=key)])
+        found: list[LiveObject] = []
+        for group, outcome in zip(groups.values(), outcomes, strict=False):
+            objects = _objects(outcome)
+            if isinstance(objects, Reason):
+                return None
+            wanted = {(m.api_version, m.kind, m.name) for m in group}
+            found.extend(live for live in objects if (live.api_version, live.kind, live.name) in wanted)
+        return _with_key(kubectl, outcomes, found)
 
 
-def _with_key(kubectl: Kubectl, outcome: Outcome, listed: list[LiveObject]) -> Readings | Failure:
-    others = _objects(outcome)
-    if isinstance(others, Reason):
-        return Failure(locate(others, kubectl.manifests))
+def _with_key(kubectl: Kubectl, outcomes: Iterable[Outcome], listed: list[LiveObject]) -> Readings | Failure:
+    others = _joined(kubectl, outcomes)
+    if isinstance(others, Failure):
+        return others
     keys = [] if kubectl.place.seal_key else [live for live in others if is_key(live)]
     stated = sum(is_key(LiveObject(manifest.tree)) for manifest in kubectl.manifests)
     own = others[:-1] if len(keys) > stated else others  # the key is named last
-    return Readings(live=(*listed, *own), key=keys[-1].uid if keys else "")
+    live = _in_order(kubectl, [*listed, *own]) if listed else tuple(own)
+    return Readings(live=live, key=keys[-1].uid if keys else "")
+
+
+def _in_order(kubectl: Kubectl, objects: list[LiveObject]) -> tuple[LiveObject, ...]:
+    """Return objects in the order of the set, as a read by name has them: the notes of a row follow it."""
+    places = {each.identity: place for place, each in enumerate(kubectl.manifests)}
+
+    def place(live: LiveObject) -> int:
+        silent = places.get((live.group, live.kind, None, live.name), len(places))
+        return places.get((live.group, live.kind, live.namespace, live.name), silent)
+
+    return tuple(sorted(objects, key=place))
 
 
 def read_named(
     kubectl: Kubectl, named: Sequence[ObjectRef], *, tried: bool = False, newer: bool = False
 ) -> list[LiveObject] | Failure:
     """Read some objects, and conceal what the Secrets among them hold. ``tried`` and ``newer``: see ``Command``."""
-    if not named:
-        return []
-    kubectl.commands.write(NAMED, names_file(named))
-    command = kubectl.commands.get_files(NAMED)
-    return read_live(kubectl, replace(command, tried=tried, newer=command.argv if newer else ()))
+    with _naming(kubectl, named) as files:
+        gets = [replace(get, tried=tried, newer=get.argv if newer else ()) for get in _gets(kubectl, files, key=False)]
+        return read_live(kubectl, *gets)
 
 
-def read_live(kubectl: Kubectl, command: Command) -> list[LiveObject] | Failure:
-    """Run a ``get`` of objects of the set, and conceal what the Secrets among them hold."""
-    found = _objects(kubectl.run(command))
-    if isinstance(found, Reason):
-        return Failure(locate(found, kubectl.manifests))
-    kubectl.conceal_live(found)
+def read_live(kubectl: Kubectl, *gets: Command) -> list[LiveObject] | Failure:
+    """Run each ``get`` of objects of the set, and conceal what the Secrets among them hold."""
+    found = _joined(kubectl, _side_by_side(kubectl, gets))
+    kubectl.conceal_live(() if isinstance(found, Failure) else found)
+    return found
+
+
+def _readers(kubectl: Kubectl, objects: int) -> int:
+    """Return over how many processes a read by name is spread. Each makes one request for four of the diff's."""
+    return max(1, min(math.ceil(objects / PER_READER), kubectl.place.requests // 4, MOST_READERS))
+
+
+@contextmanager
+def _naming(kubectl: Kubectl, named: Sequence[ObjectRef]) -> Iterator[list[str]]:
+    """Give the files that name some objects, one for each process that reads them."""
+    pieces = [names_file(piece) for piece in documents.evenly(named, _readers(kubectl, len(named)))]
+    if len(pieces) > 1:
+        with kubectl.commands.holding(PIECES, pieces) as files:
+            yield files
+        return
+    for piece in pieces:
+        kubectl.commands.write(NAMED, piece)
+    yield [NAMED] * len(pieces)
+
+
+def _gets(kubectl: Kubectl, files: Sequence[str], *, key: bool) -> list[Command]:
+    """Return a ``get`` for each file. The last one reads the ``key`` too."""
+    get = kubectl.commands.get_files
+    return [*map(get, files[:-1]), get(*files[-1:], key=key)] if files or key else []
+
+
+def _side_by_side(kubectl: Kubectl, gets: Iterable[Command]) -> Iterator[Outcome]:
+    """Yield the outcome of each command in their order. A few run at a time, however many namespaces are listed."""
+    running: deque[Running] = deque()
+    for command in gets:
+        if len(running) > MOST_READERS:
+            yield running.popleft().wait()
+        running.append(kubectl.place.runner.start(command))
+    while running:
+        yield running.popleft().wait()
+
+
+def _joined(kubectl: Kubectl, outcomes: Iterable[Outcome]) -> list[LiveObject] | Failure:
+    """Return the objects of several reads, or the first error: the one that a single read names too."""
+    found: list[LiveObject] = []
+    for objects in map(_objects, outcomes):
+        if isinstance(objects, Reason):
+            return Failure(locate(objects, kubectl.manifests))
+        found += objects
     return found
 
 

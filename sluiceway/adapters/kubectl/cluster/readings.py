@@ -3,6 +3,7 @@
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field, replace
 
+from sluiceway.adapters.kubectl.cluster import diffing
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff, UnreadableDiff, read_diff
 from sluiceway.adapters.kubectl.errors import failed
@@ -12,7 +13,7 @@ from sluiceway.adapters.kubernetes.object_changes import differing
 from sluiceway.adapters.kubernetes.objects import LiveObject, address_of
 from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import Failure
-from sluiceway.processes import Command, Outcome
+from sluiceway.processes import Outcome
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,10 +62,9 @@ def _written_between(diff: ObjectDiff, read: LiveObject | None) -> bool:
         return True
 
 
-def run_diff(kubectl: Kubectl, command: Command) -> list[ObjectDiff] | Failure:
+def run_diff(kubectl: Kubectl, ask: diffing.Ask) -> list[ObjectDiff] | Failure:
     """Run a ``kubectl diff`` of the set, and parse it."""
-    with kubectl.in_parts():
-        return read_diff_outcome(kubectl.run(command), kubectl.manifests)
+    return read_diff_outcome(diffing.diff(kubectl, ask), kubectl.manifests)
 
 
 def read_diff_outcome(outcome: Outcome, manifests: tuple[Manifest, ...]) -> list[ObjectDiff] | Failure:

@@ -1,16 +1,19 @@
 """Parsing manifest files exactly as kubectl does, and refusing what it would lose in silence (decision 0119)."""
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
-from typing import Any
+from itertools import pairwise
+from typing import Any, TypeVar
 
 from sluiceway import yaml_errors
 from sluiceway.adapters.kubernetes import gojson, goyaml
 from sluiceway.adapters.kubernetes.objects import LiveObject, group_of, mapping, text
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
+
+T = TypeVar("T")
 
 SIZE_LIMIT = 64 * 2**20
 """Bytes of manifests in one stack; more is refused before it is read into memory."""
@@ -211,17 +214,34 @@ def as_set(manifests: Iterable[Manifest]) -> bytes:
 
 
 def deal(content: str, count: int) -> list[str]:
-    """Deal the documents of a set out to at most ``count`` files. Every byte is in one of them.
+    """Deal the documents of a set out to at most ``count`` files, in turn. Every byte is in one of them."""
+    found = _by_object(content)
+    return ["".join(found[first::count]) for first in range(min(count, len(found)))]
 
-    A document of comments alone goes with the one before it, so that the files hold equally many objects.
-    """
-    parts: list[list[str]] = [[] for _ in range(count)]
-    turn = -1
+
+def cut(content: str, count: int) -> list[str]:
+    """Cut a set into at most ``count`` files, which keep its order. Every byte is in one of them."""
+    return ["".join(piece) for piece in evenly(_by_object(content), count)]
+
+
+def evenly(items: Sequence[T], count: int) -> list[Sequence[T]]:
+    """Cut ``items`` into at most ``count`` runs of about equal length, none of them empty."""
+    ends = [len(items) * number // count for number in range(count + 1)]
+    return [items[start:end] for start, end in pairwise(ends) if start < end]
+
+
+def _by_object(content: str) -> list[str]:
+    """Return the documents of a set, each behind a separator. One of comments alone goes with its neighbour."""
+    found: list[list[str]] = [[]]
     first, *others = chunks(content)
+    filled = False
     for chunk in [f"{SEPARATOR}\n{first}", *others] if first else others:
-        turn += comments_end(chunk, len(SEPARATOR)) < len(chunk)
-        parts[max(turn, 0) % count].append(chunk)
-    return ["".join(part) for part in parts if part]
+        holds = comments_end(chunk, len(SEPARATOR)) < len(chunk)
+        if holds and filled:
+            found.append([])
+        found[-1].append(chunk)
+        filled = filled or holds
+    return ["".join(each) for each in found if each]
 
 
 def _separator(file: str, line: int, written: str) -> str:

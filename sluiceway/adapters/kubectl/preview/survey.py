@@ -3,12 +3,15 @@
 from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
+from functools import partial
 
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
+from sluiceway.adapters.kubectl.cluster.diffing import diff_beside
 from sluiceway.adapters.kubectl.cluster.live_objects import read_set, to_list
 from sluiceway.adapters.kubectl.cluster.readings import Readings, read_diff_outcome, run_diff
+from sluiceway.adapters.kubectl.commands import Commands
 from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.preview.clashes import find_clashes
@@ -18,6 +21,7 @@ from sluiceway.adapters.kubectl.stages.split import Split, split_set
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
+from sluiceway.processes import Command
 
 RETAKES = 3
 """How often a raced preview is taken again."""
@@ -94,12 +98,9 @@ def take_readings(kubectl: Kubectl) -> Readings | Failure:
 
 
 def _once(kubectl: Kubectl) -> Readings | Failure:
-    with kubectl.in_parts():
-        running = kubectl.place.runner.start(kubectl.commands.diff())
-        found = read_set(kubectl)
-        live = () if isinstance(found, Failure) else found.live
-        kubectl.conceal_live(live)  # before what the diff wrote is relayed: a refusal can quote an old value
-        diffs = read_diff_outcome(running.wait(), kubectl.manifests)
+    outcome, found = diff_beside(kubectl, Commands.diff, partial(_read_and_conceal, kubectl), any_conflict=True)
+    live = () if isinstance(found, Failure) else found.live
+    diffs = read_diff_outcome(outcome, kubectl.manifests)
     if isinstance(diffs, Failure) and diffs.reason.detail == "conflict":
         kubectl = kubectl.forcing()
         diffs = _forced_diff(kubectl) or diffs
@@ -108,10 +109,21 @@ def _once(kubectl: Kubectl) -> Readings | Failure:
     return found if isinstance(found, Failure) else replace(found, diffs=tuple(diffs))
 
 
+def _read_and_conceal(kubectl: Kubectl) -> Readings | Failure:
+    """Read the live objects before what the diff wrote is relayed: a refusal can quote an old value of a Secret."""
+    found = read_set(kubectl)
+    kubectl.conceal_live(() if isinstance(found, Failure) else found.live)
+    return found
+
+
 def _forced_diff(kubectl: Kubectl) -> list[ObjectDiff] | Failure:
     """Look past a conflict. The managed fields on both sides tell who loses what, also where no value differs."""
-    command = kubectl.commands.diff(managed_fields=True)
-    diffs = run_diff(kubectl, replace(command, newer=command.argv))
+
+    def ask(commands: Commands) -> Command:
+        command = commands.diff_with_holders()
+        return replace(command, newer=command.argv)
+
+    diffs = run_diff(kubectl, ask)
     return diffs if isinstance(diffs, Failure) else [replace(diff, forced=True) for diff in diffs]
 
 

@@ -1,8 +1,13 @@
 """``sluiceway diff``: kubectl's own diff for a person, with the job's own diff program."""
 
+from dataclasses import replace
+
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.exits import succeeded
+from sluiceway.adapters.kubectl.cluster import diffing
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.live_objects import read_live
+from sluiceway.adapters.kubectl.commands import Commands
 from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests.locating import locate
 from sluiceway.adapters.kubectl.refusals import explain_diff
@@ -25,6 +30,7 @@ def tool_diff(place: Workplace) -> ToolDiff | Failure:
 
 
 def _shown(kubectl: Kubectl) -> ToolDiff | Failure:
+    kubectl = _in_turn_unless_answering(kubectl)
     result = _past_conflicts(expecting(kubectl))
     split = split_set(kubectl, result) if isinstance(result, Failure) else None
     if not isinstance(split, Split):
@@ -32,6 +38,14 @@ def _shown(kubectl: Kubectl) -> ToolDiff | Failure:
     if names := listed([at for at, diff in split.unchecked.items() if not kubectl.is_inventory(diff.either)]):
         kubectl.place.warn(f"left out, because the cluster can't check it before a part of the set is there: {names}")
     return _past_conflicts(split.checked)
+
+
+def _in_turn_unless_answering(kubectl: Kubectl) -> Kubectl:
+    """Ask once whether the server answers: each part of a diff would wait for it anew, or run a failing login."""
+    if kubectl.target.concurrency or diffing.at_once(kubectl) == 1:
+        return kubectl
+    answers = succeeded(kubectl.run(kubectl.commands.server_version()))
+    return kubectl if answers else replace(kubectl, place=replace(kubectl.place, requests=1))
 
 
 def _past_conflicts(kubectl: Kubectl) -> ToolDiff | Failure:
@@ -45,8 +59,7 @@ def _past_conflicts(kubectl: Kubectl) -> ToolDiff | Failure:
 
 
 def _run(kubectl: Kubectl) -> ToolDiff | Failure:
-    with kubectl.in_parts():
-        outcome = kubectl.run(kubectl.commands.diff_for_a_person())
+    outcome = diffing.diff(kubectl, Commands.diff_for_a_person, any_conflict=True)
     differs = outcome.exit_code == 1 and bool(outcome.stdout)
     if outcome.ended == "exited" and (outcome.exit_code == 0 or differs):
         return ToolDiff(differs=differs)

@@ -7,6 +7,7 @@ from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.cluster.live_objects import patch_managed_fields
 from sluiceway.adapters.kubectl.cluster.readings import run_diff
+from sluiceway.adapters.kubectl.commands import Commands
 from sluiceway.adapters.kubectl.errors import ERRORS
 from sluiceway.adapters.kubectl.refusals import explain_diff
 from sluiceway.adapters.kubectl.stages.split import Split
@@ -18,6 +19,7 @@ from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
+from sluiceway.processes import Command
 
 SERVED_WITHIN = 60
 """How often, a second apart, the cluster is asked for a kind or a namespace that it has just been given."""
@@ -34,16 +36,14 @@ def stages_of(kubectl: Kubectl, split: Split) -> Iterator[Kubectl | Reason]:
 
 
 def _check(kubectl: Kubectl, split: Split) -> Reason | None:
-    tries, command = 1, kubectl.commands.diff()
-    while isinstance(diffs := run_diff(kubectl, replace(command, tried=True)), Failure) and tries < _patience(
-        diffs, split
-    ):
+    tries = 1
+    while isinstance(diffs := run_diff(kubectl, _quiet_diff), Failure) and tries < _patience(diffs, split):
         kubectl.place.next_second()
         tries += 1
     if isinstance(diffs, Failure):
         if reason := _renew_entries(kubectl, split):
             return reason
-        diffs = run_diff(kubectl, command)  # this time its words go to the job log
+        diffs = run_diff(kubectl, Commands.diff)  # this time its words go to the job log
     if not isinstance(diffs, Failure):
         return _beyond_the_row(diffs, split)
     if diffs.reason.next_step == ERRORS["webhook-down"].next:
@@ -52,6 +52,10 @@ def _check(kubectl: Kubectl, split: Split) -> Reason | None:
         step = "Its CustomResourceDefinition was applied: `kubectl describe crd` says why it is not established."
         return replace(diffs.reason, next_step=step)
     return explain_diff(kubectl, diffs.reason)
+
+
+def _quiet_diff(commands: Commands) -> Command:
+    return replace(commands.diff(), tried=True)
 
 
 def _patience(failure: Failure, split: Split) -> int:

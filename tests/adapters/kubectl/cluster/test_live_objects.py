@@ -1,11 +1,15 @@
 import json
+import re
 from dataclasses import dataclass, field
+from itertools import pairwise
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl.cluster.live_objects import MANY, key_file, read_set, to_list
+from sluiceway.adapters.kubectl.cluster.client import Kubectl
+from sluiceway.adapters.kubectl.cluster.live_objects import MANY, key_file, read_named, read_set, to_list
 from sluiceway.adapters.kubectl.cluster.readings import Readings
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.model.results import Failure
@@ -190,3 +194,72 @@ def test_the_key_is_that_of_the_namespace_that_the_code_names() -> None:
     assert place(manifest(namespace="u"), manifest(namespace="t"), manifest(namespace=None), role) == "t"
     assert place(manifest(namespace="u"), namespace="u") is None  # --namespace says it
     assert place(manifest(namespace=None)) is None
+
+
+@dataclass
+class Reads:
+    """Finds every object that a file names, and counts the commands that run at once."""
+
+    broken: tuple[str, ...] = ()
+    sizes: list[int] = field(default_factory=list)
+    running: int = 0
+    most: int = 0
+
+    def start(self, command: Command) -> Running:
+        texts = [Path(file).read_text() for flag, file in pairwise(command.argv) if flag == "-f"]
+        names = re.findall(r'"name": "([^"]+)"', "".join(texts))
+        self.sizes.append(len(names))
+        self.running += 1
+        self.most = max(self.most, self.running)
+        errors = "".join(
+            f'Error from server (Forbidden): configmaps "{it}" is forbidden: no\n' for it in names if it in self.broken
+        )
+        outcome = (
+            Outcome("exited", 1, b"", errors)
+            if errors
+            else objects(*(live(name=it, metadata={"uid": it}) for it in names))
+        )
+
+        def wait() -> Outcome:
+            self.running -= 1
+            return outcome
+
+        return SimpleNamespace(wait=wait)
+
+    def run(self, command: Command) -> Outcome:
+        return self.start(command).wait()
+
+
+def spread(tmp_path: Path, reads: Reads, manifests: list[Manifest], requests: int) -> Kubectl:
+    (tmp_path / "manifests.yaml").write_text("".join(f"---\n{json.dumps(each.tree)}\n" for each in manifests))
+    return kubectl_for(workplace(reads, tmp_path, requests=requests), *manifests)
+
+
+@pytest.mark.parametrize(
+    ("count", "requests", "sizes"),
+    [(20, 32, [21]), (21, 32, [10, 12]), (49, 32, [16, 16, 18]), (49, 8, [24, 26]), (49, 4, [50]), (49, 1, [50])],
+)
+def test_a_few_processes_read_what_one_would(tmp_path: Path, count: int, requests: int, sizes: list[int]) -> None:
+    reads = Reads()
+    found = read_set(spread(tmp_path, reads, many(count=count), requests))
+    assert [item.name for item in found.live] == [f"n-{number}" for number in range(count)]
+    assert (found.key, reads.sizes, reads.most) == ("kube-root-ca.crt", sizes, len(sizes))
+    assert {file.name for file in tmp_path.iterdir()} == {"manifests.yaml", "key.yaml"}
+
+
+def test_they_name_the_error_that_one_would(tmp_path: Path) -> None:
+    one, few = (read_set(spread(tmp_path, Reads(("n-20", "n-40")), many(count=49), it)) for it in (1, 32))
+    assert one == few
+    assert few.reason.names["object"] == "n-20"
+
+
+def test_many_names_are_read_by_four_processes_in_their_order(tmp_path: Path) -> None:
+    reads, named = Reads(), many(count=200)
+    assert [item.name for item in read_named(spread(tmp_path, reads, [], 32), named)] == [it.name for it in named]
+    assert reads.sizes == [50] * 4
+
+
+def test_the_lists_of_many_namespaces_do_not_all_run_at_once(tmp_path: Path) -> None:
+    reads = Reads()
+    read_set(spread(tmp_path, reads, [each for number in range(9) for each in many(namespace=f"u{number}")], 32))
+    assert (len(reads.sizes), reads.most) == (10, 5)

@@ -1,0 +1,163 @@
+import re
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from stat import S_IMODE
+
+import pytest
+
+from sluiceway.adapters.kubectl.cluster import diffing
+from sluiceway.adapters.kubectl.cluster.client import Kubectl
+from sluiceway.adapters.kubectl.commands import Commands
+from sluiceway.adapters.kubectl.manifests import documents
+from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
+from sluiceway.processes import Command, Outcome
+from tests.adapters.kubectl.made import Answered, kubectl_for, manifest, workplace
+from tests.strategies import between, builds, for_all, some, text_of
+
+SET = "# first\na: 1\n---\na: 2\n---\n# nothing\n---\na: 3\n"
+
+
+def read(content: str) -> list[str]:
+    return [document.text for document in documents.split("the set", content) if document.separator]
+
+
+def test_documents_go_to_the_parts_in_turn_as_they_stand() -> None:
+    assert documents.deal(SET, 2) == ["---\n# first\na: 1\n---\na: 3\n", "---\na: 2\n---\n# nothing\n"]
+
+
+def test_no_part_is_empty() -> None:
+    assert len(documents.deal(SET, 64)) == 3
+
+
+def test_what_looks_like_nothing_is_in_a_part_all_the_same() -> None:
+    assert documents.deal("# c\n--- # d\n", 2) == ["---\n# c\n--- # d\n"]
+
+
+@for_all(some(builds(lambda text: text.replace("---", "-"), text_of("ab: -#{}\"'\n\r\t|é", 12, 1)), 8), between(1, 9))
+def test_together_the_parts_are_the_set(texts: list[str], count: int) -> None:
+    content = "".join(f"---\n{text}\n" for text in texts)
+    assert sorted(found for part in documents.deal(content, count) for found in read(part)) == sorted(read(content))
+    assert "".join(documents.cut(content, count)) == content
+
+
+def test_pieces_keep_the_order_and_each_holds_an_object() -> None:
+    assert documents.cut(f"# c\n---\n{SET}", 2) == [
+        "---\n# c\n---\n# first\na: 1\n",
+        "---\na: 2\n---\n# nothing\n---\na: 3\n",
+    ]
+
+
+CONFLICT = (Path(__file__).parents[1] / "stderr" / "conflict-one.diff.txt").read_text()
+
+
+@dataclass
+class Diffs:
+    """Diffs files as kubectl does, with the worst luck: of the refused objects, the last part's is the fastest."""
+
+    refused: set[int] = field(default_factory=set)
+    crowded: Outcome | None = None
+    """What any diff of several objects at once ends with."""
+    asked: list[tuple[int, int]] = field(default_factory=list)
+    """Of each diff, the files and the objects."""
+    modes: set[int] = field(default_factory=set)
+    logged: list[str] = field(default_factory=list)
+
+    def start(self, command: Command) -> Answered:
+        named = Path(command.argv[-1])
+        files = sorted(named.iterdir()) if named.is_dir() else [named]
+        parts = [list(map(int, re.findall(r"n: (\d+)", file.read_text()))) for file in files]
+        assert f"--concurrency={len(parts)}" in command.argv or len(parts) == 1
+        self.asked.append((len(parts), sum(map(len, parts))))
+        self.modes |= {S_IMODE(path.stat().st_mode) for path in (named, *files) if named.is_dir()}
+        errors = [number for part in reversed(parts) for number in part if number in self.refused]
+        outcome = Outcome("exited", 2, b"", f"error: {errors[0]}") if errors else Outcome("exited", 1, b"differs")
+        outcome = self.crowded if self.crowded and len(parts) > 1 else outcome
+        if outcome.stderr and not command.tried and not command.is_given_up(outcome):
+            self.logged.append(outcome.stderr)
+        return Answered(outcome)
+
+    def run(self, command: Command) -> Outcome:
+        return self.start(command).wait()
+
+
+def of(objects: int, runner: Diffs, private: Path, requests: int = 32, **options: int) -> Kubectl:
+    (private / "manifests.yaml").write_text("".join(f"---\nn: {number}\n" for number in range(objects)))
+    return replace(
+        kubectl_for(workplace(runner, private, options, requests=requests)), manifests=(manifest(),) * objects
+    )
+
+
+@pytest.mark.parametrize(
+    ("objects", "requests", "options", "files"),
+    [
+        (7, 32, {}, 1),
+        (8, 32, {}, 8),
+        (60, 32, {}, 16),
+        (60, 4, {}, 4),
+        (60, 1, {}, 1),
+        (60, 32, {"concurrency": 1}, 1),
+        (60, 2, {"concurrency": 40}, 40),
+        (3, 1, {"concurrency": 3}, 3),
+    ],
+)
+def test_the_size_of_the_set_and_its_share_decide_unless_the_options_do(
+    tmp_path: Path, objects: int, requests: int, options: dict[str, int], files: int
+) -> None:
+    runner = Diffs()
+    assert diffing.diff(of(objects, runner, tmp_path, requests, **options), Commands.diff).stdout == b"differs"
+    assert runner.asked == [(files, objects)]
+
+
+def test_the_parts_are_private_and_there_only_as_long_as_they_are_asked_about(tmp_path: Path) -> None:
+    runner = Diffs()
+    with pytest.raises(KeyError):
+        diffing.diff_beside(of(8, runner, tmp_path), Commands.diff, lambda: {}[0])
+    assert runner.modes == {0o700, 0o600}
+    assert [file.name for file in tmp_path.iterdir()] == ["manifests.yaml"]
+
+
+@pytest.mark.parametrize(
+    ("objects", "refused"),
+    [(20, {3, 15}), (65, {64}), (300, {0, 299}), (300, {149, 150, 159}), (301, {225, 300}), (300, {299})],
+)
+def test_the_error_is_that_of_the_first_refused_object_and_is_logged_once(
+    tmp_path: Path, objects: int, refused: set[int]
+) -> None:
+    runner = Diffs(refused)
+    outcome = diffing.diff(of(objects, runner, tmp_path), Commands.diff)
+    assert runner.logged == [outcome.stderr] == [f"error: {min(refused)}"]
+    assert sum(count for files, count in runner.asked if files == 1) <= 64
+    assert sum(count for _, count in runner.asked) <= 2 * objects + 64
+
+
+@pytest.mark.parametrize("objects", [20, 100])
+def test_what_fails_only_side_by_side_passes_one_by_one(tmp_path: Path, objects: int) -> None:
+    runner = Diffs(crowded=Outcome("exited", 2, b"", "Error from server (TooManyRequests): later"))
+    assert diffing.diff(of(objects, runner, tmp_path), Commands.diff).stdout == b"differs"
+    assert (runner.asked[-1], runner.logged) == ((1, objects), [])
+
+
+def test_a_conflict_is_taken_again_only_for_a_caller_that_reports_it(tmp_path: Path) -> None:
+    runner = Diffs(crowded=Outcome("exited", 2, b"", CONFLICT))
+    assert diffing.diff(of(20, runner, tmp_path), Commands.diff, any_conflict=True).stderr == CONFLICT
+    assert len(runner.asked) == 1
+    assert diffing.diff(of(20, runner, tmp_path), Commands.diff).stdout == b"differs"
+
+
+def test_a_diff_that_ran_out_of_time_is_not_taken_again(tmp_path: Path) -> None:
+    runner = Diffs(crowded=Outcome("timed-out", 130))
+    assert diffing.diff(of(20, runner, tmp_path), Commands.diff).ended == "timed-out"
+    assert len(runner.asked) == 1
+
+
+def test_the_parts_are_not_waited_for_where_the_read_beside_them_got_no_answer(tmp_path: Path) -> None:
+    runner, failure = Diffs({99}, crowded=Outcome("timed-out")), Failure(Reason("tool-error", "unreachable", "Look."))
+    outcome, found = diffing.diff_beside(of(100, runner, tmp_path), Commands.diff, lambda: failure)
+    assert (outcome.stderr, found, runner.asked) == ("error: 99", failure, [(16, 100), (1, 100)])
+
+
+def test_a_recording_holds_no_second_diff(tmp_path: Path) -> None:
+    runner = Diffs({1, 2})
+    assert diffing.diff(of(3, runner, tmp_path, 1, concurrency=3), Commands.diff).stderr == "error: 2"
+    assert runner.asked == [(3, 3)]
