@@ -30,6 +30,7 @@ __all__ = [
     "ReadsElsewhere",
     "SetsUpJobs",
     "Sighting",
+    "SuggestsValues",
     "Workplace",
     "working_directory",
 ]
@@ -145,7 +146,7 @@ class Proposal:
     ``options`` are as the file spells them; ``unsure`` says what a person has to look at, one thing a line.
     ``explained`` are lines on the options, which the file holds once for all stacks. ``applications`` are the names of
     what it deploys: where another tool has one of them too, that is said. With a reason in ``left_out`` it is no
-    stack, and only named in a comment.
+    stack, and only named in a comment; ``ignore`` is a glob that keeps it from being found all the same.
     """
 
     path: str
@@ -156,6 +157,7 @@ class Proposal:
     explained: tuple[str, ...] = ()
     applications: frozenset[str] = frozenset()
     left_out: str = ""
+    ignore: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -218,6 +220,15 @@ class SetsUpJobs(Protocol):
 
     def job_steps(self, top: Path, paths: Sequence[str]) -> JobSteps:
         """Return the steps for the stacks at ``paths``, which are relative to ``top``, the top of the checkout."""
+        ...
+
+
+@runtime_checkable
+class SuggestsValues(Protocol):
+    """An adapter whose stacks usually have values that are worth showing, and no secrets. Optional."""
+
+    def usual_values(self) -> Sequence[str]:
+        """Return the globs that ``init`` writes as ``dashboard.showValues``."""
         ...
 
 

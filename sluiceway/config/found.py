@@ -62,7 +62,7 @@ def harvest(reading: Reading, root: Path, find: Find) -> Harvest:
 def _hidden(reading: Reading, found: Found, index: int) -> tuple[Problem, ...]:
     at = ("stacks", index)
     said = (
-        f"has the id `{printable(found.id)}` of the {found.tool} stack in {printable(found.seen.file)}, which so gets "
+        f"has the id `{printable(found.id)}` of the {found.tool} stack in {printable(found.seen.file)}, which gets "
         "no row: to have both, give this entry another `name` or `id`"
     )
     return problems_of([Finding(reading.position(at), at, said)], reading.file)

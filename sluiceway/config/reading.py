@@ -158,7 +158,7 @@ def _tool(reading: Reading, entry: dict[str, Any], draft: Draft) -> str:
     elif tools:
         there = ", ".join([*tools][:_MOST_NAMED]) + (", …" if len(tools) > _MOST_NAMED else "")
         wrong = "is required" if name is None else "no stack of this name was found"
-        reading.add((*draft.at, "name"), f"{wrong}: name one of {there}, or give the entry a `tool`")
+        reading.add((*draft.at, "name"), f"{wrong}. Name one of those that are there: {there}")
     else:
         reading.add((*draft.at, "tool"), "is required: the tool that deploys the stack, since none was found there")
     return ""

@@ -26,6 +26,11 @@ def glob_matches(glob: str, text: str) -> bool:
     return len(names) in reached
 
 
+def glob_of(text: str) -> str:
+    """Return a glob that ``sluiceway.yaml`` takes for ``text``: what it can't hold or reads otherwise becomes ``?``."""
+    return re.sub(r'[][{}"*]|^!', "?", text)
+
+
 @lru_cache(maxsize=8192)
 def _name(segment: str) -> re.Pattern[str]:
     """Compile one segment. Atomic groups keep it from trying the same run of characters again."""

@@ -1,6 +1,5 @@
 """Previews stacks, one or many side by side, with or without a drift check, and shows a tool's own diff."""
 
-import re
 from collections.abc import Iterator, Sequence
 from contextlib import nullcontext
 from dataclasses import dataclass, replace
@@ -8,6 +7,7 @@ from pathlib import Path
 
 from sluiceway.adapters.base import Preview
 from sluiceway.model.changes import Change, Diff, repeated_address, sort_changes
+from sluiceway.model.globs import glob_of
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.reasons import Reason, unreadable
@@ -63,10 +63,9 @@ def _excused(stack: Stack, row: Row) -> Row:
     reason = row.reason or row.drift_reason
     if reason is None or not (stack.origin == "unasked" or (stack.origin == "found" and _is_not_set_up(reason))):
         return row
-    glob = re.sub(r'[][{}"*]|^!', "?", stack.id)
     note = (
         "This fails no run, since no entry of sluiceway.yaml names the stack. Give it one to make it count, "
-        f'or leave it out with `ignore: ["{glob}"]`.'
+        f'or leave it out with `ignore: ["{glob_of(stack.id)}"]`.'
     )
     return replace(row, excused=True, notes=(*row.notes, note))
 

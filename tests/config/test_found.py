@@ -71,8 +71,8 @@ def test_an_entry_adds_its_settings_and_the_files_hold_for_the_others(repo):
 @pytest.mark.parametrize(
     ("entries", "problem"),
     [
-        ("{path: infra}", ".name: is required: name one of dev, prod, or give the entry a `tool`"),
-        ("{path: infra, name: qa}", ".name: no stack of this name was found: name one of dev, prod, or give"),
+        ("{path: infra}", ".name: is required. Name one of those that are there: dev, prod"),
+        ("{path: infra, name: qa}", ".name: no stack of this name was found. Name one of those that are there: dev"),
         ("{path: infra, name: dev, options: {}}", ".options: options are a tool's: they need `tool` beside them"),
         ("{path: infra, name: qa, tool: pulumi}", ".name: there is no infra/Pulumi.qa.yaml: mend the name"),
         ("{path: infra, name: dev, tool: pulumi, options: {x: 1}}", ".options.x: unknown key. Known here: exactPlan"),

@@ -7,6 +7,7 @@ from typing import Any
 from sluiceway.adapters.base import FileProblem, JobSteps, Plan, Preview, Proposal, Workplace
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
+from sluiceway.model.show_values import USUAL
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Runner
 
@@ -91,6 +92,10 @@ class HelmAdapter:
         from sluiceway.adapters.helm.chart.proposals import propose
 
         return propose(root)
+
+    def usual_values(self) -> Sequence[str]:
+        """Return the paths of images, replicas, resources and rules."""
+        return USUAL
 
     def job_steps(self, top: Path, paths: Sequence[str]) -> JobSteps:  # noqa: ARG002
         """Return the steps that give a GitHub job the diff plugin and a cluster."""

@@ -13,6 +13,7 @@ from sluiceway.adapters.kubernetes import tool_versions
 from sluiceway.adapters.kubernetes.objects import mapping, text
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
+from sluiceway.model.show_values import USUAL
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Outcome, Runner
 
@@ -89,6 +90,10 @@ class KubectlAdapter:
         from sluiceway.adapters.kubectl.proposals import propose
 
         return propose(root)
+
+    def usual_values(self) -> Sequence[str]:
+        """Return the paths of images, replicas, resources and rules."""
+        return USUAL
 
     def job_steps(self, top: Path, paths: Sequence[str]) -> JobSteps:  # noqa: ARG002
         """Return the steps that give a GitHub job a cluster."""

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from sluiceway.adapters.base import FileProblem, Sighting
+from sluiceway.adapters.base import FileProblem, JobSteps, Sighting
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Runner
@@ -42,6 +42,12 @@ class PulumiAdapter:
         from sluiceway.adapters.pulumi.projects import sightings
 
         return sightings(path, root)
+
+    def job_steps(self, top: Path, paths: Sequence[str]) -> JobSteps:
+        """Return the steps that give a GitHub job the CLI, the programs' languages and packages, and a login."""
+        from sluiceway.adapters.pulumi.job_steps import job_steps
+
+        return job_steps(top, paths)
 
     def reads(self, stack: Stack, root: Path) -> tuple[str, ...]:
         """Return the program, plugins, packages and stack file that lie outside of the stack's directory."""

@@ -158,7 +158,7 @@ def sightings(path: str, root: Path) -> list[Sighting]:
     if project.broken:
         return [Sighting("", file, project.broken.problem, project.broken.line, harmless=True)]
     missing = _from_root(project.stack_file("NAME"), root)
-    advice = f"`pulumi stack init NAME` makes a stack, and {missing}, even an empty one, shows that it is there"
+    advice = f"commit {missing} for each of its stacks, be it empty"
     return [Sighting("", file, f"is a project without a stack file, so it has no row: {advice}", harmless=True)]
 
 

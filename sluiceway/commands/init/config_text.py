@@ -6,11 +6,13 @@ import textwrap
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from pathlib import PurePosixPath
+from typing import Any
 
 import yaml
 
 from sluiceway.adapters.base import Proposal
-from sluiceway.commands.init.proposals import Proposed
+from sluiceway.adapters.layout import SAMPLES
+from sluiceway.commands.init.proposals import Proposed, ignored, usual_values
 from sluiceway.model.show_values import USUAL
 from sluiceway.model.text import visible
 
@@ -37,7 +39,8 @@ scan:
 
 # Everyone with write access may deploy by a tick on the dashboard. To narrow that:
 # tickers: maintain
-
+"""
+_SHOWN = """\
 dashboard:
   # Rows show these values as `old → new`; all others stay hidden.
   showValues:
@@ -57,9 +60,21 @@ def config_text(proposals: Proposed, repository: str) -> str:
     explained = _comment(dict.fromkeys(line for _tool, one in kept for line in one.explained))
     stacks = f"{explained}stacks:\n" + "\n".join(_entry(tool, one) for tool, one in kept) if kept else _NO_STACKS
     left_out = _comment(_left_out([one for _tool, one in proposals if one.left_out]))
-    settings = _SETTINGS + textwrap.indent(yaml.safe_dump(list(USUAL)), "    ")
+    globs = [{"glob": glob, "reason": SAMPLES} for glob in ignored(proposals)]
+    ignore = "ignore:\n" + textwrap.indent(_dumped(globs), "  ") if globs else ""
+    values = usual_values(proposals) if kept else list(USUAL)
+    shown = _SHOWN + textwrap.indent(yaml.safe_dump(values), "    ") if values else ""
     name = f"repository: {repository}\n" if repository else "# repository: OWNER/NAME\n"
-    return "\n".join(filter(None, [_HEAD, _REPOSITORY + name, stacks, left_out, settings]))
+    prunes = not kept or any(one.options.get("prune") for _tool, one in kept)
+    parts = [_HEAD, _REPOSITORY + name if prunes else "", stacks, left_out, ignore, _SETTINGS, shown]
+    return "\n".join(filter(None, parts))
+
+
+def _dumped(items: list[dict[str, Any]]) -> str:
+    plain = all(str(value).isprintable() for item in items for value in item.values())
+    return yaml.dump(
+        items, Dumper=_Dumper, sort_keys=False, allow_unicode=plain, default_flow_style=None, width=sys.maxsize
+    )
 
 
 def _entry(tool: str, proposal: Proposal) -> str:
@@ -71,12 +86,8 @@ def _entry(tool: str, proposal: Proposal) -> str:
         "options": dict(proposal.options),
     }
     given = [{key: value for key, value in keys.items() if value}]
-    plain = proposal.path.isprintable()
-    text = yaml.dump(
-        given, Dumper=_Dumper, sort_keys=False, allow_unicode=plain, default_flow_style=None, width=sys.maxsize
-    )
     doubts = _comment(f"{line[:1].upper()}{line[1:]}." for line in proposal.unsure.splitlines())
-    return textwrap.indent(doubts + text, "  ")
+    return textwrap.indent(doubts + _dumped(given), "  ")
 
 
 def _left_out(proposals: list[Proposal]) -> Iterator[str]:
