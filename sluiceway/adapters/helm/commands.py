@@ -22,7 +22,6 @@ SOUND_HELM = (3, 18, 5)
 INSTALL = f"helm plugin install https://github.com/databus23/helm-diff --version v{dotted(OLDEST_PLUGIN)}"
 UNSIGNED = "--verify=false"
 """Helm 4 asks for a plugin's signature, and a git repository has none. Helm 3 doesn't know the flag."""
-INSTALL_PLUGIN = f"`{INSTALL}`, with Helm 4 `{INSTALL} {UNSIGNED}`"
 
 PLUGIN_VARIABLES = ("HELM_DIFF_*", "HELM_DEBUG")
 """A person's own settings: some turn the plugin's diff into another one, one adds words to it."""

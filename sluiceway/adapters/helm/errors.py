@@ -95,7 +95,7 @@ def failed(outcome: Outcome, doing: str, *, release: str = "", namespace: str = 
     own = {key: name for key, name in (("release", release), ("namespace", namespace)) if name}
     return (
         not_exited(outcome, doing, "helm")
-        or _plugin_missing(outcome, doing)
+        or (no_plugin(outcome) if doing.startswith("helm diff") else None)
         or _explained(outcome, doing, own)
         or unexplained(outcome, doing)
     )
@@ -115,12 +115,24 @@ def dependency_build_failed(outcome: Outcome, chart: str) -> Reason:
     return replace(reason, kind="preparation-failed", names=names)
 
 
-def no_plugin(cause: str) -> Reason:
-    """Return the reason for a diff plugin that helm can't run; ``cause`` is in our words."""
+def how_to_install(major: int | None) -> str:
+    """Return the command that installs the diff plugin with a helm of this major version; both where it isn't known."""
+    old, new = f"`{commands.INSTALL}`", f"`{commands.INSTALL} {commands.UNSIGNED}`"
+    return f"{old}, with Helm 4 {new}" if major is None else old if major == commands.OLDEST_HELM[0] else new
+
+
+def no_plugin(outcome: Outcome, major: int | None = None) -> Reason | None:
+    """Return the reason where a command failed because helm, of version ``major``, can't run the diff plugin."""
+    if 'Error: unknown command "diff" for "helm"' in outcome.stderr.splitlines():
+        cause = "helm knows no command diff"
+    elif broken := re.match(r"(?m)Error: fork/exec [^\n]*: ([a-z ]{1,60})$", outcome.stderr):
+        cause = broken[1]
+    else:
+        return None
     return Reason(
         "tool-missing",
         f"{commands.PLUGIN_NAME} can't be started: {cause}",
-        f"Run {commands.INSTALL_PLUGIN}; helm looks for it in HELM_PLUGINS.",
+        f"Run {how_to_install(major)}; helm looks for it in HELM_PLUGINS.",
         names={"tool": commands.PLUGIN_NAME, "needed": dotted(commands.OLDEST_PLUGIN)},
     )
 
@@ -164,15 +176,6 @@ def _unwrapped(cause: str) -> HelmError:
         else:
             break
     return HelmError(cause, cast("State | None", state), names.pop("hook", ""), names)
-
-
-def _plugin_missing(outcome: Outcome, doing: str) -> Reason | None:
-    if not doing.startswith("helm diff"):
-        return None
-    if 'Error: unknown command "diff" for "helm"' in outcome.stderr.splitlines():
-        return no_plugin("helm knows no command diff")
-    broken = re.match(r"(?m)Error: fork/exec [^\n]*: ([a-z ]{1,60})$", outcome.stderr)
-    return no_plugin(broken[1]) if broken else None
 
 
 def _explained(outcome: Outcome, doing: str, own: Mapping[str, str]) -> Reason | None:

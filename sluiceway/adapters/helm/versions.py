@@ -3,7 +3,7 @@
 from pathlib import Path
 
 from sluiceway.adapters.helm import commands
-from sluiceway.adapters.helm.errors import failed
+from sluiceway.adapters.helm.errors import failed, how_to_install, no_plugin
 from sluiceway.adapters.kubernetes.tool_versions import Version, dotted, read
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome, Runner
@@ -13,7 +13,7 @@ def check(runner: Runner, root: Path) -> Reason | None:
     """Return why helm or its diff plugin can't be used, or None: can't be started, prints no version, or is too old."""
     helm, plugin = (runner.start(command) for command in (commands.helm_version(root), commands.plugin_version(root)))
     outcomes = helm.wait(), plugin.wait()
-    return unfit(outcomes[0]) or _unfit_plugin(outcomes[1])
+    return unfit(outcomes[0]) or _unfit_plugin(outcomes[1], _version(outcomes[0]))
 
 
 def unfit(outcome: Outcome) -> Reason | None:
@@ -48,16 +48,17 @@ def warning(outcome: Outcome) -> str:
     return f"warning: helm v{dotted(version.numbers)} {fault}. Install v{dotted(commands.SOUND_HELM)} or newer."
 
 
-def _unfit_plugin(outcome: Outcome) -> Reason | None:
-    version = _version(outcome)
+def _unfit_plugin(outcome: Outcome, helm: Version | None) -> Reason | None:
+    version, major = _version(outcome), helm.major if helm else None
     needed = dotted(commands.OLDEST_PLUGIN)
     if version is None:
-        reason = failed(outcome, "helm diff version")
-        if outcome.ended != "exited" or reason.kind == "tool-missing":
-            return reason
+        if outcome.ended != "exited":
+            return failed(outcome, "helm diff version")
+        if missing := no_plugin(outcome, major):
+            return missing
         return _unreadable(commands.PLUGIN_NAME, needed, "Check that HELM_PLUGINS holds databus23/helm-diff", outcome)
     if version.older_than(commands.OLDEST_PLUGIN):
-        fix = f"Run `helm plugin uninstall diff`, then {commands.INSTALL_PLUGIN}."
+        fix = f"Run `helm plugin uninstall diff`, then {how_to_install(major)}."
         return _too_old(commands.PLUGIN_NAME, version, needed, fix)
     return None
 

@@ -10,6 +10,11 @@ from tests.strategies import for_each
 
 CANARY = "c4n4ry-v4lue"
 
+INSTALL = {
+    "3.18.0": "`helm plugin install https://github.com/databus23/helm-diff --version v3.15.11`",
+    "4.3.0": "`helm plugin install https://github.com/databus23/helm-diff --version v3.15.11 --verify=false`",
+}
+
 
 def check(helm: Outcome, plugin: Outcome) -> Reason | None:
     return versions.check(Answering({"helm version": helm, "helm diff version": plugin}), Path("/repo"))
@@ -84,7 +89,14 @@ def test_a_plugin_that_is_missing(version: str, case: str, why: str) -> None:
     assert reason is not None
     assert (reason.kind, reason.names) == ("tool-missing", {"tool": "helm diff plugin", "needed": "3.15.11"})
     assert f"helm diff plugin can't be started: {why}" in reason.text
-    assert "helm plugin install" in reason.next_step
+    assert reason.next_step == f"Run {INSTALL[version]}; helm looks for it in HELM_PLUGINS."
+
+
+@for_each(zip(INSTALL))
+def test_a_plugin_that_is_too_old_is_replaced_by_the_command_for_this_helm(version: str) -> None:
+    reason = check(printed(f"v{version}"), printed("3.9.0"))
+    assert reason is not None
+    assert reason.next_step == f"Run `helm plugin uninstall diff`, then {INSTALL[version]}."
 
 
 def test_a_helm_that_cannot_be_started_is_told_once() -> None:
