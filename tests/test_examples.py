@@ -11,6 +11,7 @@ import typer
 import yaml
 
 from sluiceway.cli import app
+from tests.github_actions.workflow import WorkflowRun
 
 CI = Path(__file__).parents[1] / "examples" / "ci"
 GITHUB: dict[str, Any] = yaml.load((CI / "github-actions.yml").read_text(encoding="utf-8"), yaml.BaseLoader)  # noqa: S506 - text
@@ -62,22 +63,56 @@ def test_a_command_that_is_not_taken_would_be_told() -> None:
 
 
 def test_the_hash_that_is_deployed_is_that_of_what_is_pending() -> None:
-    queries = [script for script in scripts() if "jq" in script]
+    queries = [script for script in scripts() if ".stack" in script]
     assert len(queries) == 3
     assert ['.stacks[] | select(.state == "pending")' in script for script in queries] == [True, False, True]
-    assert GITHUB["jobs"]["deploy"]["needs"] == "preview"
+    assert GITHUB["jobs"]["deploy"]["needs"] == ["preview", "review"]
     assert GITLAB["deploy"]["needs"] == ["preview"]
 
 
-def test_github_may_read_and_a_deploy_waits_for_a_person() -> None:
+def test_github_may_read_and_a_job_that_waits_for_a_person_holds_nobody_up() -> None:
     jobs = GITHUB["jobs"]
-    assert GITHUB["permissions"] == {"contents": "read"}
-    assert {name: job["permissions"] for name, job in jobs.items()} == {name: {"contents": "read"} for name in jobs}
-    assert set(GITHUB["on"]) == {"pull_request", "push"}
-    assert (jobs["deploy"]["environment"], "environment" in jobs["preview"]) == ("production", False)
-    assert jobs["deploy"]["if"].startswith("github.event_name == 'push' && ")
+    assert GITHUB["permissions"] == {}
+    assert {level for job in jobs.values() for level in job["permissions"].values()} == {"read"}
+    assert {name: job["environment"] for name, job in jobs.items() if "environment" in job} == {
+        "review": "review",
+        "deploy": "production",
+    }
+    assert [name for name, job in {"": GITHUB, **jobs}.items() if "concurrency" in job] == ["deploy"]
     assert jobs["deploy"]["concurrency"]["cancel-in-progress"] == "false"
     assert all(int(job["timeout-minutes"]) <= 60 for job in jobs.values())
+
+
+def started(event: str, *, fails: str = "", found: str = "[1]", head: str = "a/b", **given: Any) -> list[str]:
+    """Return the jobs that an event starts, where the preview has ``found`` something and one job ``fails``."""
+    github = {
+        "event_name": event,
+        "event": {"pull_request": {"head": {"repo": {"full_name": head}}}},
+        "repository": "a/b",
+        "actor": given.pop("actor", "ada"),
+        "ref": given.pop("ref", "refs/heads/main" if event in {"push", "workflow_dispatch"} else "refs/pull/1/merge"),
+    }
+    run = WorkflowRun(GITHUB, github, given)
+    done = run.run(lambda job: (job.name != fails, {"found": {"stacks": found}}))
+    return [name for name, one in done.items() if one.result != "skipped"]
+
+
+def test_github_deploys_only_from_main_and_only_what_a_person_approved() -> None:
+    by_hand = {"inputs": {"stacks": "[1]"}}
+    assert started("push") == started("workflow_dispatch") == ["preview", "review", "deploy"]
+    assert started("push", fails="review") == ["preview", "review"]
+    assert started("push", fails="preview") == started("push", found="[]") == ["preview"]
+    assert started("push", vars={"DEPLOY_BY_HAND": "true"}) == ["preview"]
+    assert started("workflow_dispatch", **by_hand) == ["deploy"]
+    assert started("workflow_dispatch", ref="refs/heads/topic") == ["preview"]
+    assert started("workflow_dispatch", ref="refs/heads/topic", **by_hand) == []
+
+
+def test_github_previews_only_where_there_are_secrets() -> None:
+    assert started("pull_request") == ["check", "preview"]
+    assert started("pull_request", head="some/fork") == started("merge_group") == ["check"]
+    assert started("pull_request", actor="dependabot[bot]") == ["check"]
+    assert started("push", actor="dependabot[bot]") == []
 
 
 def test_github_expands_nothing_in_a_script() -> None:
@@ -85,7 +120,7 @@ def test_github_expands_nothing_in_a_script() -> None:
     steps = [step for job in GITHUB["jobs"].values() for step in job["steps"]]
     assert [step["run"] for step in steps if "${{" in step.get("run", "")] == []
     checkouts = [step for step in steps if step.get("uses", "").startswith("actions/checkout@")]
-    assert [step["with"] for step in checkouts] == [{"persist-credentials": "false"}] * 2
+    assert [step["with"] for step in checkouts] == [{"persist-credentials": "false"}] * 3
     assert "pull_request_target" not in text
 
 

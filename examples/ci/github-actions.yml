@@ -1,19 +1,28 @@
 # Looks on every pull request, and deploys from main what a person has approved. Copy it to .github/workflows/.
 #
 # Set up once:
-# - an environment `production` with required reviewers (Settings, Environments): its gate is the approval,
 # - a secret KUBECONFIG_PREVIEW of the repository, for an account that may read and dry-run,
-# - a secret KUBECONFIG_DEPLOY of that environment, for an account that may write.
+# - an environment `review` with required reviewers (Settings > Environments): theirs is the approval,
+# - an environment `production` for the branch main alone, without reviewers, and its secret KUBECONFIG_DEPLOY, for an
+#   account that may write.
 # docs/kubectl.md and docs/helm.md say which rights that takes.
+#
+# In a private repository required reviewers take the Enterprise plan. Without them a push deploys nothing, and its run
+# is red: set the variable DEPLOY_BY_HAND to true, and start each deploy as the preview's summary says. On the Free plan
+# a private repository has no environments: make KUBECONFIG_DEPLOY a secret of the repository.
 name: Sluiceway
 
 on:
   pull_request:
+  merge_group:
   push:
     branches: [main]
+  workflow_dispatch:
+    inputs:
+      stacks:
+        description: What to deploy, copied from the end of a preview's summary. Leave it empty for a new preview.
 
-permissions:
-  contents: read
+permissions: {}
 
 env:
   # What pip installs. Say here where your wheel is.
@@ -21,10 +30,30 @@ env:
   KUBECTL: v1.37.1
 
 jobs:
+  check:
+    name: Check sluiceway.yaml
+    if: github.event_name == 'pull_request' || github.event_name == 'merge_group'
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1 # v6.3.0
+        with:
+          python-version: "3.13"
+      - run: pip install "$SLUICEWAY"
+      - run: sluiceway check
+
   preview:
     name: Preview
-    # A pull request from a fork gets no secrets, so it can't look.
-    if: github.event_name == 'push' || github.event.pull_request.head.repo.full_name == github.repository
+    # Forks and Dependabot get no secrets, so they can't look.
+    if: >-
+      github.actor != 'dependabot[bot]' &&
+      (github.event_name == 'push' || (github.event_name == 'workflow_dispatch' && !inputs.stacks) ||
+      (github.event_name == 'pull_request' && github.event.pull_request.head.repo.full_name == github.repository))
     runs-on: ubuntu-latest
     timeout-minutes: 20
     permissions:
@@ -43,7 +72,6 @@ jobs:
         with:
           version: ${{ env.KUBECTL }}
       - run: pip install "$SLUICEWAY"
-      - run: sluiceway check
       - name: Let kubectl in
         env:
           CONFIG: ${{ secrets.KUBECONFIG_PREVIEW }}
@@ -80,12 +108,38 @@ jobs:
         run: |
           stacks=$(jq -c '[.stacks[] | select(.state == "pending") | {stack, hash}]' preview.json)
           echo "stacks=$stacks" >> "$GITHUB_OUTPUT"
+          if [ "$GITHUB_REF" = refs/heads/main ] && [ "$stacks" != '[]' ]; then
+            printf '\nTo deploy this by hand, run this workflow with:\n\n    %s\n' "$stacks" >> "$GITHUB_STEP_SUMMARY"
+          fi
+
+  # A job of its own: one that waits for a review would hold the deploy's concurrency group, for up to 30 days.
+  review:
+    name: Review
+    needs: preview
+    # A preview that failed leaves this out, and so does one with nothing to deploy.
+    if: github.ref == 'refs/heads/main' && needs.preview.outputs.stacks != '[]' && vars.DEPLOY_BY_HAND != 'true'
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    environment: review
+    permissions:
+      actions: read # who approved this run
+    steps:
+      # An environment without reviewers lets every job through, and GitHub makes one that is missing.
+      - name: Refuse what nobody approved
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          reviews=$(gh api "repos/$GITHUB_REPOSITORY/actions/runs/$GITHUB_RUN_ID/approvals")
+          jq -e 'any(.[]; .state == "approved")' <<< "$reviews" > /dev/null || {
+            echo "::error::Nobody approved this, so nothing is deployed. Give the environment review required reviewers, or deploy by hand as the summary says."
+            exit 1
+          }
 
   deploy:
     name: Deploy
-    needs: preview
-    # A preview that failed leaves this out, and so does one with nothing to deploy.
-    if: github.event_name == 'push' && needs.preview.outputs.stacks != '[]'
+    needs: [preview, review]
+    # After a review, or started by hand with the hashes of a preview.
+    if: ${{ !cancelled() && github.ref == 'refs/heads/main' && (needs.review.result == 'success' || inputs.stacks) }}
     runs-on: ubuntu-latest
     timeout-minutes: 60
     environment: production
@@ -115,7 +169,7 @@ jobs:
           echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"
       - name: Deploy what was approved
         env:
-          STACKS: ${{ needs.preview.outputs.stacks }}
+          STACKS: ${{ inputs.stacks || needs.preview.outputs.stacks }}
         # What has changed in the cluster since has another hash: that stack ends as moved, and nothing of it is deployed.
         run: |
           mapfile -t hashes < <(jq -r '.[] | "--hash=\(.stack)=\(.hash)"' <<< "$STACKS")

@@ -40,6 +40,7 @@ class Repository:
     taken: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     after: dict[str, Callable[[], object]] = field(default_factory=dict)
     log: list[str] = field(default_factory=list)
+    environments: dict[str, str] = field(default_factory=dict)
     used: dict[str, set[tuple[str, str]]] = field(default_factory=lambda: defaultdict(set))
     """The rights that each job has made use of."""
 
@@ -56,6 +57,8 @@ class Repository:
         workspace.mkdir()
         self.monkeypatch.chdir(workspace)
         self.world.server.state.clock.advance(minutes=1)  # until there is a machine for it
+        if "environment" in job.definition:
+            self.environments[job.name] = job.expressions.filled(job.definition["environment"])
         rights = self.taken.get(job.name, job.permissions)
         steps: dict[str, Mapping[str, str]] = {}
         for step in job.definition["steps"]:
@@ -203,6 +206,15 @@ def test_ticks_wait_for_ticks_and_what_starts_nothing_takes_no_place(flow: str) 
     edits = ["an edit of a bot", "an edit of a person's issue", "an edit of the title"]
     alone = [*edits, "a pull request", "a pull request of a fork", "a merge queue"]
     assert {name: groups[name] for name in alone} == {name: f"sluiceway-{told[name]['run_id']}" for name in alone}
+
+
+@pytest.mark.parametrize("repository", ["dashboard-many"], indirect=True)
+def test_a_job_that_deploys_names_the_environment_of_its_stack(repository: Repository, ada: Person) -> None:
+    repository.world.declare(web="dependsOn: [db], environment: production")
+    repository.world.first_scan("db", "web")
+
+    assert red(ticked(repository, ada, "**`db`**", "**`web`**")) == []
+    assert repository.environments == {"deploy": "sluiceway", "deploy-next": "production"}
 
 
 def test_many_jobs_scan_by_hand_the_default_branch_alone() -> None:

@@ -49,6 +49,8 @@ class WorkflowRun:
 
     workflow: Mapping[str, Any]
     github: Mapping[str, Any]
+    more: Mapping[str, Any] = field(default_factory=dict)
+    """The contexts ``inputs`` and ``vars``."""
     done: dict[str, Done] = field(default_factory=dict)
 
     def run(self, carry_out: Callable[[Started], Ran]) -> dict[str, Done]:
@@ -67,7 +69,8 @@ class WorkflowRun:
 
     def _job(self, name: str, job: Mapping[str, Any], carry_out: Callable[[Started], Ran]) -> Done:
         needs = {one: {"result": self.done[one].result, "outputs": self.done[one].outputs} for one in _needs(job)}
-        here = Expressions({"github": self.github, "needs": needs}, self._status(job))
+        contexts = {"github": self.github, "needs": needs, "inputs": {}, "vars": {}, **self.more}
+        here = Expressions(contexts, self._status(job))
         if not here.condition(job.get("if")):
             return Done("skipped")
         ended = [self._one(name, job, here, values, carry_out) for values in _matrix(job, here)]

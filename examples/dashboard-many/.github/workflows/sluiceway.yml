@@ -97,6 +97,8 @@ jobs:
         with:
           command: resolve
 
+  # A job gets the rules and secrets of its stack's `environment`, else those of `sluiceway`. Give these a branch rule and
+  # no reviewers: the tick was the review, and a job that waits for one holds up all later ticks.
   deploy:
     name: Deploy
     needs: resolve
@@ -104,6 +106,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix: ${{ fromJSON(needs.resolve.outputs.matrix) }}
+    environment: ${{ matrix.environment }}
     runs-on: ubuntu-latest
     timeout-minutes: 60
     permissions:
@@ -156,6 +159,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix: ${{ fromJSON(needs.settle.outputs.matrix) }}
+    environment: ${{ matrix.environment }}
     runs-on: ubuntu-latest
     timeout-minutes: 60
     permissions:
