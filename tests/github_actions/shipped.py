@@ -1,0 +1,36 @@
+"""Every workflow that comes from us: our own, the examples, and the forms that ``init`` writes."""
+
+import re
+from functools import cache
+from pathlib import Path
+
+from sluiceway.adapters.registry import BUILT_IN
+from sluiceway.commands.init.workflow_text import job_steps, workflow_text
+from tests.github_actions.action import ROOT
+
+_JOB = re.compile(r"^  # [\w-]+:\n(?:  #.*\n)+", re.MULTILINE)
+_STEP = re.compile(r"^( +)# - (?:uses|name|run): .*\n(?:\1#   .*\n)*", re.MULTILINE)
+
+
+def commented_in(text: str, *, steps: bool = False) -> str:
+    """Return a workflow with the jobs that are commented out put in, and with ``steps`` such steps too."""
+    for block in (_JOB, _STEP) if steps else (_JOB,):
+        text = block.sub(lambda found: re.sub(r"^( *)# ?", r"\1", found[0], flags=re.MULTILINE), text)
+    return text
+
+
+@cache
+def workflows() -> dict[str, str]:
+    """Return each by a name; one with something commented out also with that put in."""
+    files = [
+        *ROOT.glob(".github/workflows/*"),
+        *ROOT.glob("examples/*/.github/workflows/*"),
+        ROOT / "examples/ci/github-actions.yml",
+    ]
+    found = {path.relative_to(ROOT).as_posix(): path.read_text(encoding="utf-8") for path in sorted(files)}
+    for name, tools in {**{tool: [tool] for tool in BUILT_IN}, "all tools": BUILT_IN, "another": ["other"]}.items():
+        steps = job_steps(Path("/nowhere"), dict.fromkeys(tools, ("app",)))
+        found[f"init with {name}"] = workflow_text(steps=steps)
+    found["init with odd names"] = workflow_text("a_b/c.d@e/f", "größe+1.0", 'a "b"/${{ c }}: #d\u2028')
+    whole = {f"{name}, commented in": commented_in(text, steps=True) for name, text in found.items()}
+    return found | {name: text for name, text in whole.items() if text not in found.values()}
