@@ -23,8 +23,8 @@ class ProcessRunner:
     ``write_grace`` are the seconds between SIGINT and SIGKILL for commands that read and that write.
 
     A command over the limit, over ``STDOUT_LIMIT_MIB``, interrupted, or still running when the runner is left, is
-    ended with its whole process group. What a tool that ended by itself leaves behind in its group (a browser that a
-    credential plugin opened) is left alone, and read from for a second at most.
+    ended with its whole session, as is one that a signal killed. What a tool that ended by itself leaves behind (a
+    browser that a credential plugin opened) is left alone, and read from for a second at most.
     """
 
     def __init__(  # noqa: PLR0913  # six independent options, all by name

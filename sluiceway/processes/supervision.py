@@ -140,6 +140,27 @@ def _start(command: Command, executable: str | None, environment: Mapping[str, s
         return f"{tool}: its command line holds a character that no program can be given"
 
 
+def _end_session(leader: int) -> None:
+    """Kill the process groups in a tool's session. Pulumi gives each plugin its own, and they outlive it.
+
+    The leader's number is not given out again while one of them lives.
+    """
+    for pid in _processes():
+        with suppress(ProcessLookupError, PermissionError):
+            if os.getsid(pid) == leader:
+                os.killpg(os.getpgid(pid), signal.SIGKILL)
+
+
+def _processes() -> list[int]:
+    if os.path.isdir("/proc/self"):  # noqa: PTH112  # as above
+        return [int(name) for name in os.listdir("/proc") if name.isdigit()]  # noqa: PTH208  # only names are needed
+    try:
+        listing = subprocess.run(("/bin/ps", "-A", "-o", "pid="), capture_output=True, timeout=DRAIN, check=False)
+    except (OSError, subprocess.TimeoutExpired):
+        return []
+    return [int(word) for word in listing.stdout.split() if word.isdigit()]
+
+
 class ProcessWatcher:
     """Reads a running process, and ends it when there is cause to."""
 
@@ -252,11 +273,14 @@ class ProcessWatcher:
             raise RuntimeError("the exit code is lost: SIGCHLD is ignored in this process") from None
 
     def _reap(self) -> None:
-        """End what is left of a group that was to be ended, and take the exit code."""
-        if self._cause is not None or self._gone is None:
+        """End what is left of a tool that was to be ended, or that somebody else killed, and take the exit code."""
+        is_to_end = self._cause is not None or self._gone is None
+        if is_to_end:
             self._signal(signal.SIGKILL)
         with suppress(subprocess.TimeoutExpired):
             self._process.wait(DRAIN)
+        if is_to_end or (self._process.returncode or 0) < 0:
+            _end_session(self._process.pid)
 
     def _signal(self, number: int) -> None:
         with suppress(ProcessLookupError, PermissionError):
