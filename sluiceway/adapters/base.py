@@ -286,6 +286,13 @@ class LooksAgain(Protocol):
         ...
 
 
+@runtime_checkable
+class ChecksVersionInPreview(Protocol):
+    """An adapter whose tool is slow to start: it asks for the version beside a preview, and the job does not wait."""
+
+    checks_version_in_preview: bool
+
+
 class Adapter(Protocol):
     """One tool. Methods return failures as values; an exception is a bug."""
 

@@ -40,6 +40,13 @@ Detail = Literal[
     "import-missing",
     "protected",
     "changed-while-applying",
+    "stack-missing",
+    "passphrase",
+    "program-error",
+    "packages-missing",
+    "plugin-missing",
+    "lock-held",
+    "create-interrupted",
 ]
 
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from threading import Lock
 
-from sluiceway.adapters.base import Adapter, Builds, Preview, Workplace
+from sluiceway.adapters.base import Adapter, Builds, ChecksVersionInPreview, Preview, Workplace
 from sluiceway.model.reasons import Reason, internal_error
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
@@ -152,9 +152,9 @@ class Job:
             return Failure(_no_adapter(tool))
         minutes = max(stack.preview_timeout for stack in stacks)
         with self.open_private() as private, self.open_runner(stacks[0], minutes, private) as runner:
-            if tool not in self._unfit_tools:
+            if tool not in self._unfit_tools and not isinstance(adapter, ChecksVersionInPreview):
                 self._unfit_tools[tool] = adapter.check_version(runner, self.root)
-            reason = self._unfit_tools[tool]
+            reason = self._unfit_tools.get(tool)
             return self.prepare(stacks, runner) if reason is None else Failure(reason)
 
 

@@ -4,8 +4,9 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from sluiceway.adapters.base import FileProblem, JobSteps, Sighting
-from sluiceway.model.results import Failure
+from sluiceway.adapters.base import FileProblem, JobSteps, Plan, Preview, Sighting, Workplace
+from sluiceway.model.reasons import Reason
+from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Runner
 
@@ -17,6 +18,7 @@ class PulumiAdapter:
     """``tool: pulumi``. The stack's ``name`` is its name in Pulumi."""
 
     tool = "pulumi"
+    checks_version_in_preview = True
 
     def options(self) -> Any:
         """Return the model of the options."""
@@ -58,3 +60,39 @@ class PulumiAdapter:
     def prepare(self, stacks: Sequence[Stack], root: Path, runner: Runner) -> dict[str, Failure]:  # noqa: ARG002
         """Prepare nothing: a program's packages are the workflow's to install."""
         return {}
+
+    def check_version(self, runner: Runner, root: Path) -> Reason | None:
+        """Return why Pulumi can't be used, or None: it can't be started, prints no version, or is too old."""
+        from sluiceway.adapters.pulumi.commands import version_command, version_problem
+
+        return version_problem(runner.run(version_command(root)))
+
+    def preview(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:
+        """Return what a deploy would change, by the program and the state alone."""
+        from sluiceway.adapters.pulumi.preview import preview
+
+        return preview(place, keep=keep)
+
+    def drift(self, place: Workplace, preview: Preview) -> DriftFound | CannotCheck | Failure:
+        """Return what a refresh would find, and then the preview of the repair in the place of ``preview``."""
+        from sluiceway.adapters.pulumi.drift import drift
+
+        return drift(place, preview)
+
+    def tool_diff(self, place: Workplace) -> ToolDiff | Failure:
+        """Show the preview as Pulumi writes it for a person."""
+        from sluiceway.adapters.pulumi.preview import tool_diff
+
+        return tool_diff(place)
+
+    def deploy(self, place: Workplace, plan: Plan, *, repair_drift: bool = False) -> Deployed | Failure:  # noqa: ARG002
+        """Deploy, held to ``plan``. After a check that found drift that is the plan of the repair."""
+        from sluiceway.adapters.pulumi.deploy import deploy
+
+        return deploy(place, plan)
+
+    def chance(self, place: Workplace, plan: Plan) -> Failure | None:
+        """Preview once more, and name a resource that the program states otherwise each time."""
+        from sluiceway.adapters.pulumi.deploy import chance
+
+        return chance(place, plan)

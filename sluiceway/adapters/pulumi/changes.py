@@ -1,0 +1,263 @@
+"""Folds the steps of a preview into changes: one for each resource, and one for each old object that waits to go."""
+
+from collections import Counter, defaultdict
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from typing import NamedTuple
+
+from sluiceway.adapters.json_trees import child, items, mapping, text
+from sluiceway.adapters.pulumi.events import Step, type_and_name
+from sluiceway.adapters.pulumi.properties import Secrets, has_unknown, marks, surely_differ
+from sluiceway.adapters.unreadable import UnknownStep, Unreadable
+from sluiceway.model.changes import Change, Edit, EditOp, Op, ShownValue, Tracking
+from sluiceway.model.order import naturally, sorted_unique
+from sluiceway.model.paths import Path, write_path
+from sluiceway.model.show_values import shown_value
+from sluiceway.model.text import listed
+from sluiceway.model.trees import MISSING, at_path, changed_paths
+
+NOTHING_WRITTEN = ("same", "read", "discard", "refresh")
+"""The steps that touch no object."""
+OF_A_REPLACE = ("create-replacement", "import-replacement", "read-replacement")
+"""The steps that bring the new object of a replacement."""
+
+_OLD_GOES = ("delete-replaced", "discard-replaced", "remove-pending-replace")
+_KINDS: dict[str, EditOp] = {"add": "add", "delete": "remove"}
+_MOST = 3
+
+
+@dataclass(frozen=True, slots=True)
+class Planned:
+    """A change, the step that has its states, and what a note says of it."""
+
+    change: Change
+    step: Step = field(repr=False)
+    remarks: tuple[str, ...] = ()
+
+
+class Line(NamedTuple):
+    """A key that changes. ``path`` leads to a value that is no secret; ``forces``: it calls for a new object."""
+
+    key: str
+    op: EditOp = "change"
+    path: Path | None = None
+    forces: bool = False
+
+
+def named(urn: str, op: Op, tracking: Tracking | None = None) -> Change:
+    """Return a change of the resource ``urn``."""
+    return Change(urn, *type_and_name(urn), op, tracking=tracking)
+
+
+def planned(closed: Sequence[Step], secrets: Secrets, secret_outputs: Collection[str] = ()) -> list[Planned]:
+    """Return all that a deploy does. Raises :class:`Unreadable`.
+
+    ``secret_outputs`` are the stack's outputs that change behind their mark.
+    """
+    steps, left_over = folded(closed)
+    was_marked: dict[str, set[Path]] = defaultdict(set)
+    for step in closed:  # a refresh may have dropped a mark that the state has
+        was_marked[step.urn] |= _marks_in(step, "old") if step.op == "refresh" else set()
+    found = [_left_over(address, step) for address, step in left_over.items()]
+    roots = []
+    for urn, own in steps.items():
+        if roots_step := next((it for op, it in own.items() if it.is_root and op != "refresh"), None):
+            roots.append(roots_step)
+        elif it := _resource(urn, own, secrets, was_marked[urn]):
+            found.append(it)
+    for root in roots:
+        if root.op == "create" and not found:
+            found.append(Planned(named(root.urn, "create"), root))
+        elif root.op in ("same", "update") and (lines := list(_outputs(root, secret_outputs))):
+            found.append(Planned(with_lines(named(root.urn, "update"), lines), root))
+        elif root.op not in ("create", "same", "update"):
+            raise UnknownStep(root.urn, (root.op,))
+    return found
+
+
+def folded(steps: Iterable[Step]) -> tuple[dict[str, dict[str, Step]], dict[str, Step]]:
+    """Return the last step of each op by URN, and by address the deletes of old objects that nothing replaces now."""
+    steps = list(steps)
+    # A replacement under an alias has the new URN, and the delete of its old object the old one.
+    replaced = {(text(it.old.get("urn")), text(it.old.get("id"))): it.urn for it in steps if it.op == "replace"}
+    own: dict[str, dict[str, Step]] = defaultdict(dict)
+    left_over: dict[str, Step] = {}
+    times = Counter[str]()
+    for step in steps:
+        old_id = text(step.old.get("id"))
+        urn = replaced.get((step.urn, old_id)) if step.op in _OLD_GOES else None
+        if step.op == "delete-replaced" and (urn is None or step.op in own[urn]):
+            address = f"{step.urn}#{old_id}"
+            times[address] += 1
+            left_over[address if times[address] == 1 else f"{address}#{times[address]}"] = step
+        else:
+            own[urn or step.urn][step.op] = step
+    return own, left_over
+
+
+def _left_over(address: str, step: Step) -> Planned:
+    change = _delete(step)
+    change = replace(change, address=address, name=change.name + address.removeprefix(step.urn))
+    return Planned(change, step, ("an old object, left over from a replacement in an earlier deploy",))
+
+
+def _delete(step: Step) -> Change:
+    return named(step.urn, "none", "forget") if step.old.get("retainOnDelete") else named(step.urn, "delete")
+
+
+def _resource(urn: str, own: dict[str, Step], secrets: Secrets, was_marked: set[Path]) -> Planned | None:
+    """Return the one change that the steps of a URN make together, if any."""
+    ops = {op for op in own if op not in NOTHING_WRITTEN}
+    if "replace" in ops:
+        ops.difference_update(OF_A_REPLACE, _OLD_GOES)
+    if unknown := ops - {"create", "update", "replace", "delete", "import"}:
+        raise UnknownStep(urn, tuple(sorted(unknown)))
+    if len(ops - {"import"}) > 1 or (ops & {"create", "delete"} and "import" in ops):
+        raise Unreadable(urn, "steps that make one change")
+    if "create" in ops:
+        return Planned(named(urn, "create"), own["create"], _of_unknowns(own["create"]))
+    if "delete" in ops:
+        return Planned(_delete(own["delete"]), own["delete"])
+    step = own.get("replace") or own.get("update") or own.get("import") or own.get("same")
+    if step is None:
+        return None
+    change = _kept(step, own, secrets, was_marked)
+    return Planned(change, step, (*_remarks(step, own), *_of_unknowns(step))) if change else None
+
+
+def _kept(step: Step, own: dict[str, Step], secrets: Secrets, was_marked: set[Path]) -> Change | None:
+    """Return the change of a resource that is there before and after."""
+    is_imported = "import" in own or "import-replacement" in own
+    lines = [] if is_imported else list(_settings(step))
+    if step.op in ("update", "replace"):
+        lines += lines_of(step, secrets)
+    elif not is_imported:
+        lines += _now_secret(step, secrets, was_marked)
+    before = text(step.old.get("urn"))
+    tracking: Tracking | None = "import" if is_imported else "move" if before not in ("", step.urn) else None
+    op: Op = "replace" if step.op == "replace" else "update" if step.op == "update" or lines else "none"
+    if op == "none" and tracking is None:
+        return None
+    change = replace(named(step.urn, op, tracking), previous_address=before if tracking == "move" else None)
+    return with_lines(change, lines if op == "replace" else [it._replace(forces=False) for it in lines])
+
+
+def lines_of(step: Step, secrets: Secrets) -> list[Line]:
+    """Return the keys that the provider says differ. One that names none is taken at the inputs."""
+    kinds = {key: text(child(it, "diffKind")) for key, it in mapping(step.metadata.get("detailedDiff")).items()}
+    kinds = kinds or dict.fromkeys(map(text, items(step.metadata.get("diffs"))), "")
+    if not kinds and not step.metadata.get("keys"):
+        differing = changed_paths(mapping(step.old.get("inputs")), mapping(step.new.get("inputs")))
+        kinds = {write_path(path[:1]): "" for path in differing}
+    lines = [
+        Line(key.written, _KINDS.get(kind.partition("-")[0], "change"), key.path, kind.endswith("-replace"))
+        if key.path is not None or key.written == written
+        else Line(key.written, forces=kind.endswith("-replace"))
+        for written, kind in kinds.items()
+        for key in [secrets.key(step.urn, written)]
+    ]
+    if not any(it.forces for it in lines):
+        forcing = (secrets.key(step.urn, text(key)) for key in items(step.metadata.get("keys")))
+        lines += [Line(key.written, path=key.path, forces=True) for key in forcing]
+    return [it for it in lines if not it.key.startswith("__")] or lines  # those are the provider's own
+
+
+def _settings(step: Step) -> Iterator[Line]:
+    """Yield the settings that a deploy writes to the state, also where it leaves the object alone."""
+    for name in ("protect", "retainOnDelete"):
+        if bool(step.old.get(name)) != bool(step.new.get(name)):
+            yield Line(name, "add" if step.new.get(name) else "remove")
+    if _provider(step.old.get("provider")) != _provider(step.new.get("provider")):
+        yield Line("provider")
+    if text(step.old.get("parent")) != text(step.new.get("parent")):
+        yield Line("parent")
+
+
+def _provider(reference: object) -> str:
+    """Return the URN of a provider that the program names. A default one changes with its version, and is no change."""
+    urn = text(reference).rpartition("::")[0]
+    name = type_and_name(urn)[1]
+    return "" if name == "default" or name.startswith("default_") else urn
+
+
+def _marks_in(step: Step, side: str) -> set[Path]:
+    state = step.old if side == "old" else step.new
+    return {(part, *path) for part in ("inputs", "outputs") for path in marks(state.get(part))}
+
+
+def _now_secret(step: Step, secrets: Secrets, was_marked: set[Path]) -> Iterator[Line]:
+    """Yield what the state holds in the clear until a deploy encrypts it."""
+    if step.is_component or not secrets.any_mark:
+        return
+    was_marked = was_marked | _marks_in(step, "old")
+    for path in _marks_in(step, "new") - was_marked:
+        is_new = not any(path[:end] in was_marked for end in range(len(path)))
+        if is_new and at_path(step.old, path) is not MISSING:
+            yield Line(secrets.key(step.urn, write_path(path[1:])).written)
+
+
+def _outputs(root: Step, secret_outputs: Collection[str]) -> Iterator[Line]:
+    """Yield the stack's outputs that change. One that is not known yet follows from a change on the row."""
+    old, new = mapping(root.old.get("outputs")), mapping(root.new.get("outputs"))
+    for name in {**old, **new}:
+        op: EditOp = "add" if old.get(name) is None else "remove" if new.get(name) is None else "change"
+        is_added = op == "add" and new.get(name) is not None
+        if is_added or surely_differ(old.get(name), new.get(name)) or name in secret_outputs:
+            yield Line(write_path(("outputs", name)), op)
+
+
+def with_lines(change: Change, lines: Iterable[Line]) -> Change:
+    """Return ``change`` with these keys."""
+    lines = list(lines)
+    edits = {it.key: Edit(it.op, it.key, (it.key,)) for it in reversed(lines)}
+    return replace(
+        change,
+        changed_keys=sorted_unique(edits),
+        replace_keys=sorted_unique(it.key for it in lines if it.forces),
+        edits=tuple(sorted(edits.values(), key=lambda it: naturally(it.path))),
+    )
+
+
+def with_values(it: Planned, secrets: Secrets, shows: Callable[[str], bool], hides: Callable[[object], bool]) -> Change:
+    """Return a change with those of its inputs that ``dashboard.showValues`` names, unless ``hides`` objects."""
+    if it.step.op not in ("update", "replace") or it.step.is_root or not any(map(shows, it.change.changed_keys)):
+        return it.change
+    values: dict[str, ShownValue] = {}
+    for line in lines_of(it.step, secrets):
+        if line.path is not None and shows(line.key):
+            sides = [at_path(state.get("inputs"), line.path) for state in (it.step.old, it.step.new)]
+            is_open = not any(secrets.in_value(side) or hides(side) for side in sides)
+            if is_open and sides[0] != sides[1] and (value := shown_value(line.key, *sides)):
+                values[line.key] = value
+    edits = (replace(edit, values=(values[edit.path],)) if edit.path in values else edit for edit in it.change.edits)
+    return replace(it.change, values=tuple(values.values()), edits=tuple(edits))
+
+
+def _remarks(step: Step, own: dict[str, Step]) -> Iterator[str]:
+    if step.op == "replace" and step.old.get("retainOnDelete"):
+        yield "the old object is kept (retainOnDelete)"
+    # The old object is flagged once the new one is there.
+    elif "delete-replaced" in own and not own["delete-replaced"].old.get("delete"):
+        yield "deleted before it is made anew"
+    if step.op == "replace" and step.old.get("taint"):
+        yield "replaced because it is tainted"
+    if step.op == "update" and step.old.get("initErrors"):
+        yield "did not become ready in an earlier deploy"
+    if step.op == "same" and text(step.old.get("urn")) == step.urn:
+        yield "only the state changes"
+
+
+def _of_unknowns(step: Step) -> tuple[str, ...]:
+    if step.op == "same" or not has_unknown(step.new.get("inputs")):
+        return ()
+    may_stay = ", and it may turn out unchanged" if step.old else ""
+    return (f"some values are known only when deployed{may_stay}",)
+
+
+def notes(changes: Iterable[Planned]) -> Iterator[str]:
+    """Yield one note for all the changes that a remark is true of."""
+    addresses: dict[str, list[str]] = defaultdict(list)
+    for it in changes:
+        for remark in it.remarks:
+            addresses[remark].append(it.change.address)
+    return (f"{listed(sorted_unique(addresses[remark]), _MOST)}: {remark}" for remark in sorted(addresses))

@@ -1,0 +1,87 @@
+"""Drift: what a refresh would find, and what its repair does besides putting that back."""
+
+from collections.abc import Iterator, Sequence
+
+from sluiceway.adapters.base import Preview, Workplace
+from sluiceway.adapters.pulumi import commands
+from sluiceway.adapters.pulumi.changes import lines_of, named, with_lines
+from sluiceway.adapters.pulumi.events import Step
+from sluiceway.adapters.pulumi.preview import Reading, StackPreview, heard, preview_of, read_preview
+from sluiceway.adapters.pulumi.properties import Secrets
+from sluiceway.adapters.pulumi.state import PROVIDER
+from sluiceway.adapters.unreadable import UnknownStep, Unreadable
+from sluiceway.model.changes import Change, sort_changes
+from sluiceway.model.results import CannotCheck, DriftFound, Failure
+
+_ALWAYS = CannotCheck(
+    "drift can't be told apart from the code's changes: with `options.refresh: always` in the project file, every "
+    "preview shows both and every deploy repairs"
+)
+_ALL_GONE = (
+    "every object of the stack is gone. That is nearly always another account or region: check the credentials before "
+    "a repair makes them all anew"
+)
+
+
+def drift(place: Workplace, first: Preview) -> DriftFound | CannotCheck | Failure:
+    """Return what changed outside the code. If there is any, the repair's preview takes the place of ``first``."""
+    if not isinstance(first, StackPreview):
+        raise TypeError("a preview of another adapter")
+    context = first.reading.context
+    if context.project.refreshes_always:
+        return _ALWAYS
+    command = commands.refresh(place)
+    try:
+        answer = heard(place, command, place.runner.run(command), context.config)
+        if isinstance(answer, Failure):
+            return answer
+        stream, secrets = answer
+        steps = list({step.identity: step for step in stream.closed if not step.old.get("external")}.values())
+        found = tuple(drifted(steps, secrets))
+    except Unreadable as error:
+        return Failure(error.reason)
+    if not found:
+        return DriftFound()
+    # The check's own directory goes when it ends, and a plan that is kept has to last until the deploy.
+    directory = first.reading.file.parent if first.reading.file else place.private
+    repair = read_preview(place, directory / "plan-drift", context, refresh=True)
+    if isinstance(repair, Failure):
+        return repair
+    stated = {
+        it: repair.stated.get(it, "") + first.reading.stated.get(it, "")
+        for it in {*repair.stated, *first.reading.stated}
+    }
+    changes = _with_repair(first.diff.changes, repair, found)
+    preview = preview_of(place, repair, changes, stated, keep=first.plan is not None)
+    return DriftFound(found, notes=(_ALL_GONE,) if _all_gone(steps) else (), preview=preview)
+
+
+def drifted(steps: Sequence[Step], secrets: Secrets) -> Iterator[Change]:
+    """Yield the objects that a refresh finds changed or gone. Raises :class:`Unreadable`."""
+    seen = set()
+    for step in steps:
+        if step.op == "refresh":
+            raise Unreadable(step.urn, "what the refresh found")
+        if step.op not in ("same", "read", "update", "delete"):
+            raise UnknownStep(step.urn, (step.op,))
+        # An old object that waits to be deleted is on the row as that, whatever became of it.
+        if step.op in ("same", "read") or step.old.get("delete") or step.urn in seen:
+            continue
+        seen.add(step.urn)
+        if step.op == "delete":
+            yield named(step.urn, "delete")
+        else:
+            yield with_lines(named(step.urn, "update"), lines_of(step, secrets))
+
+
+def _with_repair(coded: Sequence[Change], repair: Reading, found: Sequence[Change]) -> tuple[Change, ...]:
+    """Return the code's changes, and those of the repair that do more than put drift back: each replacement, too."""
+    puts_back = {(it.address, "create" if it.op == "delete" else "update") for it in found}
+    changes = {it.address: it for it in coded}
+    changes.update({it.address: it for it in repair.changes if (it.address, it.op) not in puts_back})
+    return sort_changes(list(changes.values()))
+
+
+def _all_gone(steps: Sequence[Step]) -> bool:
+    ops = [it.op for it in steps if not it.is_component and not named(it.urn, "update").type.startswith(PROVIDER)]
+    return len(ops) > 1 and set(ops) == {"delete"}

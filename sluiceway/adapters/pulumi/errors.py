@@ -1,0 +1,101 @@
+"""What Pulumi says: which of its words the job log gets, and why a command failed, in words of our own."""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.exits import not_exited, succeeded, unexplained
+from sluiceway.adapters.json_trees import mapping
+from sluiceway.adapters.known_errors import known_errors
+from sluiceway.adapters.pulumi import commands
+from sluiceway.adapters.pulumi.events import Diagnostic, Stream
+from sluiceway.adapters.pulumi.properties import Secrets
+from sluiceway.adapters.pulumi.state import secrets_of_state
+from sluiceway.adapters.unreadable import Unreadable
+from sluiceway.model.results import Failure
+from sluiceway.processes import Command, Outcome
+
+WITHHELD = "Pulumi's messages are left out: the secrets that they may quote could not be read."
+
+_VIOLATION = re.compile(r"violates plan: (?:(?P<what>[a-zA-Z ]{1,40}) changed)?")
+_PROPERTY = re.compile(r"(?:changed: |, )[-+~=]{2}(\w{1,100})")
+_LONGEST = 20_000
+"""Characters at the start of a message in which a known error is looked for."""
+_MOST = 200
+"""Messages in which it is."""
+
+
+def conceal_state(place: Workplace, secrets: Secrets) -> bool:
+    """Conceal the secrets of the state, such as a password that a provider made. Tell whether all are known now."""
+    if not secrets.any_mark:
+        return True
+    outcome = place.runner.run(commands.export(place, decrypted=True))
+    try:
+        place.conceal(list(secrets_of_state(outcome.stdout)))
+    except Unreadable:
+        return False
+    return succeeded(outcome)
+
+
+def tell(place: Workplace, stream: Stream, secrets: Secrets) -> None:
+    """Write the diagnostics of a command to the job log. A provider's error may quote any secret that it was given."""
+    place.conceal(secrets.unmarked)
+    # A violated plan quotes both values, marked or not, and the program may echo that line by line.
+    if violations := list(_violations(stream)):
+        place.relay("\n".join(dict.fromkeys(violations)))
+    elif stream.diagnostics and not conceal_state(place, secrets):
+        place.relay(WITHHELD)
+    else:
+        for it in stream.diagnostics:
+            about = f"{it.urn}: " if it.urn and it.severity in ("error", "warning") else ""
+            label = f"{it.severity}: " if it.severity in ("error", "warning") else ""
+            place.relay(f"{label}{about}{it.message.rstrip()}")
+
+
+def _violations(stream: Stream) -> Iterator[str]:
+    """Yield a line for each resource that is not as planned: with the names of its properties, without their values."""
+    errors = [
+        (it, found) for it in stream.diagnostics if it.severity == "error" and (found := _VIOLATION.search(it.message))
+    ]
+    states = (state for step in (stream.begun if errors else ()) for state in (step.old, step.new))
+    known = {name for state in states for part in ("inputs", "outputs") for name in mapping(state.get(part))}
+    for error, found in errors:
+        # Behind the first name stand values, and one of them may read like another name.
+        first, *others = _PROPERTY.findall(error.message) or [""]
+        names = ", ".join(dict.fromkeys((first, *(name for name in others if name in known))))
+        what = f": {found['what']} changed" if found["what"] else ""
+        yield f"error: {_resource_of(error) or 'a resource'} violates the plan{what}{names and f': {names}'}"
+
+
+def _resource_of(error: Diagnostic) -> str:
+    found = re.match(r"resource (urn:pulumi:[^\n]{1,2000}?) violates plan", error.message)
+    return found[1] if found else error.urn
+
+
+def failure(place: Workplace, command: Command, outcome: Outcome, said: Sequence[Diagnostic] = ()) -> Failure:
+    """Return why ``command`` did not end well. ``said`` are the diagnostics on its stdout, where most reasons are."""
+    does = command.argv[1]
+    doing = "pulumi stack export" if does == "stack" else f"pulumi {does}"
+    if command.tried and outcome.ended == "exited" and outcome.stderr.strip():
+        place.relay(outcome.stderr.rstrip())
+    if reason := not_exited(outcome, doing, "pulumi"):
+        return Failure(reason)
+    errors = [it for it in said if it.severity == "error"][:_MOST]
+    written = "\n".join(it.message.rstrip() for it in said if it.severity == "info#err")
+    texts = [
+        (f"stderr: {outcome.stderr[-_LONGEST:]}", ""),
+        *((f"{'resource' if it.urn else 'error'}: {it.message[:_LONGEST]}", _resource_of(it)) for it in errors),
+        *([(f"program: {written[-_LONGEST:]}", "")] if written else []),
+    ]
+    words = {"doing": doing, "stack": place.stack.name or "", "path": place.stack.path, "object": "a resource"}
+    found = next(
+        (
+            known
+            for entry in known_errors(__file__)
+            for text, urn in texts
+            if (known := entry.failure(text, does, {"object": urn} if urn else {}, words))
+        ),
+        Failure(unexplained(outcome, doing)),
+    )
+    return replace(found, reason=replace(found.reason, exit_code=outcome.exit_code))

@@ -1,0 +1,151 @@
+"""The stream that ``preview``, ``refresh`` and ``up`` print with ``--json``: one event a line."""
+
+from collections import Counter
+from dataclasses import dataclass, field
+
+from sluiceway.adapters.json_trees import Tree, loaded, mapping, text
+from sluiceway.adapters.unreadable import Unreadable
+
+ROOT_TYPE = "pulumi:pulumi:Stack"
+
+_STEPS = ("resourcePreEvent", "resOutputsEvent", "resOpFailedEvent")
+_COUNTED = ("create", "update", "replace", "delete", "import")
+_TOLD = ("error", "warning", "info", "info#err")
+"""The last two are what the program wrote to its stdout and stderr."""
+_URN_PARTS = 4
+
+
+def type_and_name(urn: str) -> tuple[str, str]:
+    """Return the last type of ``urn:pulumi:<stack>::<project>::<parent's type>$<type>::<name>``, and the name."""
+    parts = urn.split("::", _URN_PARTS - 1)
+    return (parts[2].rpartition("$")[2], parts[3]) if len(parts) == _URN_PARTS else ("", urn)
+
+
+@dataclass(frozen=True, slots=True)
+class Step:
+    """One thing that the engine does to a resource. ``old`` and ``new`` are its states, empty where it has none."""
+
+    op: str
+    urn: str
+    old: Tree = field(repr=False)
+    new: Tree = field(repr=False)
+    metadata: Tree = field(repr=False)
+
+    @property
+    def identity(self) -> tuple[str, str, str]:
+        """What tells it from the other steps. Several old objects may wait to be deleted under one URN."""
+        return self.urn, self.op, text(self.old.get("id"))
+
+    @property
+    def is_root(self) -> bool:
+        """Whether it is the resource that stands for the stack, and holds its outputs."""
+        return type_and_name(self.urn)[0] == ROOT_TYPE and not (self.new or self.old).get("parent")
+
+    @property
+    def is_component(self) -> bool:
+        """Whether the resource is only an entry in the state, with no object behind it."""
+        return not (self.new or self.old).get("custom")
+
+
+@dataclass(frozen=True, slots=True)
+class Diagnostic:
+    """Words of the engine, a provider, a policy or the program. They may hold values."""
+
+    severity: str
+    message: str = field(repr=False)
+    urn: str = ""
+
+
+class Stream:
+    """What one command printed. :meth:`take` gets its lines; ``source`` names them in a reason."""
+
+    def __init__(self, source: str) -> None:
+        self._source, self._lines, self._has_events = source, 0, False
+        self._before: list[str] = []
+        self._summary: Tree | None = None
+        self.fault: Unreadable | None = None
+        """The first line that could not be read."""
+        self.begun: list[Step] = []
+        self.closed: list[Step] = []
+        """The steps that ended well. In a preview a component is there twice, the second time with its outputs."""
+        self.failed: list[Step] = []
+        self.diagnostics: list[Diagnostic] = []
+
+    @classmethod
+    def of(cls, stdout: bytes, source: str) -> "Stream":
+        """Return the stream of a command that has ended."""
+        stream = cls(source)
+        for line in stdout.split(b"\n"):
+            stream.take(line.decode("utf-8", "replace"))
+        return stream
+
+    def take(self, line: str) -> None:
+        """Take one line."""
+        self._lines += 1
+        if not line.strip():
+            return
+        place = f"line {self._lines} of {self._source}"
+        try:
+            event = loaded(line, place)
+            if not (self._has_events or any(key.endswith("Event") for key in event)):
+                raise Unreadable(place, "an event")  # noqa: TRY301 - handled like any other text
+            self._take_event(event, place)
+        except Unreadable as error:
+            if self._has_events:
+                self.fault = self.fault or error
+            else:  # the installers of plugins and policies print there
+                self._before.append(line)
+
+    def _take_event(self, event: Tree, place: str) -> None:
+        if not self._has_events:
+            # Only now: output without any event may be a document of another form, full of values.
+            self._has_events = True
+            self.diagnostics += [Diagnostic("info", line) for line in self._before]
+        for kind, steps in zip(_STEPS, (self.begun, self.closed, self.failed), strict=True):
+            if kind in event:
+                steps.append(_step(mapping(mapping(event[kind]).get("metadata")), place))
+        if "summaryEvent" in event:
+            self._summary = mapping(event["summaryEvent"])
+        if (said := _diagnostic(event)) and said.message.strip():
+            self.diagnostics.append(said)
+
+    def check_whole(self) -> None:
+        """Raise :class:`Unreadable` unless the command came to its end, and each change that it counts was read."""
+        if self.fault:
+            raise self.fault
+        if self._summary is None:
+            raise Unreadable(self._source, "events, and a summary among them")
+        if self._summary.get("result", "succeeded") != "succeeded":  # older versions have none
+            raise Unreadable(f"the summary in {self._source}", "the result succeeded")
+        if self.maybe_corrupt:
+            raise Unreadable(f"the summary in {self._source}", "maybeCorrupt: false")
+        read = Counter(op for _, op, _ in {step.identity for step in self.closed})
+        counted = mapping(self._summary.get("resourceChanges"))
+        for op in _COUNTED:
+            if str(read[op]) != counted.get(op, "0"):
+                raise Unreadable(self._source, f"as many steps to {op} as the summary counts")
+
+    @property
+    def maybe_corrupt(self) -> bool:
+        """Whether a provider failed without saying what it had done."""
+        return bool(mapping(self._summary).get("maybeCorrupt"))
+
+
+def _step(metadata: Tree, place: str) -> Step:
+    op, urn = text(metadata.get("op")), text(metadata.get("urn"))
+    old, new = mapping(metadata.get("old")), mapping(metadata.get("new"))
+    if not (op and type_and_name(urn)[0] and (old or new)):
+        raise Unreadable(place, "a step with an op, a URN and a state")
+    return Step(op, urn, old, new, metadata)
+
+
+def _diagnostic(event: Tree) -> Diagnostic | None:
+    if said := mapping(event.get("diagnosticEvent")):
+        severity = text(said.get("severity"))
+        is_told = severity in _TOLD and not said.get("ephemeral")
+        return Diagnostic(severity, text(said.get("message")), text(said.get("urn"))) if is_told else None
+    if said := mapping(event.get("policyEvent")):
+        severity = "error" if said.get("enforcementLevel") == "mandatory" else "warning"
+        message = f"policy {text(said.get('policyName'))} is violated: {text(said.get('message'))}"
+        return Diagnostic(severity, message, text(said.get("resourceUrn")))
+    return Diagnostic("error", text(mapping(event.get("errorEvent")).get("error")))

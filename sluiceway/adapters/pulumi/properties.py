@@ -1,0 +1,133 @@
+"""The properties of resources: which are secret, which are not known yet, and the paths that providers write."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any, NamedTuple
+
+from sluiceway.adapters.json_trees import child, keys
+from sluiceway.adapters.pulumi.events import Step
+from sluiceway.job_log.masking import Concealed
+from sluiceway.model.paths import Path, Segment
+from sluiceway.model.trees import MISSING, at_path
+
+SIGNATURE = "4dabf18193072939515e22adb298388d"
+"""The key of a map that stands for something else: a secret, an asset, a resource."""
+UNKNOWN = "04da6b54-80e4-46f7-96ec-b56ff0331ba9"
+"""Stands for a value that is known only when deployed."""
+
+_SECRET = "1b47061264138c4ac30d75fd1eb44270"  # noqa: S105 - the signature of one
+_FILTERED = "[secret]"
+"""What the engine puts in the place of a secret of the config, within any text."""
+_SEGMENT = re.compile(
+    r'\.?\["(?P<quoted>.*?)"\](?=\Z|[.\[])|\.?\[(?P<index>[0-9]{1,9})\]|\.?(?P<name>[^.\[]+)', re.DOTALL
+)
+
+
+def is_marked(node: Any) -> bool:
+    """Tell whether a node stands for a secret."""
+    return bool(child(node, SIGNATURE) == _SECRET)
+
+
+def nodes(tree: Any, at: Path = ()) -> Iterator[tuple[Path, Any]]:
+    """Yield each scalar and each secret of a tree, after its path."""
+    if is_marked(tree) or not isinstance(tree, dict | list):
+        yield at, tree
+    else:
+        for key in keys(tree):
+            yield from nodes(child(tree, key), (*at, key))
+
+
+def marks(tree: Any) -> set[Path]:
+    """Return the paths of a tree's secrets."""
+    return {path for path, node in nodes(tree) if is_marked(node)}
+
+
+def texts(tree: Any) -> Iterator[str]:
+    """Yield the texts and numbers of a tree that are plain and known."""
+    return (str(node) for _, node in nodes(tree) if isinstance(node, str) and not is_withheld(node))
+
+
+def is_withheld(tree: Any) -> bool:
+    """Tell whether some of a value is not printed: it is secret, or not known yet."""
+    return any(is_marked(it) or (isinstance(it, str) and (UNKNOWN in it or _FILTERED in it)) for _, it in nodes(tree))
+
+
+def has_unknown(tree: Any) -> bool:
+    """Tell whether some of a value is not known yet."""
+    return any(node == UNKNOWN for _, node in nodes(tree))
+
+
+def surely_differ(old: Any, new: Any) -> bool:
+    """Tell whether two values differ, whatever the unknown parts of the new one turn out to be."""
+    if isinstance(old, dict) and isinstance(new, dict):
+        return old.keys() != new.keys() or any(surely_differ(old[key], new[key]) for key in old)
+    if isinstance(old, list) and isinstance(new, list):
+        return len(old) != len(new) or any(map(surely_differ, old, new))
+    return new != UNKNOWN and (type(old) is not type(new) or old != new)
+
+
+class Key(NamedTuple):
+    """A provider's path as a row has it. ``path`` leads to its value; None where that is secret, or not found."""
+
+    written: str
+    path: Path | None
+
+
+class Secrets:
+    """What is secret in some steps. A provider may hand a secret back unmarked, so a mark in any state counts."""
+
+    def __init__(self, steps: Iterable[Step], of_the_config: Iterable[str] = ()) -> None:
+        self._trees: dict[str, list[Any]] = defaultdict(list)
+        for step in steps:
+            self._trees[step.urn] += [side.get(part) for side in (step.old, step.new) for part in ("inputs", "outputs")]
+        self._marks = {urn: set[Path]().union(*map(marks, trees)) for urn, trees in self._trees.items()}
+        self.any_mark = any(self._marks.values())
+        self.unmarked = {
+            found
+            for urn, marked in self._marks.items()
+            for path in marked
+            for tree in self._trees[urn]
+            for found in texts(at_path(tree, path))
+        }
+        """The secrets that stand there in the clear."""
+        self._known = Concealed()
+        self._known.add((*self.unmarked, *of_the_config))
+
+    def in_value(self, node: Any) -> bool:
+        """Tell whether a value may not be shown."""
+        return is_withheld(node) or (isinstance(node, str) and self._known.holds_secret(node))
+
+    def key(self, urn: str, written: str) -> Key:
+        """Return a path of the resource ``urn`` without the dot that some providers put before ``[``.
+
+        The keys of a secret map are secret, so it ends at a mark. It also ends where it can't be followed while there
+        is a mark further down: not every provider quotes the dots in a key.
+        """
+        marked, here = self._marks.get(urn, set()), self._trees.get(urn, [])
+        kept, path, lost = "", tuple[Segment, ...](), False
+        for part, segment in _segments(written):
+            below = [it for it in (_below(node, segment) for node in here) if it is not MISSING]
+            is_blind = not below and not lost and any(map(marks, here))
+            if path and (path in marked or is_blind or self._known.holds_secret(str(segment))):
+                return Key(kept, None)
+            kept, path, here, lost = kept + part, (*path, segment), below, lost or not below
+        return Key(kept, None if lost or path in marked else path)
+
+
+def _below(node: Any, segment: Segment) -> Any:
+    return at_path(node, (segment,))
+
+
+def _segments(written: str) -> Sequence[tuple[str, Segment]]:
+    """Return each part of a path, with the key or index that it stands for."""
+    found: list[tuple[str, Segment]] = []
+    at = 0
+    while match := _SEGMENT.match(written, at):
+        at = match.end()
+        if match["name"] is not None:
+            found.append((match[0], match["name"]))
+        else:
+            segment = int(match["index"]) if match["index"] else match["quoted"].replace('\\"', '"')
+            found.append((match[0].removeprefix("."), segment))
+    return [*found, (written[at:], written[at:])] if written[at:] else found

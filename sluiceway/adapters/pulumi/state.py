@@ -1,0 +1,118 @@
+"""What the commands beside a preview tell: the stack's state, and its config."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+
+from sluiceway.adapters.json_trees import Tree, child, items, loaded, mapping, text
+from sluiceway.adapters.pulumi.events import type_and_name
+from sluiceway.adapters.pulumi.properties import is_marked, nodes, texts
+from sluiceway.adapters.unreadable import Unreadable
+from sluiceway.model.order import sorted_unique
+from sluiceway.model.text import listed
+
+PROVIDER = "pulumi:providers:"
+"""How the type of a provider begins."""
+
+_EXPORT = "stdout of pulumi stack export"
+_CONFIG = "stdout of pulumi config"
+
+
+@dataclass(frozen=True, slots=True)
+class State:
+    """What we need of ``stack export``."""
+
+    objects: frozenset[tuple[str, str]] = field(repr=False)
+    """The URN and the id of each resource."""
+    key: str = field(repr=False)
+    """The id of a provider, which the engine makes by chance and prints nowhere else; empty where there is none."""
+    creating: tuple[str, ...]
+    """The resources whose create began and did not end."""
+    unfinished: tuple[str, ...]
+    """Those for which that is true of another step."""
+
+    @classmethod
+    def of(cls, stdout: bytes) -> "State":
+        """Read an export. Raises :class:`Unreadable`."""
+        deployment = _deployment(stdout)
+        objects = {(text(child(it, "urn")), text(child(it, "id"))) for it in items(deployment.get("resources"))}
+        providers = [(urn, id_) for urn, id_ in objects if type_and_name(urn)[0].startswith(PROVIDER) and id_]
+        _, key = min(
+            providers, key=lambda it: (not type_and_name(it[0])[1].startswith("default"), it), default=("", "")
+        )
+        pending = [
+            (text(child(child(it, "resource"), "urn")), child(it, "type") == "creating")
+            for it in items(deployment.get("pending_operations"))
+        ]
+        return cls(
+            frozenset(objects),
+            key,
+            sorted_unique(urn for urn, is_create in pending if is_create),
+            sorted_unique(urn for urn, is_create in pending if not is_create),
+        )
+
+    def notes(self, stack: str) -> Iterator[str]:
+        """Yield what a row says of steps that did not end. A preview is silent about them."""
+        if self.creating:
+            yield (
+                f"{listed(self.creating)}: its create was interrupted, or is under way. The object may be there "
+                f"although the state lacks it, so a deploy waits until that is settled. {how_to_settle(stack)}"
+            )
+        if self.unfinished:
+            yield (
+                f"{listed(self.unfinished)}: a step was interrupted, or is under way, so the object may not be as the "
+                "state has it. A drift check tells"
+            )
+
+
+def how_to_settle(stack: str) -> str:
+    """Return what to do about interrupted creates."""
+    return (
+        f"If no other run is at work: `pulumi cancel {stack}`, look whether the object exists, and run "
+        f"`pulumi refresh --stack {stack}` with `--import-pending-creates` if it does, else `--clear-pending-creates`"
+    )
+
+
+def _deployment(stdout: bytes) -> Tree:
+    export = loaded(stdout, _EXPORT)
+    deployment = export.get("deployment", [])
+    if deployment is not None and not isinstance(deployment, dict):
+        raise Unreadable(_EXPORT, "a deployment")
+    for name in ("resources", "pending_operations"):
+        if not isinstance(mapping(deployment).get(name) or [], list):
+            raise Unreadable(f"{name} in {_EXPORT}", "a list")
+    return mapping(deployment)
+
+
+def secrets_of_state(stdout: bytes) -> Iterator[str]:
+    """Yield the secrets of a decrypted export. Raises :class:`Unreadable`."""
+    trees = [_deployment(stdout)]
+    while trees:
+        for _, node in nodes(trees.pop()):
+            if is_marked(node):
+                # The value is JSON in a text, and may hold further secrets.
+                value = loaded(f'{{"":{text(node.get("plaintext"))}}}', _EXPORT)
+                trees.append(value)
+                yield from texts(value)
+
+
+@dataclass(frozen=True, slots=True)
+class Config:
+    """The stack's config, decrypted: with the defaults of the project, and what its environments give."""
+
+    values: Mapping[str, str] = field(repr=False)
+    secret_keys: frozenset[str]
+    secrets: tuple[str, ...] = field(repr=False)
+    """The texts to conceal. Of a map or list with a secret in it, all: Pulumi does not say which one it is."""
+
+    @classmethod
+    def of(cls, stdout: bytes) -> "Config":
+        """Read what ``pulumi config`` printed. Raises :class:`Unreadable`."""
+        entries = loaded(stdout, _CONFIG)
+        if not all(isinstance(child(entry, "value"), str) for entry in entries.values()):
+            raise Unreadable(_CONFIG, "a value for each key")
+        secret = {key: entry for key, entry in entries.items() if entry.get("secret")}
+        return cls(
+            {key: entry["value"] for key, entry in entries.items()},
+            frozenset(secret),
+            tuple(found for entry in secret.values() for found in (entry["value"], *texts(entry.get("objectValue")))),
+        )
