@@ -7,7 +7,7 @@ inputs:
     description: The token for GitHub. Its rights are those that the job asks for.
     default: ${{ github.token }}
   command:
-    description: auto (what the event asks for), or scan, resolve, apply or settle, with options; split at blanks.
+    description: auto (what the event asks for), or another command for GitHub, with options; split at blanks.
     default: auto
   root:
     description: The directory that holds sluiceway.yaml.
@@ -20,6 +20,9 @@ outputs:
   dashboard-url:
     description: The page of the dashboard issue.
     value: ${{ steps.run.outputs.dashboard-url }}
+  comment-url:
+    description: The page of the comment that pr-comment keeps; empty where there is none.
+    value: ${{ steps.run.outputs.comment-url }}
   matrix:
     description: What is to be applied by other jobs, for a matrix; empty where there is nothing.
     value: ${{ steps.run.outputs.matrix }}

@@ -66,6 +66,8 @@ nav:
       - how-to/takeover.md
       - how-to/pipelines.md
       - dashboard.md
+      - pull-requests.md
+      - first-run.md
       - troubleshooting.md
   - Reference:
       - configuration.md

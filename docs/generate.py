@@ -276,7 +276,7 @@ class Parameter:
 
 @cache
 def _commands() -> dict[str, Any]:
-    return {found.callback.__name__: found for found in app.registered_commands if found.callback}
+    return {found.name: found for found in app.registered_commands if found.name}
 
 
 @cache

@@ -4,100 +4,23 @@ A command's modules are imported when it is called: what a command doesn't use, 
 """
 
 import errno
-import inspect
 import os
 import sys
 from collections.abc import Callable, Sequence
-from functools import cache, wraps
+from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any, Final
+from typing import TYPE_CHECKING, Annotated, Final
 
 import typer
-from typer.core import TyperCommand
 
 from sluiceway import __version__
-from sluiceway.commands.arguments import Arguments, DemoCommand, Exit, Format, SchemaName
+from sluiceway.commands.arguments import Arguments, DemoCommand, Exit, SchemaName
+from sluiceway.commands.declaration import SHARED, app, command
 
 if TYPE_CHECKING:
     from sluiceway.commands.output import Output
 
 # ruff: noqa: PLC0415 - see above
-
-app = typer.Typer(
-    help="Preview kubectl, Helm, OpenTofu and Terraform stacks, find drift, and deploy exactly what was approved.",
-    rich_markup_mode=None,
-    pretty_exceptions_enable=False,
-    no_args_is_help=True,
-    context_settings={"help_option_names": ["--help", "-h"]},
-)
-
-
-def _shared_options(  # noqa: PLR0913 - only its signature is used: each parameter is an option, and a field of Arguments
-    *,
-    root: Annotated[
-        Path | None, typer.Option(metavar="DIR", help="The root of the repo. [default: the current directory]")
-    ] = None,
-    repository: Annotated[
-        str | None, typer.Option(metavar="OWNER/NAME", help="The name of the repo. [default: $GITHUB_REPOSITORY]")
-    ] = None,
-    format: Annotated[Format, typer.Option(help="The format of the report on stdout.")] = Format.TEXT,  # noqa: A002
-    output: Annotated[
-        list[str] | None,
-        typer.Option(metavar="FORMAT=FILE", help="Also write the report to a file. Repeatable."),
-    ] = None,
-    no_summary: Annotated[bool, typer.Option("--no-summary", help="In GitHub Actions, write no step summary.")] = False,
-    concurrency: Annotated[
-        int | None,
-        typer.Option(min=1, metavar="N", help="Stacks to preview in parallel. [default: CPU cores, at most 8]"),
-    ] = None,
-    replay: Annotated[
-        str | None,
-        typer.Option(metavar="FILE[:STEP]", help="Replay a recording instead of running tools."),
-    ] = None,
-    quiet: Annotated[bool, typer.Option("--quiet", "-q", help="Print no progress or warnings.")] = False,
-    verbose: Annotated[
-        bool, typer.Option("--verbose", "-v", help="Print a stack trace for unexpected errors.")
-    ] = False,
-    no_color: Annotated[bool, typer.Option("--no-color", help="No colours. The same as NO_COLOR=1.")] = False,
-) -> None: ...
-
-
-_SHARED: Final = inspect.signature(_shared_options).parameters
-
-
-class _Command(TyperCommand):
-    def collect_usage_pieces(self, ctx: Any) -> list[str]:
-        """Return what is typed; typer puts what is required into braces, which elsewhere mean a choice."""
-        return [piece.strip("{}") for piece in super().collect_usage_pieces(ctx)]
-
-    def get_short_help_str(self, limit: int = 0) -> str:  # noqa: ARG002 - a narrow terminal folds it
-        """Return the first sentence, whole."""
-        return super().get_short_help_str(sys.maxsize)
-
-
-def command(*examples: str, without: Sequence[str] = ()) -> Callable[[Callable[..., int]], Callable[..., None]]:
-    """Make a function a command, which gets the shared options and stdout first, with ``examples`` in its help."""
-
-    def made(function: Callable[..., int]) -> Callable[..., None]:
-        _args, _output, *own = inspect.signature(function).parameters.values()
-        shared = {name: option for name, option in _SHARED.items() if name not in without}
-
-        @wraps(function)
-        def called(**given: Any) -> None:
-            from sluiceway.commands.errors import exit_code_of
-
-            args = Arguments(**{name: given.pop(name) for name in shared}, environ=os.environ)
-            raise typer.Exit(exit_code_of(args, lambda output: function(args, output, **given)))
-
-        # typer reads the options from the signature.
-        parameters = [*own, *shared.values()]
-        called.__signature__ = inspect.Signature(parameters)  # type: ignore[attr-defined]  # a function takes any
-        called.__annotations__ = {parameter.name: parameter.annotation for parameter in parameters}
-        text = "\n\n".join([inspect.getdoc(function) or "", "\b\nExamples:\n  " + "\n  ".join(examples)])
-        app.command(help=text, cls=_Command)(called)
-        return called
-
-    return made
 
 
 def _stack_ids(context: typer.Context, incomplete: str) -> list[str]:
@@ -231,7 +154,7 @@ def deploy(  # noqa: PLR0913 - each an option of the command line
     "sluiceway schema > sluiceway.schema.json",
     "sluiceway schema output",
     "sluiceway schema result",
-    without=list(_SHARED),
+    without=list(SHARED),
 )
 def schema(
     _args: Arguments,
@@ -357,6 +280,69 @@ def auto(args: Arguments, output: "Output", *, result: ResultFile = None) -> int
     from sluiceway.dashboard import entry
 
     return entry.Invocation("auto", result).run(args, output)
+
+
+@command(
+    "sluiceway pr-preview --tool kubectl --tool helm --rows rows.json",
+    "sluiceway pr-preview --tool helm --skip 'prod/**' --rows rows.json",
+    without=["replay", "format", "output"],
+)
+def pr_preview(  # noqa: PLR0913 - each an option of the command line
+    args: Arguments,
+    output: "Output",
+    *,
+    rows: Annotated[Path, typer.Option(metavar="FILE", help="The file to write the rows to, for pr-comment.")],
+    tool: Annotated[
+        list[str] | None, typer.Option(metavar="NAME", help="Preview this tool's stacks; others are named. Repeatable.")
+    ] = None,
+    skip: Annotated[
+        list[str] | None, typer.Option(metavar="GLOB", help="Only name the stacks with such an id. Repeatable.")
+    ] = None,
+    result: ResultFile = None,
+) -> int:
+    """Preview what merging a pull request would deploy.
+
+    It runs what the branch holds: give the job credentials that can't write. Needs git, and no token.
+    """
+    from sluiceway.dashboard import entry
+
+    return entry.Invocation("pr-preview", result, rows=rows, tools=tool or (), skip=skip or ()).run(args, output)
+
+
+@command("sluiceway pr-comment --rows rows.json", without=[*_QUIET_END, "concurrency"])
+def pr_comment(
+    args: Arguments,
+    output: "Output",
+    *,
+    rows: Annotated[Path, typer.Option(metavar="FILE", help="The file that pr-preview wrote.")],
+    result: ResultFile = None,
+) -> int:
+    """Keep a pull request's one comment, from the rows of pr-preview.
+
+    The comment goes when there is nothing to say. Needs no checkout, tool or cluster.
+    """
+    from sluiceway.dashboard import entry
+
+    return entry.Invocation("pr-comment", result, rows=rows).run(args, output)
+
+
+@command("sluiceway check-github", "sluiceway check-github --wait 5", without=[*_QUIET_END, "concurrency"])
+def check_github(
+    args: Arguments,
+    output: "Output",
+    *,
+    wait: Annotated[
+        int, typer.Option(min=0, max=60, metavar="MINUTES", help="How long to wait for a person's click on a box.")
+    ] = 0,
+    result: ResultFile = None,
+) -> int:
+    """Try, in a job, what the dashboard assumes of GitHub.
+
+    It writes an issue and closes it, and a deployment and deletes it. Needs no checkout, tool or cluster.
+    """
+    from sluiceway.dashboard import entry
+
+    return entry.Invocation("check-github", result, wait=wait).run(args, output)
 
 
 @command(

@@ -13,7 +13,7 @@ from sluiceway.cli import app, run
 from tests.fakes import CANARY
 
 HERE = Path(__file__).parents[1]
-COMMANDS = [command.callback.__name__ for command in app.registered_commands if command.callback]
+COMMANDS = [command.name for command in app.registered_commands]
 PATIENCE = 20
 
 
@@ -73,7 +73,7 @@ def test_nor_on_a_reader_that_is_gone():
 def test_a_narrow_terminal_folds_what_a_command_does(capsys, monkeypatch):
     monkeypatch.setenv("COLUMNS", "50")
     assert run(["--help"]) == 0
-    assert "check    Validate sluiceway.yaml and the files\n           that it names." in capsys.readouterr().out
+    assert "Validate sluiceway.yaml and the\n                files that it names." in capsys.readouterr().out
 
 
 @pytest.mark.parametrize(
@@ -102,9 +102,9 @@ def test_version_beside_other_words(capsys: pytest.CaptureFixture[str]) -> None:
 def test_help_lists_every_command(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["--help"]) == 0
     out = capsys.readouterr().out
-    dashboard = {"scan", "resolve", "apply", "settle", "auto", "init"}
+    dashboard = {"scan", "resolve", "apply", "settle", "auto", "init", "pr-preview", "pr-comment", "check-github"}
     assert set(COMMANDS) == {"check", "stacks", "preview", "drift", "diff", "deploy", "schema", "demo", *dashboard}
-    listed = {line.split()[0] for line in out.partition("Commands:\n")[2].splitlines() if line}
+    listed = {line.split()[0] for line in out.partition("Commands:\n")[2].splitlines() if line[2:3].strip()}
     assert listed == set(COMMANDS)
     assert "..." not in out.partition("Commands:\n")[2]
 

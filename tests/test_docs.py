@@ -122,7 +122,7 @@ def test_every_row_of_the_dashboard_has_its_picture() -> None:
 
 def test_every_command_has_its_part() -> None:
     text = (DOCS / "command-line.md").read_text(encoding="utf-8")
-    commands = [info.callback.__name__ for info in app.registered_commands if info.callback]
+    commands = [info.name for info in app.registered_commands]
 
     assert commands
     assert [name for name in commands if f"<!-- generated: command {name} -->" not in text] == []

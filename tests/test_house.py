@@ -103,12 +103,12 @@ def test_what_a_room_gives_out_is_there(room: str) -> None:
 
 def examples(name: str) -> Iterator[str]:
     """Give the examples in the help of a command."""
-    info = next(info for info in app.registered_commands if info.callback and info.callback.__name__ == name)
+    info = next(info for info in app.registered_commands if info.name == name)
     _, found, lines = (info.help or "").partition("Examples:\n")
     yield from (line.strip() for line in lines.splitlines() if found)
 
 
-@pytest.mark.parametrize("name", [info.callback.__name__ for info in app.registered_commands if info.callback])
+@pytest.mark.parametrize("name", [info.name for info in app.registered_commands])
 def test_every_command_has_examples_that_it_takes(name: str) -> None:
     shown = list(examples(name))
 

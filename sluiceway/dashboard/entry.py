@@ -19,6 +19,10 @@ from sluiceway.dashboard.apply import apply
 from sluiceway.dashboard.auto import auto
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.github import GitHub, connect
+from sluiceway.dashboard.probe import Probe, check_github
+from sluiceway.dashboard.pull_requests.comment import comment
+from sluiceway.dashboard.pull_requests.handover import pull_of
+from sluiceway.dashboard.pull_requests.preview import Request, preview
 from sluiceway.dashboard.resolve import resolve
 from sluiceway.dashboard.result import Result, write_result
 from sluiceway.dashboard.scan import scan
@@ -48,12 +52,15 @@ class Invocation:
     shard: str | None = None
     rows: Path | None = None
     merge: Sequence[str] = ()
+    tools: Sequence[str] = ()
+    skip: Sequence[str] = ()
+    wait: int = 0
     github: GitHub | None = None
     now: Callable[[], datetime] = _now
 
     def run(self, args: Arguments, output: Output) -> int:
         """Run the command and return its exit code. Whatever comes of it, the outputs and the result are written."""
-        if self.rows is not None and self.shard is None:
+        if self.command == "scan" and self.rows is not None and self.shard is None:
             raise UsageProblem("--rows goes with --shard")
         result, code = Result(), int(Exit.FAILED)
         with JobLog(sys.stderr, github=args.github) as log:
@@ -83,6 +90,12 @@ class Invocation:
                 raise UsageProblem("--shard goes with --rows FILE, and not with --merge")
             return sharding.Shard.parse(self.shard).scan(args, output, self.rows, self.drift, self.now)
         run = WorkflowRun.of(args)
+        if self.command == "check-github":
+            asked = Probe(self._connect(args, run), run, log, args.environ.get("GITHUB_ACTOR", ""), self.wait, self.now)
+            check_github(args, output, asked, result)
+            return Exit.DONE
+        if self.command in ("pr-preview", "pr-comment"):
+            return self._pull_request(args, output, result, log)
         work = events.work_for(run) if self.command == "auto" else "all"
         if isinstance(work, events.Skip):
             log.annotate("notice", visible(work.why))
@@ -91,6 +104,20 @@ class Invocation:
             return _check(args, output, result)
         with self._step(args, output, run, result) as step:
             return self._work(step, work)
+
+    def _pull_request(self, args: Arguments, output: Output, result: Result, log: JobLog) -> int:
+        run, file = WorkflowRun.of(args), self.rows or Path()
+        pull = pull_of(run, args.environ.get("GITHUB_ACTOR", ""))
+        if isinstance(pull, events.Skip):
+            log.annotate("notice", pull.why)
+        elif self.command == "pr-preview":
+            return preview(args, output, pull, Request(file, self.tools, self.skip), self.now)
+        else:
+            result.comment_url = comment(args, self._connect(args, run), pull, file, log)
+        return Exit.DONE
+
+    def _connect(self, args: Arguments, run: WorkflowRun) -> GitHub:
+        return self.github or connect({**args.environ, "GITHUB_REPOSITORY": run.repository})
 
     def _work(self, step: Step, work: events.Work) -> int:
         match self.command:
@@ -109,7 +136,7 @@ class Invocation:
     @contextmanager
     def _step(self, args: Arguments, output: Output, run: WorkflowRun, result: Result) -> Iterator[Step]:
         """Open the project and GitHub, in a repository and on a branch that may have a dashboard."""
-        github = self.github or connect({**args.environ, "GITHUB_REPOSITORY": run.repository})
+        github = self._connect(args, run)
         with ExitStack() as held:
             try:
                 context = held.enter_context(open_context(args, output, self.command))

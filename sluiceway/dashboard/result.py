@@ -19,6 +19,7 @@ class Result:
     """
 
     url: str = ""
+    comment_url: str = ""
     board: Board | None = None
     deployments: list[DeploymentDocument] = field(default_factory=list)
     refused: list[RefusalDocument] = field(default_factory=list)
@@ -40,6 +41,8 @@ class Result:
         }
         if self.url:
             document["dashboardUrl"] = self.url
+        if self.comment_url:
+            document["commentUrl"] = self.comment_url
         if self.board is not None:
             rows = Counter(row.state for row in self.board.rows.values())
             document["counts"] = {
@@ -73,6 +76,8 @@ def write_result(document: ResultDocument, environ: Mapping[str, str], file: Pat
 def _outputs(document: ResultDocument) -> Iterator[tuple[str, object]]:
     yield "outcome", document["outcome"]
     yield "dashboard-url", document.get("dashboardUrl", "")
+    if url := document.get("commentUrl"):
+        yield "comment-url", url
     # Empty where there is nothing to deploy, so that a job's condition can test it.
     yield "matrix", json.dumps({"include": document["matrix"]}) if document["matrix"] else ""
     yield "rescan", "true" if document["rescan"] else ""

@@ -37,14 +37,8 @@ class Step:
 
     @cached_property
     def bot(self) -> Actor:
-        """Who we are on GitHub. A person's token is refused: what it writes can't be told from what they tick."""
-        found = self.github.viewer()
-        if found.kind is not Kind.BOT:
-            raise DashboardError(
-                f"The token is that of the account {visible(found.login)}: its ticks and ours can't be told apart. "
-                "Use the job's own token, or an app's."
-            )
-        return found
+        """Who we are on GitHub."""
+        return bot_of(self.github)
 
     @cached_property
     def directory(self) -> str:
@@ -111,3 +105,14 @@ class Step:
         if text not in self.result.problems:
             self.result.problems.append(text)
             self.context.log.annotate("error", visible(text))
+
+
+def bot_of(github: GitHub) -> Actor:
+    """Return whose token it is. A person's is refused: what it writes can't be told from what they tick."""
+    found = github.viewer()
+    if found.kind is not Kind.BOT:
+        raise DashboardError(
+            f"The token is that of the account {visible(found.login)}: its ticks and ours can't be told apart. "
+            "Use the job's own token, or an app's."
+        )
+    return found

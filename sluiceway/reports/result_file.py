@@ -6,7 +6,7 @@ from typing_extensions import TypedDict
 
 from sluiceway.reports.schema import Says, strict_schema
 
-Command = Literal["scan", "resolve", "apply", "settle", "auto"]
+Command = Literal["scan", "resolve", "apply", "settle", "auto", "pr-preview", "pr-comment", "check-github"]
 Fate = Literal["queued", "waiting", "deployed", "in-sync", "moved", "refused", "failed", "error"]
 
 _Stack = Annotated[str, Says("A stack's id. It is opaque: never split it.")]
@@ -66,6 +66,7 @@ class ResultDocument(TypedDict):
     command: Annotated[Command, Says("The command.")]
     outcome: Annotated[Literal["ok", "failed"], Says("ok: the exit code is 0.")]
     dashboardUrl: NotRequired[Annotated[str, Says("The page of the dashboard issue.")]]
+    commentUrl: NotRequired[Annotated[str, Says("The page of the comment on a pull request.")]]
     counts: NotRequired[CountsDocument]
     deployments: Annotated[list[DeploymentDocument], Says("In the order in which they were dealt with.")]
     refused: Annotated[list[RefusalDocument], Says("Ticks that deploy nothing.")]

@@ -17,7 +17,16 @@ from sluiceway.workflows.steps import OUR_FILES, Step, mapping, steps_of, texts,
 
 _FOR_TICKS = {"contents": "read", "issues": "write", "deployments": "write"}
 _FOR_SCANS = {**_FOR_TICKS, "actions": "read"}
-NEEDS = {"auto": _FOR_SCANS, "scan": _FOR_SCANS, "settle": _FOR_SCANS, "resolve": _FOR_TICKS, "apply": _FOR_TICKS}
+NEEDS = {
+    "auto": _FOR_SCANS,
+    "scan": _FOR_SCANS,
+    "settle": _FOR_SCANS,
+    "resolve": _FOR_TICKS,
+    "apply": _FOR_TICKS,
+    "pr-preview": {},
+    "pr-comment": {"contents": "read", "pull-requests": "write"},
+    "check-github": _FOR_SCANS,
+}
 """The permissions that each command needs."""
 
 _PLACEHOLDERS = ("your.org/", "your-org/")
@@ -105,6 +114,8 @@ def _remarks(root: Node, top: FilePath, branch: Callable[[], str | None], *, sur
     yield from _pull_request_target(workflow)
     for job, steps in working.items():
         yield from _permissions(workflow, job, steps)
+        if any(step.command == "pr-preview" for step in steps):
+            yield from _writes_nothing(workflow, job)
     yield from _event_filters(workflow, branch)
 
 
@@ -127,7 +138,7 @@ def _pull_request_target(workflow: _Workflow) -> Iterator[_Remark]:
 
 
 def _variables(step: Step) -> Iterator[_Remark]:
-    starts_tools = step.command in ("auto", "scan", "apply") and "--merge" not in step.options
+    starts_tools = step.command in ("auto", "scan", "apply", "pr-preview") and "--merge" not in step.options
     better = "set it only for a step that needs it" if step.uses else "name it INPUT_TOKEN, which no tool gets"
     for place, variables in step.env.items() if starts_tools else ():
         for name, value in variables.items():
@@ -161,6 +172,15 @@ def _permissions(workflow: _Workflow, job: str, steps: list[Step]) -> Iterator[_
             yield "error", at, f"{name} runs {what}, which {words}"
         elif missing:
             yield "warning", at, f"{name} runs {what}, which in a private repo {words}"
+
+
+def _writes_nothing(workflow: _Workflow, job: str) -> Iterator[_Remark]:
+    """Warn where the job that runs a pull request's code may write. ``id-token`` only logs in to a cloud."""
+    given = workflow.root.data["jobs"][job].get("permissions", workflow.root.data.get("permissions"))
+    writes = any(level == "write" for name, level in mapping(given).items() if name != "id-token")
+    if writes or given == "write-all" or (given is None and "workflow_call" not in workflow.events):
+        words = f"the job `{printable(job)}` runs what a pull request holds, with a token that may write"
+        yield "warning", ("jobs", job), f"{words}: give it `contents: read` alone, and `pr-comment` a job of its own"
 
 
 def _listed(permissions: Mapping[str, str]) -> str:

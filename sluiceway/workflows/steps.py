@@ -15,8 +15,8 @@ from sluiceway.workflows.conditions import holds
 OUR_FILES = (".github/workflows/sluiceway.yml", ".github/workflows/sluiceway.yaml")
 """What `init` calls the workflow: such a file is checked whatever it holds."""
 
-_COMMANDS = ("auto", "scan", "resolve", "apply", "settle")
-"""The commands that talk to GitHub."""
+_COMMANDS = ("auto", "scan", "resolve", "apply", "settle", "pr-preview", "pr-comment", "check-github")
+"""The commands for GitHub's jobs."""
 _MENTIONED = re.compile(rf"/sluiceway@|\bsluiceway\s+(?:{'|'.join(_COMMANDS)})\b".encode(), re.IGNORECASE)
 _LOCAL_ACTION = re.compile(rb"""uses["']?\s*:\s*["']?(\./[^\s"'#,}]*)""")
 _ACTION = re.compile(r"(?:[^@\s/]+/)+sluiceway@", re.IGNORECASE)

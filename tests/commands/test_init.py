@@ -265,7 +265,7 @@ def test_a_directory_that_is_called_as_an_expression_is_none() -> None:
 def test_the_action_is_named_where_it_was_given(tmp_path: Path) -> None:
     begun(tmp_path, action="acme/sluiceway@v1")
     text = (tmp_path / WORKFLOW).read_text()
-    assert (text.count("acme/sluiceway@v1"), ACTION in text) == (2, False)
+    assert (text.count("acme/sluiceway@v1"), ACTION in text) == (4, False)
     with pytest.raises(UsageProblem, match="OWNER/NAME@REF"):
         run(Arguments(root=tmp_path), Output(io.StringIO()), force=True, action="a b")
 

@@ -108,7 +108,7 @@ def test_the_action_hands_the_token_over_by_one_name_and_no_input_into_a_script(
     assert all("${{" not in one["run"] for one in steps)
     assert "GITHUB_TOKEN" not in json.dumps(ACTION)
     outputs = {"outcome", "dashboard-url", "matrix", "rescan", "pending", "preview-failed", "in-sync", "result-file"}
-    assert set(ACTION["outputs"]) == outputs
+    assert set(ACTION["outputs"]) == {*outputs, "comment-url"}
 
 
 # What it does.

@@ -381,6 +381,11 @@ problems:
             permissions: {issues: write, deployments: write}
             steps:
               - {uses: acme/sluiceway@v1, with: {command: settle}}
+          preview:
+            if: github.event_name != 'pull_request_target'
+            permissions: {pull-requests: write}
+            steps:
+              - {uses: acme/sluiceway@v1, with: {command: pr-preview --rows rows.json}}
   - says: ""
     files:
       .git/HEAD: "ref: refs/heads/trunk\n"

@@ -58,7 +58,7 @@ def test_what_is_shipped_passes_as_soon_as_the_action_is_named(tmp_path: Path, t
 def test_the_placeholder_is_one_problem_that_names_each_line(name: str) -> None:
     text = (ROOT / "examples" / name / WORKFLOW).read_text("utf-8")
     found = check_workflows(ROOT / "examples" / name, lambda: "main")
-    lines = [number for number, line in enumerate(text.splitlines(), 1) if ACTION in line]
+    lines = [number for number, line in enumerate(text.splitlines(), 1) if ACTION in line.partition("#")[0]]
     assert len(lines) > 1
     assert ([one.line for one in found.problems], found.warnings) == (lines[:1], ())
     also = "".join(f" and in line {line}" for line in lines[1:])
@@ -224,7 +224,7 @@ def test_rights_as_a_whole(tmp_path: Path, rights: str, said: str) -> None:
     assert told(tmp_path, small(job=rights)) == [said]
 
 
-@pytest.mark.parametrize("command", NEEDS)
+@pytest.mark.parametrize("command", [name for name, rights in NEEDS.items() if rights])
 def test_each_command_needs_its_own_rights(tmp_path: Path, command: str) -> None:
     step = f"{{uses: acme/sluiceway@v1, with: {{command: {command} --x, token: '${{{{ github.token }}}}'}}}}"
     listed = ", ".join(f"`{name}: {level}`" for name, level in NEEDS[command].items())

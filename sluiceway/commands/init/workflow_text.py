@@ -19,6 +19,16 @@ BRANCH = "main"
 _USUAL_TOOL = "kubectl"
 """For a repo in which no stack is found: that of the example in its ``sluiceway.yaml``."""
 
+_ABOUT_PREVIEWS = (
+    "The two jobs below show in a comment what merging a pull request would deploy (docs/pull-requests.md of "
+    "Sluiceway). To use them, take the first `# ` off each of their lines."
+)
+_NEEDS_ACCOUNT = "They need an account that can preview and can't write: examples/preview-account has one."
+_LEFT_OUT = (
+    "Stacks of {} are only named there, and their credentials are left out: their preview runs any code that the "
+    "branch holds, and can read the secrets in their state."
+)
+
 _SLOT = re.compile(r"^( *)# <(\w+)>\n", re.MULTILINE)
 """A line of the template that stands for a field of :class:`JobSteps`, of all tools."""
 _ACTION_STEP = re.compile(rf"^([ #]*)- uses: {re.escape(ACTION)}\n(\1  with:\n)?", re.MULTILINE)
@@ -43,10 +53,25 @@ def workflow_text(
     action: str | None = None, branch: str = BRANCH, root: str = ".", steps: Mapping[str, JobSteps] | None = None
 ) -> str:
     """Return the workflow; ``branch`` is the one whose pushes it scans, ``root`` where ``sluiceway.yaml`` is."""
-    text = files("sluiceway.commands.init").joinpath("workflow.yml").read_text(encoding="utf-8")
-    text = _filled(text, list((steps or job_steps(Path(), {})).values()))
+    steps = steps or job_steps(Path(), {})
+    text = _filled(_template("workflow.yml"), list(steps.values())) + _pull_request_jobs(steps)
     text = text.replace(f"branches: [{BRANCH}]", f"branches: [{_branch(branch)}]")
     return _ACTION_STEP.sub(lambda step: _action_step(step, action or ACTION, root), text)
+
+
+def _template(name: str) -> str:
+    return files("sluiceway.commands.init").joinpath(name).read_text(encoding="utf-8")
+
+
+def _pull_request_jobs(steps: Mapping[str, JobSteps]) -> str:
+    """Return the jobs for pull requests, commented out, with the tools that have an account for those."""
+    safe = {tool: one for tool, one in steps.items() if one.preview_credentials}
+    left_out = " and ".join(tool for tool in steps if tool not in safe)
+    about = (_ABOUT_PREVIEWS, _NEEDS_ACCOUNT if safe else "", left_out and _LEFT_OUT.format(left_out))
+    prose = textwrap.fill(" ".join(filter(None, about)), 120, initial_indent="  # ", subsequent_indent="  # ")
+    jobs = _filled(_template("pull_request_jobs.yml"), list(safe.values()))
+    jobs = jobs.replace("<tools>", "".join(f" --tool {tool}" for tool in safe))
+    return f"\n{prose}\n\n{textwrap.indent(jobs, '  # ')}"
 
 
 def _filled(template: str, steps: Sequence[JobSteps]) -> str:

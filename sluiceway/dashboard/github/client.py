@@ -58,6 +58,10 @@ class GitHub:
         self._api = api
         self._name = repository
 
+    def pause(self, number: int) -> None:
+        """Wait two to the power of ``number`` seconds or a little longer, for what GitHub doesn't show yet."""
+        self._api.pause(number)
+
     # The repository, its people, commits and runs.
 
     def repository(self) -> Repository:
@@ -150,7 +154,7 @@ class GitHub:
         return self._api.call(request, lambda response: Issue.parse(response.data), find, always_find=True)
 
     def update_issue(self, number: int, **fields: str) -> Issue:
-        """Set an issue's ``title``, ``state`` or ``state_reason``."""
+        """Set an issue's ``title``, ``body``, ``state`` or ``state_reason``."""
         return self._write(f"PATCH /issues/{number}", fields, Issue.parse)
 
     def add_label(self, number: int, name: str) -> None:

@@ -32,6 +32,7 @@ def use_everything(github: GitHub, sha: str, run: int) -> dict[str, object]:
     assert all(found.values()), found
     return {
         **found,
+        "pause": github.pause(0),
         "pin": github.pin(issue),
         "add_label": github.add_label(issue.number, "other"),
         "ensure_label": github.ensure_label("third", color="0e8a16", description=""),

@@ -72,3 +72,73 @@ jobs:
           echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"
       # Don't set GITHUB_TOKEN: Sluiceway has its own token, which no tool gets.
       - uses: YOUR.ORG/sluiceway@main
+
+  # The two jobs below show in a comment what merging a pull request would deploy (docs/pull-requests.md of Sluiceway).
+  # To use them, take the first `# ` off each of their lines. They need an account that can preview and can't write:
+  # examples/preview-account has one.
+
+  # pr-preview:
+  #   name: Preview the pull request
+  #   # A preview runs what the branch holds, so not for forks; and Dependabot's runs get no secrets.
+  #   if: >-
+  #     github.event_name == 'pull_request' && !github.event.repository.fork &&
+  #     github.event.pull_request.head.repo.full_name == github.repository &&
+  #     github.actor != 'dependabot[bot]' && github.event.pull_request.user.login != 'dependabot[bot]'
+  #   runs-on: ubuntu-latest
+  #   timeout-minutes: 40
+  #   permissions:
+  #     contents: read # the checkout
+  #   concurrency:
+  #     group: sluiceway-preview-${{ github.event.pull_request.number }}
+  #     cancel-in-progress: true
+  #   steps:
+  #     - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+  #       with:
+  #         fetch-depth: 2 # the merge, and the default branch without it
+  #         persist-credentials: false
+  #     # The runner's kubectl is used. It must be within one minor version of the cluster; to name one:
+  #     # - uses: azure/setup-kubectl@829323503d1be3d00ca8346e5391ca0b07a9ab0d # v5.1.0
+  #     #   with: {version: v1.37.1}
+  #     # The secret KUBECONFIG_PREVIEW holds a kubeconfig. For a cloud's own login instead, see examples/ci of Sluiceway.
+  #     - name: Give the tools their cluster
+  #       env:
+  #         CONFIG: ${{ secrets.KUBECONFIG_PREVIEW }}
+  #       run: |
+  #         [ -n "$CONFIG" ] || { echo "::warning::The secret KUBECONFIG_PREVIEW is not set: put a kubeconfig there."; exit; }
+  #         (umask 077 && printf '%s\n' "$CONFIG" > "$RUNNER_TEMP/kubeconfig")
+  #         echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"
+  #     - uses: YOUR.ORG/sluiceway@main
+  #       with:
+  #         command: pr-preview --tool kubectl --rows sluiceway-rows.json
+  #       timeout-minutes: 30 # before the job's limit, so that the comment can say so
+  #     - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
+  #       if: ${{ !cancelled() }}
+  #       with:
+  #         name: sluiceway-pull-request
+  #         path: sluiceway-rows.json
+  #         overwrite: true
+  #         retention-days: 1
+
+  # pr-comment:
+  #   name: Comment on the pull request
+  #   needs: pr-preview
+  #   if: >-
+  #     !cancelled() && github.event_name == 'pull_request' &&
+  #     (needs.pr-preview.result == 'success' || needs.pr-preview.result == 'failure')
+  #   runs-on: ubuntu-latest
+  #   timeout-minutes: 10
+  #   permissions:
+  #     contents: read # sluiceway.yaml of the default branch, which says what may be shown
+  #     pull-requests: write # the comment
+  #   concurrency:
+  #     group: sluiceway-comment-${{ github.event.pull_request.number }}
+  #     cancel-in-progress: false
+  #   steps: # no checkout, tool or cluster
+  #     - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
+  #       continue-on-error: true # without the file, the comment says that there is no result
+  #       with:
+  #         name: sluiceway-pull-request
+  #         path: preview
+  #     - uses: YOUR.ORG/sluiceway@main
+  #       with:
+  #         command: pr-comment --rows preview/sluiceway-rows.json

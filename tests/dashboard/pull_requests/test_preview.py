@@ -1,0 +1,205 @@
+"""``pr-preview`` on real checkouts: which stacks are previewed, and what is put down to the pull request."""
+
+import json
+import shutil
+from dataclasses import replace
+
+import pytest
+
+from sluiceway.adapters.base import Preview
+from sluiceway.dashboard.pull_requests.attribution import FAILS_TOO, UNTOLD, Seen, attribute
+from sluiceway.dashboard.pull_requests.handover import Forecast
+from sluiceway.dashboard.shard_file import load, load_as
+from sluiceway.model.changes import Change, Diff, ShownValue
+from sluiceway.model.rows import Row
+from sluiceway.model.sealing import Seals
+from tests.dashboard.pull_requests.checkouts import git, merge_of, pushed
+from tests.fakes import CONFLICT, CREATE, DELETE, UPDATE
+
+
+def from_files(place):
+    """Preview a stack whose files are its objects: each holds a value to be set, or `delete`, or `fail`."""
+    held = {file.name: file.read_text() for file in sorted(place.directory.iterdir()) if file.name != ".keep"}
+    if "fail" in held.values():
+        return CONFLICT
+
+    def change(name, value):
+        values = (ShownValue("data.k", "old", value),) if place.shows("data.k") else ()
+        made = Change(name, "ConfigMap", name, "delete")
+        return made if value == "delete" else replace(made, op="update", changed_keys=("data.k",), values=values)
+
+    changes = tuple(change(*pair) for pair in held.items())
+    return Preview(Diff(place.stack.id, changes), seals=Seals(held if place.seal_key else None))
+
+
+@pytest.fixture
+def repo(world):
+    world.cluster.adapter.previews = dict.fromkeys(["db", "net", "web", "new"], from_files)
+    for stack in world.cluster.stacks:
+        (world.root / stack / ".keep").touch()
+    return world
+
+
+def write(repo, **files):
+    for name, text in files.items():
+        (repo.root / name.replace("__", "/")).write_text(text)
+
+
+def previewed(repo, event, **more):
+    file = repo.root.parent / "rows.json"
+    outcome = repo.command("pr-preview", "pull_request", event, rows=file, **{"tools": ["fake"], **more})
+    assert repo.server.exchanges == []
+    return outcome, load_as(Forecast, file.read_text()) if file.exists() else None
+
+
+def forecast_of(repo, change, **more):
+    return previewed(repo, pushed(repo.server, merge_of(repo.root, change)), **more)
+
+
+def addresses(rows):
+    return {row.stack: [change.address for change in row.changes] for row in rows}
+
+
+def test_only_what_the_pull_request_changes_is_its_own(repo):
+    write(repo, web__theirs="delete", web__both="two", db__waits="one")
+
+    outcome, found = forecast_of(repo, lambda: write(repo, web__both="three", web__ours="delete", net__a="fail"))
+
+    assert (addresses(found.rows), addresses(found.anyway)) == (
+        {"net": [], "web": ["both", "ours"]},
+        {"web": ["theirs"]},
+    )
+    assert repo.previewed() == {"net", "web"}
+    assert (outcome.code, found.rows[0].reason) == (1, CONFLICT.reason)
+    assert "A deploy would delete or replace objects: web (1 delete)" in outcome.log
+    assert {row.hash for row in (*found.rows, *found.anyway)} == {None}
+    assert "ash" not in outcome.out
+    assert load((repo.root.parent / "rows.json").read_text()) is None  # no scan takes it for a shard's
+    assert git(repo.root, "status", "--porcelain") == ""
+
+
+def test_stacks_come_and_go_and_values_are_shown_as_the_default_branch_says(repo):
+    def change():
+        del repo.cluster.stacks["db"]
+        (repo.root / "db" / ".keep").unlink()
+        repo.cluster.stacks["new"] = None
+        repo.declare("dashboard: {showValues: [data.k]}")
+        write(repo, new__a="one")
+
+    outcome, found = forecast_of(repo, change, skip=["n*t"])
+
+    assert (outcome.code, found.added, found.removed, found.unseen) == (0, ("new",), ("db",), ())
+    assert [(row.stack, row.changes[0].values) for row in found.rows] == [("new", ())]
+
+
+def test_stacks_that_are_not_previewed_are_named_and_no_tool_is_started(repo):
+    _, found = forecast_of(repo, lambda: write(repo, Makefile=""), tools=[])
+
+    assert ([it.stack for it in found.unseen], found.shared) == (["db", "net", "web"], "Makefile")
+    assert repo.cluster.adapter.asked == []
+
+
+def test_a_project_below_the_top_with_an_env_file_that_the_job_made(repo):
+    top = repo.root.parent
+    (top / ".gitignore").write_text("*.env\n*.json\noutput\n")
+    repo.declare("dashboard: {showValues: [data.k]}", web="envFile: web.env")
+    write(repo, web__theirs="one", **{"web.env": "A=bcdef"})
+
+    outcome, found = previewed(repo, pushed(repo.server, merge_of(top, lambda: write(repo, web__ours="two"))))
+
+    assert (addresses(found.rows), addresses(found.anyway)) == ({"web": ["ours"]}, {"web": ["theirs"]}), outcome.log
+    assert found.rows[0].changes[0].values == (ShownValue("data.k", "old", "two"),)
+
+
+def test_a_default_branch_with_problems_takes_no_change_off_the_pull_request(repo):
+    repo.declare("dashboard: {showValues: [data.k]}\ntypo: 1")
+    write(repo, web__theirs="one")
+
+    _, found = forecast_of(repo, lambda: repo.declare("dashboard: {showValues: [data.k]}"))
+
+    assert [(row.stack, row.notes, row.changes[0].values) for row in found.rows] == [("web", (UNTOLD,), ())]
+
+
+def test_a_checkout_without_the_base_says_what_to_do(repo):
+    event = pushed(repo.server, merge_of(repo.root, lambda: write(repo, web__a="one")))
+    (repo.root / ".git" / "shallow").write_text(git(repo.root, "rev-parse", "HEAD") + "\n")
+
+    outcome, found = previewed(repo, event)
+
+    assert (outcome.code, found, repo.previewed()) == (1, None, set())
+    assert "`fetch-depth: 2`" in outcome.log
+
+
+@pytest.mark.parametrize("command", ["pr-preview", "pr-comment"])
+def test_forks_and_dependabot_have_check_alone_and_other_events_are_refused(repo, command):
+    pull = pushed(repo.server, "a" * 40)["pull_request"]
+    fork = repo.server.events.pull_request(1, repo.server.person("eve", "read"), fork=True)
+    for payload, actor in (
+        (fork, "eve"),
+        ({}, "eve"),
+        ({"pull_request": {**pull, "head": {"sha": "a" * 40, "repo": None}}}, "eve"),
+        ({"pull_request": {**pull, "user": {"login": "dependabot[bot]"}}}, "ada"),
+        ({"pull_request": pull}, "dependabot[bot]"),
+    ):
+        outcome = repo.command(command, "pull_request", payload, tools=["fake"], GITHUB_ACTOR=actor)
+        assert (outcome.code, "::notice" in outcome.log) == (0, True), json.dumps(payload)
+    for event in ("pull_request_target", "merge_group", "push"):
+        assert repo.command(command, event, {"pull_request": pull}, tools=["fake"]).code == 1
+    assert (repo.cluster.adapter.asked, repo.server.exchanges) == ([], [])
+
+
+def test_a_pull_request_into_another_branch_deploys_nothing_and_a_misspelt_tool_is_told(repo):
+    event = pushed(repo.server, "a" * 40)
+    event["pull_request"]["base"]["ref"] = "release"
+
+    assert previewed(repo, event, tools=["kubctl"])[0].code == 2
+    outcome, found = previewed(repo, event)
+
+    assert (outcome.code, found.rows, repo.previewed()) == (0, (), set())
+
+
+def seen(*changes, notes=(), digests=None):
+    return Seen(
+        Row("web", "fake", "pending" if changes else "in-sync", "0" * 16, changes=changes, notes=notes), digests
+    )
+
+
+FAILED = Seen(Row("web", "fake", "preview-failed", reason=CONFLICT.reason))
+TAKEN_BACK = "takes back 1 change that the default branch has not deployed yet: delete ConfigMap/shop/old"
+BOTH = "the default branch has a change of ConfigMap/shop/settings waiting too: this row shows both as one"
+
+
+@pytest.mark.parametrize(
+    ("merged", "base", "own", "anyway"),
+    [
+        (seen(), seen(), None, None),
+        (seen(notes=("old",)), seen(notes=("old",)), None, None),
+        (seen(notes=("old", "kept")), seen(notes=("old",)), ((), ("kept",)), None),
+        (seen(), seen(DELETE), ((), (TAKEN_BACK,)), None),
+        (seen(UPDATE, digests={}), seen(UPDATE, digests={}), None, (UPDATE,)),
+        (seen(DELETE, UPDATE), seen(DELETE, UPDATE), ((UPDATE,), (BOTH,)), (DELETE,)),
+        (seen(CREATE, notes=("old",)), seen(notes=("old",)), ((CREATE,), ("old",)), None),
+        (seen(CREATE), FAILED, ((CREATE,), (UNTOLD,)), None),
+        (seen(), FAILED, None, None),
+        (FAILED, FAILED, ((), (FAILS_TOO,)), None),
+        (seen(), None, ((), ()), None),
+    ],
+)
+def test_whose_change_it_is(merged, base, own, anyway):
+    ours, theirs = attribute(merged, base)
+
+    assert (ours and (ours.changes, ours.notes), theirs and theirs.changes) == (own, anyway)
+
+
+@pytest.mark.parametrize("tools", [["fake"], ["fake", "pulumi"]])
+def test_a_stack_that_nobody_asked_for_neither_fails_nor_causes_a_comment(repo, tools):
+    (repo.root / "infra").mkdir()
+    project = {"infra__Pulumi.yaml": "name: infra\nruntime: yaml\n", "infra__Pulumi.dev.yaml": ""}
+    no_pulumi = repo.root.parent / "bin"
+    no_pulumi.mkdir()
+    (no_pulumi / "git").symlink_to(shutil.which("git"))
+
+    outcome, found = forecast_of(repo, lambda: write(repo, **project), tools=tools, PATH=str(no_pulumi))
+
+    assert (outcome.code, found.rows, found.unseen) == (0, (), ())
+    assert ("infra:dev" in outcome.log) == ("pulumi" in tools)
