@@ -62,7 +62,8 @@ class Player:
     def _play(self, ask: Ask, private: Path) -> list[Seen]:
         bugs: list[Exception] = []
         shapes: dict[str, tuple[str, ...]] = {}
-        stacks = stacks_in(self.root, self.find)
+        found = _discovered(self.root, self.find)
+        stacks = found.stacks
 
         def observe(stack: Stack, preview: Preview | Failure) -> None:
             if isinstance(preview, Preview):
@@ -73,6 +74,7 @@ class Player:
             stacks=stacks,
             find_adapter=self.find,
             repository=self.repository,
+            former_repositories=found.config.former_repositories,
             shows=lambda _path: False,
             open_runner=self.open_runner,
             open_private=self._open_private,
@@ -115,10 +117,14 @@ class Player:
 
 def stacks_in(root: Path, find: Callable[[str], Adapter | None] = find_adapter) -> tuple[Stack, ...]:
     """Return the stacks of the repo in ``root``; raise :class:`WrongStacks` when Sluiceway would refuse them."""
+    return _discovered(root, find).stacks
+
+
+def _discovered(root: Path, find: Callable[[str], Adapter | None]) -> Discovered:
     found = discover(root, find)
     if not isinstance(found, Discovered):
         raise WrongStacks(found)
-    return found.stacks
+    return found
 
 
 def chosen(ask: Ask, stacks: tuple[Stack, ...]) -> tuple[Stack, ...]:

@@ -76,6 +76,8 @@ class Workplace:
 
     It is 1 only while recording and replaying, where neither the machine nor chance may decide which commands run.
     """
+    former_repositories: tuple[str, ...] = ()
+    """The names that the repository had before, as ``sluiceway.yaml`` lists them."""
 
     @property
     def directory(self) -> Path:

@@ -63,6 +63,7 @@ class CommandContext:
             stacks=project.stacks,
             find_adapter=find_adapter,
             repository=project.repository,
+            former_repositories=project.config.former_repositories,
             shows=ShowValues(project.config.dashboard.show_values),
             open_runner=self._open_runner,
             open_private=private_directory,

@@ -266,6 +266,14 @@ class FileKeys(Options):
         ),
         examples=["octo-org/shop"],
     )
+    former_repositories: list[Repository] = Field(
+        default=[],
+        description=(
+            "The names that this repo had before it was renamed or moved. Stacks with `prune` take over the "
+            "inventories of those names, so list none that another repo deploys under."
+        ),
+        examples=[["octo-org/old-shop"]],
+    )
     stacks: list[StackKeys] = Field(
         default=[], description="The stacks of this repo, and settings of those that are found."
     )

@@ -34,6 +34,7 @@ class Config:
     scan: ScanKeys = field(default_factory=ScanKeys)
     dashboard: DashboardKeys = field(default_factory=DashboardKeys)
     repository: str = ""
+    former_repositories: tuple[str, ...] = ()
     drift: bool = False
     """Whether scans check the drift of a stack that says nothing itself."""
 
@@ -61,6 +62,7 @@ def config_from(file: str, keys: FileKeys) -> Config:
         scan=keys.scan,
         dashboard=keys.dashboard,
         repository=keys.repository or "",
+        former_repositories=tuple(keys.former_repositories),
         drift=keys.drift.enabled,
     )
 

@@ -18,7 +18,7 @@ ENVIRONMENT = "sluiceway"
 """The GitHub environment of a stack that names none."""
 MOST = 300
 """How many of an environment's newest records are read; more where the oldest of them are still open."""
-REQUESTS_A_DEPLOY = 24
+REQUESTS_A_DEPLOY = 20
 """What a tick costs from its record to its row, with room for writes that cross (docs/figures.md)."""
 _REQUESTS_KEPT = 50
 """What is left for settling, a scan and a comment."""

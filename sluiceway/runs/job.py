@@ -54,6 +54,7 @@ class Job:
     warn: Callable[[str], None] = lambda _text: None
     environment: Callable[[Stack], Mapping[str, str]] = lambda _stack: {}
     relay: Callable[[Stack, str], None] = lambda _stack, _text: None
+    former_repositories: tuple[str, ...] = ()
 
     _lock: Lock = field(default_factory=Lock, repr=False)
     _unfit_tools: dict[str, Reason | None] = field(default_factory=dict, repr=False)
@@ -87,6 +88,7 @@ class Job:
                 runner=runner,
                 private=private,
                 repository=self.repository,
+                former_repositories=self.former_repositories,
                 shows=self.shows,
                 neighbours=tuple(other for other in self.stacks if other.id != stack.id),
                 conceal=self.conceal,

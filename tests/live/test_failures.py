@@ -219,7 +219,7 @@ def test_the_server_goes_away_half_way(repo: Repo) -> None:
     # The last one may have been stored without an answer.
     assert said <= there
     assert len(there - said) <= 1
-    assert f"{len(said)} of {count + 1} objects were applied" in failed.notes
+    assert f"{len(said)} of {count} objects were applied" in failed.notes
     assert "the inventory was not written" in failed.notes
     assert repo.inventories() == {}
 

@@ -430,3 +430,50 @@ def test_what_kubectl_says_it_did_is_looked_after(repo: Repo) -> None:
     assert (failed.code, failed.row["outcome"]) == (1, "failed")
     assert f"the cluster still holds ConfigMap/{repo.namespace}/c" in failed.row["reason"]["text"]
     assert failed.row["done"]["deleted"] == []
+
+
+def test_a_renamed_repository_keeps_all_and_says_how_to_take_its_inventory_over(repo: Repo) -> None:
+    old, new = {"GITHUB_REPOSITORY": "octo/old"}, {"GITHUB_REPOSITORY": "octo/new"}
+    repo.only(prune=True)
+    holds_now(repo, *map(config_map, "abc"))
+    repo.put_out(**old)
+    (former,) = repo.inventories()
+
+    # What leaves before the first deploy under the new name is in no inventory of that name.
+    holds_now(repo, *map(config_map, "ab"))
+    seen = repo.preview(**new)
+    assert (seen.changes, "formerRepositories" in seen.notes) == ({}, True)
+    assert f"{former} (stack app) lists objects of this stack, and ConfigMap c, which the manifests" in seen.notes
+    repo.put_out(**new)
+    holds_now(repo, config_map("a"))
+    seen = repo.preview(**new)
+    assert (seen.changes, "holds it; it is of another repository name. If this repo" in seen.notes) == ({}, True)
+
+    repo.configure(repo.stack(prune=True), formerRepositories=["octo/never", "octo/old", "octo/new"])
+    seen = repo.preview(**new)
+    assert seen.changes == {f"ConfigMap/{repo.namespace}/{name}": "delete" for name in ("b", "c", former)}
+    assert repo.deploy(seen.row["hash"], **new).row["outcome"] == "deployed"
+    assert (repo.config_maps(), former in repo.inventories()) == ({"a"}, False)
+    after = repo.preview(**new)
+    assert (after.row["state"], after.notes) == ("in-sync", "")
+
+
+def test_a_former_name_that_still_deploys_loses_nothing(repo: Repo) -> None:
+    repo.configure(repo.stack(prune=True), formerRepositories=["octo/old"])
+    holds_now(repo, config_map("a"), config_map("b"))
+    repo.put_out(GITHUB_REPOSITORY="octo/old")
+    (former,) = repo.inventories()
+    again = repo.live("ConfigMap", former)
+    again["metadata"] = {key: again["metadata"][key] for key in ("name", "labels", "annotations")}
+    again["data"]["more"] = "written since"
+    (repo.machine / "again.yaml").write_text(documents(again))
+
+    # Written out, the namespace makes no other object of it.
+    holds_now(repo, config_map("a", repo.namespace))
+    seen = repo.preview(GITHUB_REPOSITORY="octo/new")
+    assert seen.changes == {f"ConfigMap/{repo.namespace}/{name}": "delete" for name in ("b", former)}
+    apply = f'"$kubectl" apply --server-side --namespace={repo.namespace} -f {repo.machine}/again.yaml >/dev/null'
+    repo.hook(f'if [ "$1" = apply ]; then {apply}; fi')
+    failed = repo.deploy(seen.row["hash"], GITHUB_REPOSITORY="octo/new")
+    assert (failed.row["outcome"], "applied it again" in failed.row["reason"]["text"]) == ("failed", True)
+    assert (repo.config_maps(), former in repo.inventories()) == ({"a", "b"}, True)

@@ -4,7 +4,7 @@ description: Pruning is turned on for a stack in sync. Its row stays in sync, an
 repository: octo-org/shop
 cluster: local
 versions: {kubectl: v1.34.0, server: v1.34.4}
-digest: sha256:72e1d794528f8e30d4751b670b7931d9d60f1c5a89fae7ee95e0ca52fef3ff6b
+digest: sha256:176bd925b3c1326a660e9514b074bba2e48e5a442dac251839ae13e86b3ad06b
 steps:
 - preview: preview
   files:
@@ -609,6 +609,18 @@ steps:
               "resourceVersion": ""
           }
       }
+  - run: kubectl get configmaps --namespace=shop --selector=app.kubernetes.io/managed-by=sluiceway --output=json
+    in: <root>/app
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: &get-2 |
+      {
+          "apiVersion": "v1",
+          "items": [],
+          "kind": "List",
+          "metadata": {
+              "resourceVersion": ""
+          }
+      }
 - deploy: deploy
   commands:
   - run: kubectl version --client --output=json
@@ -648,6 +660,10 @@ steps:
     in: <root>/app
     env: {KUBERC: 'off', TMPDIR: <tmp>}
     stdout: *get
+  - run: kubectl get configmaps --namespace=shop --selector=app.kubernetes.io/managed-by=sluiceway --output=json
+    in: <root>/app
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: *get-2
   - run: kubectl apply --server-side --namespace=shop -f <set>
     in: <root>/app
     env: {KUBERC: 'off', TMPDIR: <tmp>}

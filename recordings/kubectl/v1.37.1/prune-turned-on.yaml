@@ -4,7 +4,7 @@ description: Pruning is turned on for a stack in sync. Its row stays in sync, an
 repository: octo-org/shop
 cluster: local
 versions: {kubectl: v1.37.1, server: v1.37.2}
-digest: sha256:270c008fbe5acb08d251d8543ed5f3da67f81ca66cb4486ff8aacec986b5df73
+digest: sha256:18489183548a9ba584320f94d57aa7353436d3b6c0ba434313257d246aa7a81f
 steps:
 - preview: preview
   files:
@@ -611,6 +611,18 @@ steps:
               "resourceVersion": ""
           }
       }
+  - run: kubectl get configmaps --namespace=shop --selector=app.kubernetes.io/managed-by=sluiceway --output=json
+    in: <root>/app
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: &get-2 |
+      {
+          "apiVersion": "v1",
+          "items": [],
+          "kind": "List",
+          "metadata": {
+              "resourceVersion": ""
+          }
+      }
 - deploy: deploy
   commands:
   - run: kubectl version --client --output=json
@@ -650,6 +662,10 @@ steps:
     in: <root>/app
     env: {KUBERC: 'off', TMPDIR: <tmp>}
     stdout: *get
+  - run: kubectl get configmaps --namespace=shop --selector=app.kubernetes.io/managed-by=sluiceway --output=json
+    in: <root>/app
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: *get-2
   - run: kubectl apply --server-side --namespace=shop -f <set>
     in: <root>/app
     env: {KUBERC: 'off', TMPDIR: <tmp>}

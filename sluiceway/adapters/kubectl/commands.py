@@ -233,6 +233,10 @@ class Commands:
         selector = "--selector=app.kubernetes.io/managed-by=sluiceway"
         return self._command("get", "configmaps", *self.target.cluster_flags(), selector, "--output=json")
 
+    def look_for_inventories(self) -> Command:
+        """Read them for a note alone: where that fails, nothing is said."""
+        return self._attempt(*self.get_inventories().argv[1:])
+
     def get_pruned(self, *, namespaced: bool) -> Command:
         """Read what the prune file names. Objects that state a namespace are read without ``--namespace=``."""
         return self._command("get", *self._prune_flags(namespaced), *_LIVE, *self._from(PRUNE))

@@ -128,14 +128,16 @@ def _set_changed(stack: str, what: str, so: str) -> Reason:
 
 def _half_applied(reason: Reason, plan: KubectlPlan, said: Counter[str]) -> Failure:
     asked, inventory = _asked(plan), plan.saved.kubectl.inventory
-    count, missed = (asked & said).total(), asked - said
-    if not count:
+    missed = asked - said
+    if not asked & said:
         return Failure(reason, notes=("nothing was applied, as far as kubectl said, and nothing was deleted",))
     named = [each for each in plan.pairs if said[each.manifest.word]]
     rest = [each.address for each in plan.pairs if not said[each.manifest.word]]
     if inventory and not said[inventory.word]:
         rest.append(f"the stack's inventory {inventory.name}")
-    half = f"this is half a deploy: {count} of {asked.total()} objects were applied, and nothing was deleted"
+    # The inventory is on no row, so it is not counted.
+    applied = (Counter(each.manifest.word for each in plan.pairs) & said).total()
+    half = f"this is half a deploy: {applied} of {len(plan.pairs)} objects were applied, and nothing was deleted"
     notes = [f"{half}; not applied: {', '.join(rest) or 'none'}. The next deploy applies the whole set again"]
     if unsure := ", ".join(each.address for each in named if each.manifest.word in missed):
         notes.append(f"only some of {unsure} were applied; which can't be told, for kubectl names no namespace")

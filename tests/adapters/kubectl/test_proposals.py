@@ -255,3 +255,12 @@ def test_whatever_the_files_hold_a_stack_is_there_and_not_also_left_out(tmp_path
         root.mkdir()
         stacks, left_out = found(root, {name: contents(dice) for name in dice.sample(NAMES, dice.randint(0, 8))})
         assert all((root / path).exists() and path not in left_out for path in stacks)
+
+
+@pytest.mark.parametrize(("namespace", "is_told"), [("shop", False), ("", True)])
+def test_the_option_namespace_is_advised_only_where_an_object_names_none(
+    tmp_path: Path, namespace: str, *, is_told: bool
+) -> None:
+    role = manifest("ClusterRole", "reader", "", "rbac.authorization.k8s.io/v1")
+    stacks, _ = found(tmp_path, {"k8s/all.yaml": role + app("web", namespace)})
+    assert ("objects that name none" in repr(stacks["k8s"])) is is_told

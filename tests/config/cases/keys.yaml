@@ -5,14 +5,14 @@ keys of the file:
   at: '1 '
   invalid:
     - values: ['stack: []']
-      problem: 'stack: unknown key; did you mean `stacks`? Known here: repository, stacks, drift, ignore, deploys, tickers,
+      problem: 'stack: unknown key; did you mean `stacks`? Known here: repository, formerRepositories, stacks, drift, ignore, deploys, tickers,
         scan, dashboard'
     - values: ['"a\nb": 1']
-      problem: '["a\nb"]: unknown key. Known here: repository, stacks, drift, ignore, deploys, tickers, scan, dashboard'
+      problem: '["a\nb"]: unknown key. Known here: repository, formerRepositories, stacks, drift, ignore, deploys, tickers, scan, dashboard'
     - values: ['1: x']
-      problem: '["1"]: unknown key. Known here: repository, stacks, drift, ignore, deploys, tickers, scan, dashboard'
+      problem: '["1"]: unknown key. Known here: repository, formerRepositories, stacks, drift, ignore, deploys, tickers, scan, dashboard'
     - values: ['"<x>": 1']
-      problem: '["<x>"]: unknown key. Known here: repository, stacks, drift, ignore, deploys, tickers, scan, dashboard'
+      problem: '["<x>"]: unknown key. Known here: repository, formerRepositories, stacks, drift, ignore, deploys, tickers, scan, dashboard'
     - values: ['ignore: [{glob: a, reason: b, "<text>": c}]']
       problem: 'ignore[0]["<text>"]: unknown key. Known here: glob, reason'
     - values: ['stacks: web']

@@ -31,7 +31,7 @@ def recheck(kubectl: Kubectl, pruning: Pruning) -> _ByAddress | Reason:
     there = _read(kubectl, pruning)
     if isinstance(there, Reason):
         return there
-    inventories = read_inventories(kubectl)
+    inventories = read_inventories(kubectl, pruning.inventory)
     if isinstance(inventories, Reason):
         return inventories
     own, others = inventories
@@ -118,7 +118,7 @@ def taken_over(kubectl: Kubectl, pruning: Pruning, gone: list[LiveObject]) -> tu
     """Return why the deploy failed after all, and notes: an inventory lists now what is ``gone``. Undoes nothing."""
     if not gone:
         return None, []
-    inventories = read_inventories(kubectl)
+    inventories = read_inventories(kubectl, pruning.inventory)
     if isinstance(inventories, Reason):
         names = ", ".join(live.address for live in gone)
         return None, [f"whether someone took over {names} meanwhile could not be looked at again: {inventories.what}"]

@@ -4,7 +4,7 @@ import hashlib
 import json
 import re
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from sluiceway.adapters.base import Workplace
@@ -43,16 +43,20 @@ class UnreadableInventory(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Inventory:
-    """A stack's inventory as it was read; ``live`` is None where there is none yet."""
+    """A stack's inventory as it was read; ``live`` is None where there is none yet.
+
+    ``former`` are those that the stack has under former names of the repository. It lists them and all that they list.
+    """
 
     name: str
     live: LiveObject | None = None
     listed: tuple[ObjectRef, ...] = ()
+    former: tuple[LiveObject, ...] = ()
 
     @property
     def home(self) -> str | None:
         """The namespace it lives in, which is where the stack's objects without one go."""
-        return self.live.namespace if self.live else None
+        return next((live.namespace for live in (self.live, *self.former) if live), None)
 
     @property
     def mark(self) -> str:
@@ -166,9 +170,26 @@ def _listed(number: int, line: str) -> ObjectRef:
     return ObjectRef(node["apiVersion"], node["kind"], text(node.get("namespace")) or None, node["name"])
 
 
-def get_inventory(kubectl: Kubectl) -> Inventory | Reason:
-    """Read the stack's inventory from the cluster. One that can't be read is a failure, never an empty one."""
-    name = own_name(kubectl.place)
+def get_with_former(kubectl: Kubectl) -> Inventory | Reason:
+    """Read the stack's inventory together with those of the repository's former names, which then go as any object."""
+    place, own = kubectl.place, get_inventory(kubectl)
+    if isinstance(own, Reason):
+        return own
+    for repository in dict.fromkeys(name for name in place.former_repositories if name != place.repository):
+        old = get_inventory(kubectl, inventory_name(repository, place.stack.id))
+        if isinstance(old, Reason):
+            return old
+        if old.live:
+            listed = (*old.listed, ObjectRef("v1", "ConfigMap", None, old.name), *own.listed)
+            own = replace(
+                own, listed=tuple({ref.identity: ref for ref in listed}.values()), former=(*own.former, old.live)
+            )
+    return own
+
+
+def get_inventory(kubectl: Kubectl, name: str = "") -> Inventory | Reason:
+    """Read an inventory, by default the stack's own. One that can't be read is a failure, never an empty one."""
+    name = name or own_name(kubectl.place)
     objects = kubectl.get(kubectl.commands.get_inventory(name), f"the inventory {name}", "kubectl get configmap")
     if isinstance(objects, Reason):
         return objects

@@ -16,8 +16,10 @@ from sluiceway.adapters.kubectl.pruning.inventory import (
     is_inventory,
     own_name,
 )
-from sluiceway.adapters.kubectl.pruning.rules import Candidate, OtherUse
+from sluiceway.adapters.kubectl.pruning.rules import Candidate, OtherUse, used_by
+from sluiceway.adapters.kubernetes.managed_fields import entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, text
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 
@@ -27,6 +29,10 @@ _NOT_LISTED = (
 )
 _LET_GO = ", though the manifests of neither stack do: if nothing needs it, delete it by hand"
 """Said of what moved between two stacks and then left both: which of them may delete it, nothing tells."""
+_IF_RENAMED = (
+    "If this repo was renamed or moved, add `formerRepositories: [OLD_OWNER/OLD_NAME]` to sluiceway.yaml: the stack "
+    "then takes that inventory over"
+)
 
 
 def read_other_uses(
@@ -40,22 +46,46 @@ def read_other_uses(
     needed = {use.ref.identity for use in stated}
     uses = [
         replace(use, advice=_LET_GO) if use.inventory in rendered and use.ref.identity not in needed else use
-        for use in _in_inventories(kubectl.place, objects or ())
+        for use in _in_inventories(kubectl.place, objects or (), own)
     ]
     return [*uses, *stated], [_NOT_LISTED] if objects is None else []
 
 
-def read_inventories(kubectl: Kubectl) -> tuple[Inventory, list[OtherUse]] | Reason:
+def read_inventories(kubectl: Kubectl, planned: Inventory) -> tuple[Inventory, list[OtherUse]] | Reason:
     """Return the stack's inventory and what the others list, by one read: a delete follows, and time matters.
 
     The own one is read by its name where the list does not hold it: it may not be listed, or its label is gone.
+    ``planned`` is the one that the preview read.
     """
     objects = _list_inventories(kubectl) or []
     if isinstance(objects, Reason):
         return objects
     live = next((live for live in objects if is_inventory(live, own_name(kubectl.place))), None)
     own = inventory_of(live) if live else get_inventory(kubectl)
-    return own if isinstance(own, Reason) else (own, list(_in_inventories(kubectl.place, objects)))
+    return own if isinstance(own, Reason) else (own, list(_in_inventories(kubectl.place, objects, planned)))
+
+
+def earlier_inventories(kubectl: Kubectl, own: Inventory, live: Sequence[LiveObject]) -> Iterator[str]:
+    """Yield a note for each inventory that this stack may have had under another name of the repository or id.
+
+    They are looked for only where the stack has none, though its field manager has applied some of its ``live``
+    objects. Nothing in the cluster tells a renamed repo from another one, so none is taken over unasked.
+    """
+    applied = [one for one in live if any(entry.applied_by(kubectl.target.manager) for entry in entries_of(one))]
+    if own.live or own.former or not applied:
+        return
+    objects = kubectl.get(kubectl.commands.look_for_inventories(), "the inventories")
+    uses = [
+        use for use in _in_inventories(kubectl.place, () if isinstance(objects, Reason) else objects, own) if use.advice
+    ]
+    for other in {use.inventory: use for one in applied if (use := used_by(one, uses))}.values():
+        left = [
+            f"{use.ref.kind} {use.ref.name}"
+            for use in uses
+            if use.inventory == other.inventory and not any(use.ref.matches(one, None) for one in live)
+        ]
+        more = f", and {listed(left)}, which the manifests do not have" if left else ""
+        yield f"{other.by} lists objects of this stack{more}: nothing that it lists is pruned{other.advice}"
 
 
 def listed_uses(inventory: Inventory, by: str, advice: str = "") -> Iterator[OtherUse]:
@@ -70,8 +100,9 @@ def _list_inventories(kubectl: Kubectl) -> list[LiveObject] | Reason | None:
     return None if isinstance(objects, Reason) and objects.detail == "denied" else objects
 
 
-def _in_inventories(place: Workplace, objects: Iterable[LiveObject]) -> Iterator[OtherUse]:
-    for other in (inventory_of(live) for live in objects if live.kind == "ConfigMap" and live.name != own_name(place)):
+def _in_inventories(place: Workplace, objects: Iterable[LiveObject], own: Inventory) -> Iterator[OtherUse]:
+    ours = {own.name, *(live.name for live in own.former)}
+    for other in (inventory_of(live) for live in objects if live.kind == "ConfigMap" and live.name not in ours):
         if isinstance(other, Inventory):  # one that can't be read fails the preview of its own stack
             stack = text(other.metadata("annotations").get(STACK_ANNOTATION))
             by = f"the inventory {other.name}" + (f" (stack {stack})" if stack else "")
@@ -82,9 +113,13 @@ def _advice(place: Workplace, inventory: str, stack: str) -> str:
     """Return what to do about an inventory whose stack is gone or renamed: it would keep for ever what it lists."""
     if place.repository and inventory == inventory_name("", stack):
         return "; a deploy that gave the repository no name left it: delete that ConfigMap, if none does so any more"
-    if inventory != inventory_name(place.repository, stack) or any(other.id == stack for other in place.neighbours):
-        return ""
-    return f"; this sluiceway.yaml has no stack {stack}: if it is gone or has a new id, delete that ConfigMap"
+    is_declared = any(other.id == stack for other in (place.stack, *place.neighbours))
+    is_former = any(inventory == inventory_name(name, stack) for name in place.former_repositories)
+    if inventory != inventory_name(place.repository, stack) and not is_former:
+        return f"; it is of another repository name. {_IF_RENAMED}" if is_declared else ""
+    if not is_declared:
+        return f"; this sluiceway.yaml has no stack {stack}: if it is gone or has a new id, delete that ConfigMap"
+    return f"; it is of a former name of the repository: deploy {stack}, which takes it over" if is_former else ""
 
 
 def _in_manifests(kubectl: Kubectl, own: Inventory, candidates: list[LiveObject]) -> tuple[list[OtherUse], set[str]]:

@@ -15,13 +15,14 @@ from sluiceway.adapters.kubectl.pruning.in_use import generated_among, generated
 from sluiceway.adapters.kubectl.pruning.inventory import (
     Inventory,
     fits,
-    get_inventory,
+    get_with_former,
     is_inventory,
     leaving_mark,
     objects_text,
 )
-from sluiceway.adapters.kubectl.pruning.other_stacks import read_other_uses
+from sluiceway.adapters.kubectl.pruning.other_stacks import earlier_inventories, read_other_uses
 from sluiceway.adapters.kubectl.pruning.rules import Candidate, Rules
+from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 
@@ -45,7 +46,7 @@ class Pruning:
 
 def plan_pruning(kubectl: Kubectl) -> Pruning | Failure:
     """Read the inventory, and sort what the manifests no longer hold."""
-    manifests, inventory = kubectl.manifests, get_inventory(kubectl)
+    manifests, inventory = kubectl.manifests, get_with_former(kubectl)
     if isinstance(inventory, Reason):
         return Failure(inventory)
     if own := next((each for each in manifests if is_inventory(each, inventory.name)), None):
@@ -71,8 +72,15 @@ def plan_pruning(kubectl: Kubectl) -> Pruning | Failure:
         leaving_mark(candidate.listed for candidate in deletes),
         deletes=tuple(candidate for candidate in deletes if candidate.live.address not in later),
         generated=tuple(candidate for candidate in deletes if candidate.live.address in later),
-        notes=(*found.notes, *others[1], *notes),
+        notes=(*map(_taken_over, inventory.former), *found.notes, *others[1], *notes),
         behind=not (labelled and stated <= {ref.identity for ref in inventory.listed}),
+    )
+
+
+def _taken_over(former: LiveObject) -> str:
+    return (
+        f"{former.address} is the stack's inventory under a former name of the repository (formerRepositories): "
+        "a deploy lists its objects in the new one, and prunes those that the manifests no longer have"
     )
 
 
@@ -90,7 +98,7 @@ def _overfull(stack: str, stated: int, stay: int) -> Reason:
 def settle_deletes(kubectl: Kubectl, pruning: Pruning, pairing: Pairing, *, changes: bool) -> Pruning | Reason:
     """Return ``pruning`` with the deletes that stand on the row; ``changes`` says that something else does."""
     if not pruning.deletes and not pruning.generated:
-        return pruning
+        return replace(pruning, notes=(*pruning.notes, *earlier_inventories(kubectl, pruning.inventory, pairing.live)))
     busy = changes or bool(_without_the_set(pruning.deletes, pairing)[0]) or not kubectl.manifests
     generated = generated_due(kubectl, pruning.generated, pairing, busy=busy)
     if isinstance(generated, Reason):
