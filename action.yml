@@ -27,7 +27,7 @@ outputs:
     description: What is to be applied by other jobs, for a matrix; empty where there is nothing.
     value: ${{ steps.run.outputs.matrix }}
   rescan:
-    description: true where somebody asked for a scan and this job made none.
+    description: true where a scan is due and this job made none, as when somebody asked for one.
     value: ${{ steps.run.outputs.rescan }}
   pending:
     description: How many stacks have something to deploy.

@@ -2,6 +2,7 @@
 
     python benchmarks/dashboard_runs.py --runs 1000
     python benchmarks/dashboard_runs.py --seed 4711        # one again, telling what happens
+    python benchmarks/dashboard_runs.py --ticks 20         # no random run: the requests that so many ticks take
 
 No stack may be deployed without a tick of an allowed person on exactly that hash, none twice for one tick; no tick may
 be lost; every deployment record must get a result; and in the end each row must show what is. Exits with 1 and the
@@ -12,13 +13,16 @@ import argparse
 import sys
 import time
 from collections import Counter
+from http import HTTPStatus
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 ROOT = Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(ROOT))
 
-from tests.dashboard.random_runs import RandomRun  # noqa: E402 - the root has to be known first
+from tests.dashboard.github.standin import GitHubServer, InProcess  # noqa: E402 - the root has to be known first
+from tests.dashboard.random_runs import RandomRun  # noqa: E402
+from tests.dashboard.world import Cluster, Outcome, World  # noqa: E402
 
 
 def played(seed: int, steps: int) -> tuple[list[str], RandomRun]:
@@ -35,12 +39,38 @@ def main() -> int:
     asked.add_argument("--first", type=int, default=1, help="the first seed")
     asked.add_argument("--steps", type=int, default=40, help="what happens in one run")
     asked.add_argument("--seed", type=int, help="only this one, telling what happens")
+    asked.add_argument("--ticks", type=int, help="count the requests of so many ticks, deployed by a matrix")
     given = asked.parse_args()
+    if given.ticks:
+        with TemporaryDirectory() as directory:
+            return _requests(given.ticks, Path(directory))
     if given.seed is not None:
         found, run = played(given.seed, given.steps)
         print("\n".join([*run.told, "", *(found or ["Nothing is wrong."])]))
         return bool(found)
     return _many(range(given.first, given.first + given.runs), given.steps)
+
+
+def _requests(ticks: int, directory: Path) -> int:
+    """Tick all stacks at once, with the limit of a job's own token, and say what came of it."""
+    server, names = GitHubServer(), [f"stack-{number}" for number in range(ticks)]
+    world = World(directory / "repo", server, Cluster(names))
+    world.first_scan(*names)
+    server.person("ada").edit(1, world.dashboard.body.replace("- [ ] **", "- [x] **"))
+    server.limit = server.remaining = 1000
+
+    def job(command: str, **options: int) -> Outcome:
+        world.github = InProcess(server).client()
+        return world.command(command, "issues", world.edited(), **options)
+
+    with world.workflow("issues"):
+        resolved = job("resolve")
+        applied = [job("apply", deployment=go["deployment"]) for go in resolved.result["matrix"]]
+        red = sum(one.code != 0 for one in (resolved, *applied, job("settle")))
+    paid = [one.operation for one in server.exchanges if one.status != HTTPStatus.NOT_MODIFIED]
+    graphql = sum(name.startswith("graphql") for name in paid)
+    print(f"{len(applied)} deploys, {red} red jobs, {len(paid) - graphql} REST and {graphql} GraphQL requests")
+    return bool(red)
 
 
 def _many(seeds: range, steps: int) -> int:

@@ -155,8 +155,9 @@ def _whole() -> str:
 ISSUES = {
     "issue-whole": Issue(
         "The dashboard",
-        "The whole issue. Counts first: 8 stacks, and 1 object that would be deleted or replaced. Then when and "
-        "from which commit, a box that asks for a scan, and the stacks under Deploying, Pending, Drifted, Preview "
+        "The whole issue. A sentence says what it is, what a tick does and who may tick. Then the counts: 8 stacks, "
+        "and 1 object that would be deleted or replaced. Then when and from which commit, in bold when all stacks "
+        "were last scanned, a box that asks for a scan, and the stacks under Deploying, Pending, Drifted, Preview "
         "failed and In sync; a pending one is ticked. At the end what was deployed last.",
         _whole,
         unfolded=False,
