@@ -17,6 +17,7 @@ from sluiceway.processes import Runner
 __all__ = [
     "Adapter",
     "Builds",
+    "ChecksJobs",
     "ChecksNeighbours",
     "ChecksPath",
     "FileProblem",
@@ -231,6 +232,15 @@ class SuggestsValues(Protocol):
 
     def usual_values(self) -> Sequence[str]:
         """Return the globs that ``init`` writes as ``dashboard.showValues``."""
+        ...
+
+
+@runtime_checkable
+class ChecksJobs(Protocol):
+    """An adapter that tells what a GitHub job lacks for its tool: a warning of ``sluiceway check``. Optional."""
+
+    def check_job(self, runner: str, steps: Sequence[Mapping[str, Any]]) -> str:
+        """Return what a job with these steps lacks on ``runner``, one of GitHub's own, and what to do; else empty."""
         ...
 
 

@@ -8,14 +8,15 @@ from pathlib import Path
 
 from sluiceway.commands.arguments import Arguments, Exit, Format, UsageProblem
 from sluiceway.commands.output import Output
-from sluiceway.commands.project import Problems, annotate_problems, open_project
+from sluiceway.commands.project import Problems, Project, annotate_problems, open_project
 from sluiceway.git_checkout import default_branch, top_of
 from sluiceway.job_log.log import JobLog
+from sluiceway.model.order import sorted_unique
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import number
 from sluiceway.reports.lines import line
 from sluiceway.reports.text import problem_lines
-from sluiceway.workflows import WorkflowReport, check_workflows
+from sluiceway.workflows import Stacks, WorkflowReport, check_workflows
 
 
 def run(args: Arguments, output: Output) -> int:
@@ -26,7 +27,7 @@ def run(args: Arguments, output: Output) -> int:
         project, problems = None, found.problems
     else:
         problems = ()
-    workflows = _workflows(args)
+    workflows = _workflows(args, project)
     problems += workflows.problems
     warnings = (*((*project.warnings, *project.remarks) if project else ()), *workflows.warnings)
     if args.github:
@@ -41,15 +42,21 @@ def run(args: Arguments, output: Output) -> int:
     return Exit.USAGE if problems else Exit.DONE
 
 
-def _workflows(args: Arguments) -> WorkflowReport:
+def _workflows(args: Arguments, project: Project | None) -> WorkflowReport:
     """Check the workflows of the checkout that the root lies in; their files are named from the root, as all others."""
     root = args.root or Path()
     if args.replay is not None or not root.is_dir():
         return WorkflowReport()
     top = top_of(root) or root
     above = Path(os.path.relpath(os.path.realpath(top), os.path.realpath(root)))
-    found = check_workflows(top, lambda: _branch(args, top))
+    found = check_workflows(top, lambda: _branch(args, top), project and _asked_of_workflows(project))
     return WorkflowReport(*(tuple(replace(it, file=(above / it.file).as_posix()) for it in some) for some in found))
+
+
+def _asked_of_workflows(project: Project) -> Stacks:
+    entries = (project.config.entry(stack.id) for stack in project.stacks)
+    environments = sorted_unique(entry.environment for entry in entries if entry and entry.environment)
+    return Stacks(sorted_unique(stack.tool for stack in project.stacks), environments)
 
 
 def _branch(args: Arguments, top: Path) -> str | None:

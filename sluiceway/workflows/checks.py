@@ -5,15 +5,15 @@ A problem is only what can't work on GitHub, so that no unusual but valid workfl
 
 import re
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass
 from pathlib import Path as FilePath
-from typing import Any, Literal, NamedTuple
+from typing import Literal, NamedTuple
 
 from sluiceway.config.document import Finding, Node, parse, position_of, printable, problems_of
 from sluiceway.config.file import decode
 from sluiceway.model.paths import Path
 from sluiceway.model.stacks import Problem
-from sluiceway.workflows.steps import OUR_FILES, Step, mapping, steps_of, texts, workflow_files
+from sluiceway.workflows.pitfalls import Stacks, Surroundings, is_worth_reading, of_any, of_dashboard
+from sluiceway.workflows.steps import OUR_FILES, Step, Workflow, mapping, runs_dashboard, texts, workflow_files
 
 _FOR_TICKS = {"contents": "read", "issues": "write", "deployments": "write"}
 _FOR_SCANS = {**_FOR_TICKS, "actions": "read"}
@@ -31,8 +31,6 @@ NEEDS = {
 
 _PLACEHOLDERS = ("your.org/", "your-org/")
 """The owner of the action in the workflow that `init` writes without ``--action``, and the one that it wrote once."""
-_TOKEN_EVENTS = ("push", "schedule", "workflow_dispatch", "issues")
-"""The events on which `auto` does more than `check`."""
 _LEVELS = ("none", "read", "write")
 _SIMPLE_FILTER = re.compile(r"[\w./-]*(?:\*{1,2}[\w./-]+){0,4}\*{0,2}")
 """The branch filters that are matched here: a few stars, and no other special character."""
@@ -51,60 +49,47 @@ class WorkflowReport(NamedTuple):
     warnings: tuple[Problem, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class _Workflow:
-    root: Node
-    events: Mapping[str, Any]
-    steps: tuple[Step, ...]
-
-    def may_run(self, commands: tuple[str, ...], event: str) -> bool:
-        return any(step.command in commands and step.runs_on(event) is not False for step in self.steps)
-
-    def is_at_work(self, step: Step) -> bool:
-        """Tell whether a step surely does more than `check`, which is all that `auto` does on a pull request."""
-        if step.command != "auto":
-            # A workflow that is called runs on the events of its caller.
-            runs_at_all = (event == "workflow_call" or step.runs_on(event) is not False for event in self.events)
-            return bool(step.command) and any(runs_at_all)
-        runs = [step.runs_on(event) for event in _TOKEN_EVENTS if event in self.events]
-        others = {"pull_request", "merge_group", "workflow_call"} & self.events.keys()
-        no_other = all(event != "workflow_call" and step.runs_on(event) is False for event in others)
-        return True in runs or (None in runs and no_other)
-
-
-def check_workflows(top: FilePath, branch: Callable[[], str | None]) -> WorkflowReport:
+def check_workflows(top: FilePath, branch: Callable[[], str | None], stacks: Stacks | None = None) -> WorkflowReport:
     """Check each workflow of the checkout at ``top`` that runs Sluiceway. Never raises for what the files hold.
 
-    ``branch`` gives the default branch, None where that can't be told; it is asked only where pushes are filtered.
+    ``branch`` gives the default branch, None where that can't be told; it is asked only where it matters.
     """
-    report: dict[_Level, list[Problem]] = {"error": [], "warning": []}
-    for file, content in workflow_files(top):
-        found = dict.fromkeys(_check_file(file, content, top, branch))
-        for level, problems in report.items():
-            problems.extend(problems_of([finding for its_level, finding in found if its_level == level], file))
-    return WorkflowReport(tuple(report["error"]), tuple(report["warning"]))
+    files = dict(workflow_files(top))
+    ours = {file: _read(content) for file, content in files.items() if runs_dashboard(top, file, content)}
+    around = Surroundings(stacks or Stacks(), [content for file, content in files.items() if file not in ours])
+    others = {file: _read(it) for file, it in files.items() if file not in ours and is_worth_reading(it)}
+    read = {file: Workflow.of(it, top) for file, it in (ours | others).items() if isinstance(it, Node)}
+    scans = any("push" in it.events and it.may_run(("auto", "scan"), "push") for it in read.values())
+    scanned = (branch() or "main") if scans and any(map(is_worth_reading, files.values())) else None
+    found = {file: [it] for file, it in ours.items() if not isinstance(it, Node)}
+    for file, workflow in read.items():
+        remarks = list(_remarks(workflow, branch, surely_ours=file in OUR_FILES)) if file in ours else []
+        pitfalls = [*(of_dashboard(workflow, around) if file in ours else ()), *of_any(workflow, scanned)]
+        remarks += [("warning", path, words) for path, words in pitfalls]
+        found[file] = [(level, Finding(position_of(workflow.root, at), at, words)) for level, at, words in remarks]
+    return WorkflowReport(_of_level("error", found), _of_level("warning", found))
 
 
-def _check_file(
-    file: str, content: bytes, top: FilePath, branch: Callable[[], str | None]
-) -> list[tuple[_Level, Finding]]:
+def _of_level(level: _Level, found: Mapping[str, list[tuple[_Level, Finding]]]) -> tuple[Problem, ...]:
+    findings = {file: [one for its, one in dict.fromkeys(found[file]) if its == level] for file in sorted(found)}
+    return tuple(problem for file, some in findings.items() for problem in problems_of(some, file))
+
+
+def _read(content: bytes) -> Node | tuple[_Level, Finding]:
     text = decode(content)
     if isinstance(text, Finding):
-        return [("warning", text)]
+        return "warning", text
     root, findings = parse(text, empty=_EMPTY)
     if root is None:
-        return [("warning" if findings[-1].problem.startswith(_OUR_LIMITS) else "error", findings[-1])]
-    remarks = _remarks(root, top, branch, surely_ours=file in OUR_FILES)
-    return [(level, Finding(position_of(root, path), path, words)) for level, path, words in remarks]
+        return "warning" if findings[-1].problem.startswith(_OUR_LIMITS) else "error", findings[-1]
+    return root
 
 
-def _remarks(root: Node, top: FilePath, branch: Callable[[], str | None], *, surely_ours: bool) -> Iterator[_Remark]:
-    if not isinstance(root.data, dict):
+def _remarks(workflow: Workflow, branch: Callable[[], str | None], *, surely_ours: bool) -> Iterator[_Remark]:
+    if not isinstance(workflow.root.data, dict):
         yield "error", (), "expected a mapping with `on` and `jobs`: docs/dashboard.md shows a workflow"
         return
-    on = root.data.get("on")
-    workflow = _Workflow(root, mapping(on) or dict.fromkeys(texts(on)), tuple(steps_of(root.data, top)))
-    if "on" not in root.data and (workflow.steps or surely_ours):
+    if "on" not in workflow.data and (workflow.steps or surely_ours):
         yield "error", (), "has no `on`, without which nothing starts it: docs/dashboard.md shows which events it takes"
     yield from _placeholder(workflow)
     working: dict[str, list[Step]] = {}
@@ -119,7 +104,7 @@ def _remarks(root: Node, top: FilePath, branch: Callable[[], str | None], *, sur
     yield from _event_filters(workflow, branch)
 
 
-def _placeholder(workflow: _Workflow) -> Iterator[_Remark]:
+def _placeholder(workflow: Workflow) -> Iterator[_Remark]:
     """Report it once, however many steps have it: it is one thing to fill in."""
     if steps := [step for step in workflow.steps if step.uses.lower().startswith(_PLACEHOLDERS)]:
         also = "".join(f" and in line {position_of(workflow.root, (*step.path, 'uses')).line}" for step in steps[1:])
@@ -127,7 +112,7 @@ def _placeholder(workflow: _Workflow) -> Iterator[_Remark]:
         yield "error", (*steps[0].path, "uses"), f"{words} there{also}, as OWNER/NAME@REF"
 
 
-def _pull_request_target(workflow: _Workflow) -> Iterator[_Remark]:
+def _pull_request_target(workflow: Workflow) -> Iterator[_Remark]:
     event = "pull_request_target"
     runs = [(step.job, step.runs_on(event)) for step in workflow.steps if step.command and event in workflow.events]
     words = f"Sluiceway doesn't run on {event}, which gives a stranger's branch the repo's token: use pull_request"
@@ -138,9 +123,8 @@ def _pull_request_target(workflow: _Workflow) -> Iterator[_Remark]:
 
 
 def _variables(step: Step) -> Iterator[_Remark]:
-    starts_tools = step.command in ("auto", "scan", "apply", "pr-preview") and "--merge" not in step.options
     better = "set it only for a step that needs it" if step.uses else "name it INPUT_TOKEN, which no tool gets"
-    for place, variables in step.env.items() if starts_tools else ():
+    for place, variables in step.env.items() if step.starts_tools else ():
         for name, value in variables.items():
             if name == "GITHUB_TOKEN" and value:
                 yield "warning", (*place, name), f"reaches every tool that Sluiceway starts: {better}"
@@ -148,7 +132,7 @@ def _variables(step: Step) -> Iterator[_Remark]:
                 yield "warning", (*place, name), "reaches no tool, as it begins with INPUT_: give it another name"
 
 
-def _permissions(workflow: _Workflow, job: str, steps: list[Step]) -> Iterator[_Remark]:
+def _permissions(workflow: Workflow, job: str, steps: list[Step]) -> Iterator[_Remark]:
     with_token = (step for step in steps if step.job_token and "--shard" not in step.options)
     needed = {name: level for step in with_token for name, level in NEEDS[step.command].items()}
     if not needed:
@@ -156,8 +140,8 @@ def _permissions(workflow: _Workflow, job: str, steps: list[Step]) -> Iterator[_
     name = f"the job `{printable(job)}`"
     what = " and ".join(f"`sluiceway {command}`" for command in dict.fromkeys(step.command for step in steps))
     remedy = f"state those for {what}, {_listed(needed)}"
-    own = "permissions" in workflow.root.data["jobs"][job]
-    holder = workflow.root.data["jobs"][job] if own else workflow.root.data
+    own = "permissions" in workflow.jobs[job]
+    holder = workflow.jobs[job] if own else workflow.data
     at: Path = ("jobs", job, "permissions") if own else ("permissions",)
     given = dict.fromkeys(needed, "read") if holder.get("permissions") == "read-all" else holder.get("permissions")
     if "permissions" not in holder and "workflow_call" not in workflow.events:
@@ -174,9 +158,9 @@ def _permissions(workflow: _Workflow, job: str, steps: list[Step]) -> Iterator[_
             yield "warning", at, f"{name} runs {what}, which in a private repo {words}"
 
 
-def _writes_nothing(workflow: _Workflow, job: str) -> Iterator[_Remark]:
+def _writes_nothing(workflow: Workflow, job: str) -> Iterator[_Remark]:
     """Warn where the job that runs a pull request's code may write. ``id-token`` only logs in to a cloud."""
-    given = workflow.root.data["jobs"][job].get("permissions", workflow.root.data.get("permissions"))
+    given = workflow.jobs[job].get("permissions", workflow.data.get("permissions"))
     writes = any(level == "write" for name, level in mapping(given).items() if name != "id-token")
     if writes or given == "write-all" or (given is None and "workflow_call" not in workflow.events):
         words = f"the job `{printable(job)}` runs what a pull request holds, with a token that may write"
@@ -187,7 +171,7 @@ def _listed(permissions: Mapping[str, str]) -> str:
     return ", ".join(f"`{name}: {level}`" for name, level in permissions.items())
 
 
-def _event_filters(workflow: _Workflow, branch: Callable[[], str | None]) -> Iterator[_Remark]:
+def _event_filters(workflow: Workflow, branch: Callable[[], str | None]) -> Iterator[_Remark]:
     types = texts(mapping(workflow.events.get("issues")).get("types"))
     if types and "edited" not in types and workflow.may_run(("auto", "resolve"), "issues"):
         yield "warning", ("on", "issues", "types"), "leaves out `edited`, so that no tick starts anything: add it"

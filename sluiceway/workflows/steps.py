@@ -6,8 +6,9 @@ import stat
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path as FilePath
-from typing import Any
+from typing import Any, Self
 
+from sluiceway.config.document import Node
 from sluiceway.config.file import LARGEST
 from sluiceway.model.paths import Path
 from sluiceway.workflows.conditions import holds
@@ -27,6 +28,8 @@ _TYPED = re.compile(
 )
 _JOB_TOKEN = re.compile(r"\s*\$\{\{\s*(?:github\.token|secrets\.GITHUB_TOKEN)\s*\}\}\s*", re.IGNORECASE)
 _TOKENS = ("INPUT_TOKEN", "GITHUB_TOKEN")
+_TOKEN_EVENTS = ("push", "schedule", "workflow_dispatch", "issues")
+"""The events on which `auto` does more than `check`."""
 _RUNS_ANYWAY = re.compile(r"\b(?:always|cancelled|failure)\s*\(", re.IGNORECASE)
 _MOST_NEEDS = 100
 """Of a job that waits for more jobs than this, it is not known when it runs."""
@@ -50,10 +53,55 @@ class Step:
     conditions: tuple[object, ...]
     env: Mapping[Path, Mapping[str, Any]]
 
+    @property
+    def starts_tools(self) -> bool:
+        """Whether the command previews or deploys."""
+        return self.command in ("auto", "scan", "apply", "pr-preview") and "--merge" not in self.options
+
     def runs_on(self, event: str) -> bool | None:
         """Return whether the step runs on ``event``, None where that can't be told."""
         truths = [holds(condition, event) for condition in self.conditions]
         return False if False in truths else None if None in truths else True
+
+
+@dataclass(frozen=True, slots=True)
+class Workflow:
+    """A workflow file that was read: its ``events``, and the ``steps`` that run the dashboard's commands."""
+
+    root: Node
+    events: Mapping[str, Any]
+    steps: tuple[Step, ...]
+
+    @classmethod
+    def of(cls, root: Node, top: FilePath) -> Self:
+        """Return the workflow that a document is. ``top`` is the checkout."""
+        on = mapping(root.data).get("on")
+        return cls(root, mapping(on) or dict.fromkeys(texts(on)), tuple(_steps_of(mapping(root.data), top)))
+
+    @property
+    def data(self) -> Mapping[str, Any]:
+        """All that the file holds."""
+        return mapping(self.root.data)
+
+    @property
+    def jobs(self) -> Mapping[str, Any]:
+        """The jobs by their ids."""
+        return mapping(self.data.get("jobs"))
+
+    def may_run(self, commands: tuple[str, ...], event: str) -> bool:
+        """Tell whether one of ``commands`` may be run on an event."""
+        return any(step.command in commands and step.runs_on(event) is not False for step in self.steps)
+
+    def is_at_work(self, step: Step) -> bool:
+        """Tell whether a step surely does more than `check`, which is all that `auto` does on a pull request."""
+        if step.command != "auto":
+            # A workflow that is called runs on the events of its caller.
+            runs_at_all = (event == "workflow_call" or step.runs_on(event) is not False for event in self.events)
+            return bool(step.command) and any(runs_at_all)
+        runs = [step.runs_on(event) for event in _TOKEN_EVENTS if event in self.events]
+        others = {"pull_request", "merge_group", "workflow_call"} & self.events.keys()
+        no_other = all(event != "workflow_call" and step.runs_on(event) is False for event in others)
+        return True in runs or (None in runs and no_other)
 
 
 def mapping(value: object) -> Mapping[str, Any]:
@@ -67,18 +115,20 @@ def texts(value: object) -> list[str]:
 
 
 def workflow_files(top: FilePath) -> Iterator[tuple[str, bytes]]:
-    """Yield the name and content of each workflow of the checkout that seems to run Sluiceway, without parsing any."""
+    """Yield the name and content of each workflow of the checkout."""
     try:
         paths = sorted(path for path in (top / ".github/workflows").iterdir() if path.suffix in (".yml", ".yaml"))
     except OSError:
         return
     for path in paths:
-        name, content = path.relative_to(top).as_posix(), _content(path)
-        if content is None:
-            continue
-        local = (found.decode("utf-8", "replace") for found in set(_LOCAL_ACTION.findall(content)))
-        if name in OUR_FILES or _MENTIONED.search(content) or any(_is_our_action(top, used) for used in local):
-            yield name, content
+        if (content := _content(path)) is not None:
+            yield path.relative_to(top).as_posix(), content
+
+
+def runs_dashboard(top: FilePath, name: str, content: bytes) -> bool:
+    """Tell, without parsing it, whether a workflow seems to run one of the commands that talk to GitHub."""
+    local = (found.decode("utf-8", "replace") for found in set(_LOCAL_ACTION.findall(content)))
+    return name in OUR_FILES or bool(_MENTIONED.search(content)) or any(_is_our_action(top, used) for used in local)
 
 
 def _is_our_action(top: FilePath, used: str) -> bool:
@@ -101,7 +151,7 @@ def _content(path: FilePath) -> bytes | None:
         return None
 
 
-def steps_of(workflow: Mapping[str, Any], top: FilePath) -> Iterator[Step]:
+def _steps_of(workflow: Mapping[str, Any], top: FilePath) -> Iterator[Step]:
     """Yield the steps of a workflow that run Sluiceway. ``top`` is the checkout."""
     for name, job in mapping(workflow.get("jobs")).items():
         steps = mapping(job).get("steps")
@@ -114,7 +164,7 @@ def _commands_of(workflow: Mapping[str, Any], name: str, index: int, top: FilePa
     job = workflow["jobs"][name]
     step = job["steps"][index]
     at: Path = ("jobs", name, "steps", index)
-    conditions = (*_job_conditions(workflow["jobs"], name), step.get("if", True))
+    conditions = (*job_conditions(workflow["jobs"], name), step.get("if", True))
     holders = {at: step, at[:2]: job, (): workflow}
     env: dict[Path, Mapping[str, Any]] = {(*path, "env"): mapping(it.get("env")) for path, it in holders.items()}
     uses, run = step.get("uses"), step.get("run")
@@ -138,7 +188,7 @@ def _is_job_token(value: object) -> bool:
     return isinstance(value, str) and bool(_JOB_TOKEN.fullmatch(value))
 
 
-def _job_conditions(jobs: Mapping[str, Any], name: str) -> list[object]:
+def job_conditions(jobs: Mapping[str, Any], name: str) -> list[object]:
     """Return the conditions of a job and of all that it needs, directly or not."""
     found: list[object] = []
     for one in (queue := [name]):

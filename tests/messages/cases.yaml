@@ -397,6 +397,47 @@ problems:
             steps:
               - run: sluiceway scan
                 env: {GITHUB_TOKEN: "${{ github.token }}"}
+  - says: "What is valid, and goes wrong on GitHub:"
+    files:
+      web/Chart.yaml: "apiVersion: v2\nname: web\nversion: 1.0.0\n"
+      sluiceway.yaml: |
+        stacks:
+          - {path: web, tool: helm, environment: production, options: {release: web, namespace: shop, chart: ./}}
+      .github/workflows/sluiceway.yml: |
+        on: [push, pull_request, merge_group, issues]
+        permissions: {contents: read, issues: write, deployments: write, actions: read}
+        jobs:
+          check:
+            if: github.event_name == 'pull_request'
+            steps: [{uses: acme/sluiceway@v1}]
+          dashboard:
+            name: Dashboard of ${{ matrix.cluster }}
+            if: github.event_name != 'pull_request'
+            runs-on: ubuntu-latest
+            steps: [{uses: acme/sluiceway@v1}]
+      .github/workflows/bump.yml: |
+        on: release
+        jobs:
+          bump:
+            steps:
+              - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803
+              - run: git commit --all --message=Bump && git push
+  - says: ""
+    files:
+      .github/workflows/sluiceway.yml: |
+        on: pull_request
+        jobs:
+          check:
+            steps: [{uses: acme/sluiceway@v1}]
+      .github/workflows/pipeline.yml: |
+        on: [push, pull_request, merge_group]
+        jobs:
+          preview:
+            steps: [{run: sluiceway preview, env: {CONFIG: "${{ secrets.KUBECONFIG }}"}}]
+          deploy:
+            environment: production
+            concurrency: production
+            steps: [{run: sluiceway deploy web --hash "$HASH"}]
   - says: "A workflow that is none:"
     files:
       .github/workflows/sluiceway.yml: "# later\n"

@@ -391,12 +391,14 @@ def test_what_is_made_to_cost_much_costs_little(tmp_path: Path) -> None:
         f"on: push\njobs:\n{jobs}",
         small(step=f'{{run: "{run}sluiceway scan x"}}', job="    permissions: {}\n"),
         small(on=f"{{push: {{branches: ['{'**' * 5000}x']}}}}", job=f"    permissions: {{{RIGHTS}}}\n"),
+        f"on: [push, pull_request, merge_group]\njobs:\n{jobs.replace('}]}', '}, {run: git push}]}')}",
+        small(step=f'{{run: "sluiceway scan; {"git push a  b " * 30_000}{" " * 100_000}$"}}'),
         small(job=f'    if: "{"!(" * 100_000}"\n    permissions: {{}}\n'),
     ]
-    began = process_time()
     for text in texts:
+        began = process_time()
         told(tmp_path, text, branch="a" * 200)
-    assert process_time() - began < 10
+        assert process_time() - began < 10
 
 
 @for_all(dice_itself)

@@ -1,6 +1,6 @@
 """The adapter for Helm releases."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -102,6 +102,12 @@ class HelmAdapter:
         from sluiceway.adapters.helm.job_steps import STEPS
 
         return STEPS
+
+    def check_job(self, runner: str, steps: Sequence[Mapping[str, Any]]) -> str:
+        """Return why a GitHub job ends up without the diff plugin; empty where it may have it."""
+        from sluiceway.adapters.helm.job_steps import lacks
+
+        return lacks(runner, steps)
 
     def reads(self, stack: Stack, root: Path) -> tuple[str, ...]:
         """Return the charts and values files that the release reads outside of its directory."""

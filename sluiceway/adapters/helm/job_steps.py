@@ -1,5 +1,9 @@
 """What a GitHub job needs for helm: the diff plugin, which no runner of GitHub's has."""
 
+import re
+from collections.abc import Mapping, Sequence
+from typing import Any
+
 from sluiceway.adapters.helm import commands
 from sluiceway.adapters.kubernetes.job_steps import with_cluster
 
@@ -13,3 +17,28 @@ STEPS = with_cluster(f"""\
     case $(helm version --short) in v3.*) flags=() ;; *) flags=({commands.UNSIGNED}) ;; esac
     {commands.INSTALL} "${{flags[@]}}"
 """)
+
+_MAY_BRING_IT = re.compile(r"diff|plugin|helmfile|\.sh\b|\./|\b(?:make|just|task|mise|nix|devbox|flox)\b")
+"""The plugin itself, and scripts and tools of which it can't be told what they install."""
+_WITH_HELM_3 = ("ubuntu-22.04", "ubuntu-24.04")
+
+
+def lacks(runner: str, steps: Sequence[Mapping[str, Any]]) -> str:
+    """Return why a job with ``steps`` ends up without the diff plugin; empty where it may have it."""
+    said = "\n".join(str(step.get(key, "")) for step in steps for key in ("uses", "with", "run"))
+    flag = "" if _has_helm_3(runner, steps) else f" {commands.UNSIGNED}"
+    if not _MAY_BRING_IT.search(said):
+        return f"has no step that installs helm's diff plugin, so each Helm stack fails: add `{commands.INSTALL}{flag}`"
+    if flag and "--verify" not in said and re.search(r"helm plugin install \S{1,200}/helm-diff(?:\.git)?\s", said):
+        return f"installs helm's diff plugin from git, which Helm 4 refuses for want of a signature: add `{flag[1:]}`"
+    return ""
+
+
+def _has_helm_3(runner: str, steps: Sequence[Mapping[str, Any]]) -> bool:
+    """Also where the version is an expression, or helm comes in a way that can't be told."""
+    for step in steps:
+        if "setup-helm" in str(step.get("uses")):
+            inputs = step.get("with")
+            version = str(inputs.get("version", "latest")) if isinstance(inputs, dict) else "latest"
+            return not version.lstrip("v").startswith(("4", "latest"))
+    return runner.startswith(_WITH_HELM_3) or any("get-helm-3" in str(step.get("run")) for step in steps)

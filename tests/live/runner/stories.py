@@ -73,6 +73,16 @@ def test_a_push_is_scanned_and_a_tick_deploys_it(repo: Repository, cluster: Loca
     assert Server(cluster).get("v1", "ConfigMap", "default", "settings")["data"] == {"level": f"{CANARY}-one"}
     assert CANARY not in pushed.log + ticked.log
 
+    # With what init proposes, a change by hand is a row with a box, and no preview that fails.
+    patch = ["patch", "configmap", "settings", "--namespace=default", '--patch={"data": {"level": "by hand"}}']
+    subprocess.run(
+        [repo.place / "bin/kubectl", *patch], env=repo.environment | cluster.environment(), timeout=120, check=True
+    )
+    nightly = repo.happens("schedule", {"schedule": "17 4 * * *"})
+    assert nightly.jobs == {"dashboard": "success"}, nightly.log
+    assert state_of(repo) == "pending"
+    assert "- [ ] **`app`**" in repo.server.state.issues[0].body
+
     # What Sluiceway itself writes into the issue starts no job.
     assert repo.happens("issues", told.issue_edited(1, repo.server.state.bot, before)).jobs == {}
 

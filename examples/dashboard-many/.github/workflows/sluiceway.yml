@@ -142,6 +142,7 @@ jobs:
       actions: read
     outputs:
       matrix: ${{ steps.settle.outputs.matrix }}
+      rescan: ${{ steps.settle.outputs.rescan }}
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
@@ -184,10 +185,10 @@ jobs:
   # All stacks, each job a part of them. They need no token: what they find goes to the next job as files.
   preview:
     name: Preview
-    needs: [resolve, deploy-next]
+    needs: [resolve, settle, deploy-next]
     if: >-
       ${{ !cancelled() && needs.resolve.result != 'skipped' && (github.event_name == 'schedule' ||
-      github.event_name == 'workflow_dispatch' || needs.resolve.outputs.rescan) }}
+      github.event_name == 'workflow_dispatch' || needs.resolve.outputs.rescan || needs.settle.outputs.rescan) }}
     strategy:
       fail-fast: false
       matrix:
