@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
 
@@ -28,6 +28,8 @@ class KnownError:
     """A deploy ends as moved, unless it has changed something."""
     noted: bool = False
     """Where it is not the first error, it is a note on the row."""
+    names: Mapping[str, str] = field(default_factory=dict)
+    """Names that its reason always has."""
 
     def failure(self, said: str, command: str, names: Mapping[str, str], words: Mapping[str, str]) -> Failure | None:
         """Return the failure if this is what a command ``said``.
@@ -37,7 +39,7 @@ class KnownError:
         found = re.match(self.pattern, said, re.DOTALL) if command in (self.commands or (command,)) else None
         if found is None:
             return None
-        names = {**names, **{key: name for key, name in found.groupdict().items() if name}}
+        names = {**self.names, **names, **{key: name for key, name in found.groupdict().items() if name}}
         what, step = (text.format_map({**words, **names}) for text in (self.what, self.next))
         return Failure(Reason(self.kind, what, step, detail=self.detail, names=names), moved=self.moved)
 

@@ -13,6 +13,7 @@
 - id: not-logged-in
   pattern: "stderr: .*?(?:PULUMI_ACCESS_TOKEN must be set for login|this command requires logging in)"
   detail: denied
+  names: {login: missing} # by this, a stack that was only found is skipped
   what: Pulumi is not logged in to a backend
   next: Run `pulumi login`, or set PULUMI_ACCESS_TOKEN for Pulumi Cloud or PULUMI_BACKEND_URL for a backend of your own.
 
