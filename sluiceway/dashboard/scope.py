@@ -69,7 +69,10 @@ def scan_scope(step: Step, board: Board, *, only_due: bool = False) -> Scope:
 def unseen_stacks(step: Step, board: Board) -> tuple[str, ...]:
     """Return the stacks that this checkout can speak for and that have no row, or one that no preview drew."""
     without = (row.stack for row in board.rows.values() if row.unseen and row.stack in step.stacks)
-    found = step.stacks if board.root is None else sorted_unique((*missing(board, step.stacks), *without))
+    # Only some of the stacks that are skipped get a row, and no scan changes that.
+    skips = any(row.state == "skipped" for row in board.rows.values())
+    due = [stack.id for stack in step.stacks.values() if not skips or stack.origin == "entry"]
+    found = step.stacks if board.root is None else sorted_unique((*missing(board, due), *without))
     return tuple(stack for stack in found if not is_superseded(step, board, stack))
 
 

@@ -66,7 +66,7 @@ class Step:
             deploys=self.config.deploys,
             recently_deployed=config.recently_deployed,
             in_sync_section=config.in_sync_section,
-            file=posixpath.join(self.directory, self.config.file or ""),
+            file=posixpath.join(self.directory, self.config.file) if self.config.file else "",
             tickers=rules.pop() if len(rules) == 1 else None,
         )
 

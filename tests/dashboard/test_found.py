@@ -30,12 +30,15 @@ def test_only_some_of_many_skipped_stacks_get_a_row(world, pulumi):
     lay_out(world.root, pulumi_project("samples", *map(str, range(MOST_SKIPPED))))
     assert world.job("schedule").code == 0
     assert len(world.states) == 3 + MOST_SKIPPED
+    with world.workflow("workflow_dispatch"):
+        assert world.command("resolve").outputs["rescan"] == ""
 
 
 @pytest.mark.usefixtures("pulumi")
 def test_without_a_file_it_works_and_a_stack_can_go(world):
     (world.root / "sluiceway.yaml").unlink()
     assert (world.job("schedule").code, world.states) == (0, {".:dev": "in-sync", ".:prod": "in-sync"})
+    assert "of the stacks in this repository: anyone with write access" in world.dashboard.body
     assert world.job("pull_request").code == 0
     (world.root / "Pulumi.dev.yaml").unlink()
     assert (world.job("schedule").code, world.states) == (0, {".:prod": "in-sync"})

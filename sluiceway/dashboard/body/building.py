@@ -164,7 +164,7 @@ def _opening(settings: BodySettings) -> str:
         use = "deploys are turned off (`deploys: false`), so its rows have no boxes and nobody can deploy from here"
     else:
         use = f"{_tickers(settings)} may tick a box to deploy exactly what its row shows"
-    return f"This is Sluiceway's dashboard of the stacks in {file}: {use}."
+    return f"This is Sluiceway's dashboard of the stacks in {file if settings.file else 'this repository'}: {use}."
 
 
 def _tickers(settings: BodySettings) -> str:

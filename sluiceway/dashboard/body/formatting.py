@@ -34,8 +34,8 @@ class BodySettings:
     """Settings of the body (``dashboard.*`` and ``deploys``).
 
     ``repository_url`` is the repository's page without a slash at its end; ``zone`` the time zone in which times are
-    written; ``file`` the path of ``sluiceway.yaml``; ``tickers`` the rule of all stacks, None where theirs differ.
-    Title, label and pin are the issue's, not the body's.
+    written; ``file`` the path of ``sluiceway.yaml``, if any; ``tickers`` the rule of all stacks, None where theirs
+    differ. Title, label and pin are the issue's, not the body's.
     """
 
     repository_url: str
