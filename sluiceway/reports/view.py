@@ -156,7 +156,8 @@ def waiting(rows: Iterable[Row]) -> list[Row]:
 
 def deploy_command(*rows: Row, options: Sequence[str] = ()) -> str:
     """Return the command that deploys exactly what ``rows`` show; ``options`` are those that led to the rows."""
-    words = ["sluiceway", "deploy", *(row.stack for row in rows)]
+    # An id that begins with a hyphen would be taken for an option.
+    words = ["sluiceway", "deploy", *(f"./{row.stack}" if row.stack.startswith("-") else row.stack for row in rows)]
     for row in rows:
         words += ["--hash", row.hash or "" if len(rows) == 1 else f"{row.stack}={row.hash}"]
     return " ".join(quote(visible(word)) for word in words) + deploy_options(rows, options)

@@ -1,5 +1,6 @@
 """A repo with stacks that were found: what fails a run, and what does not."""
 
+import shlex
 from xml.etree.ElementTree import fromstring
 
 import pytest
@@ -75,6 +76,13 @@ def test_exit_code_never_says_in_sync_of_a_repo_of_which_nothing_was_seen(progra
     assert program("preview", "--exit-code").code == 0
     pulumi.version = MISSING
     assert program("preview", "--exit-code").code == 2
+
+
+def test_the_command_that_is_shown_deploys_ids_that_look_like_options(program, pulumi):
+    lay_out(program.root, pulumi_project("-a b", "dev", "-x"))
+    pulumi.previews = {it: [Change("urn", "Item", "a", "create")] for it in ("-a b:dev", "-a b:-x")}
+    command = shlex.split(program("preview").out.splitlines()[-1])
+    assert program(*command[1:]).out.endswith("2 stacks: 2 deployed\n")
 
 
 @pytest.mark.usefixtures("pulumi")

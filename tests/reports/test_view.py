@@ -49,7 +49,13 @@ def test_value(old: str | None, new: str | None, words: str) -> None:
 @pytest.mark.parametrize("name", ["web", "a b", "it's", "$(reboot)", "a;b", "-x"])
 def test_the_deploy_command_is_one_that_a_shell_reads_back(name: str) -> None:
     row = Row(name, "kubectl", "pending", "0123456789abcdef")
-    assert shlex.split(deploy_command(row)) == ["sluiceway", "deploy", name, "--hash", "0123456789abcdef"]
+    assert shlex.split(deploy_command(row)) == [
+        "sluiceway",
+        "deploy",
+        {"-x": "./-x"}.get(name, name),
+        "--hash",
+        "0123456789abcdef",
+    ]
 
 
 def test_an_import_reads_as_a_takeover() -> None:
