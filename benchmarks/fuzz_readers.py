@@ -32,8 +32,10 @@ from sluiceway.adapters.kubernetes import goyaml, managed_fields, object_changes
 from sluiceway.adapters.kubernetes.ignore_differences import PathGlob
 from sluiceway.adapters.kubernetes.managed_fields import Counterparts
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.config import reading
+from sluiceway.adapters.pulumi import projects
+from sluiceway.config import git_ignore, reading
 from sluiceway.model.reasons import Reason
+from sluiceway.model.stacks import Stack
 from sluiceway.processes import Outcome, env_files
 from sluiceway.recordings import Asked, RecordedCommand, RecordedStep, Recording, RecordingError, load_recording
 from sluiceway.recordings.format import as_text
@@ -261,6 +263,21 @@ def _config(data: bytes) -> Iterator[str]:
         yield problem.key
 
 
+def _pulumi_project(data: bytes) -> Iterator[str]:
+    for ending in ("json", "yaml"):
+        (room() / ending).mkdir(exist_ok=True)
+        (room() / ending / f"Pulumi.{ending}").write_bytes(data)
+        (room() / ending / f"Pulumi.dev.{ending}").touch()
+        stack = Stack(ending, ending, "pulumi", name="dev")
+        yield from (it.problem for it in (*projects.sightings(ending, room()), *projects.check(stack, room())))
+        projects.reads(stack, room())
+
+
+def _git_ignore(data: bytes) -> Iterator[str]:
+    (room() / ".gitignore").write_bytes(data)
+    yield repr(git_ignore.Rules().with_file(room(), "").ignore("infra/bin/Debug"))
+
+
 def _charts(data: bytes) -> Iterator[str]:
     first, _, second = data.partition(b"\n----\n")
     (room() / "base").mkdir(exist_ok=True)
@@ -361,6 +378,8 @@ READERS = (
     Reader(
         "config", _config, _files("examples/*/sluiceway.yaml", recorded=_sources("*", "sluiceway.yaml")), quotes=True
     ),
+    Reader("pulumi-project", _pulumi_project, _files("examples/*/*/Pulumi.yaml"), quotes=True),
+    Reader("git-ignore", _git_ignore, lambda: [b"# c\n/out\n[Bb]in/\n!a/**/b*\n\\#x \n"]),
     Reader("version-range", _version_range, lambda: iter([b">=1.2 <2 || ~3.x\n1.2.3-rc.1+b", b"1 - 2, ^1\n1.0.0"])),
     Reader("path-glob", _path_glob, lambda: iter([b'spec[*]["a.*"].b[0]'])),
     Reader("proposals", _proposals, _proposal_seeds, quotes=True),

@@ -43,8 +43,11 @@ class _File:
         self._with_wildcard: list[_Pattern] = []
         for number, line in enumerate(text.split("\n")):
             self._add(number, _TRAILING_SPACES.sub("", line.removesuffix("\r")))
+        # Most are `*.ending`, and compiling those would take longer than the search of a small repo.
         last_names = {pattern.names[-1] for pattern in self._with_wildcard}
-        self._any_wildcard = re.compile("|".join(map(fnmatch.translate, last_names)) or "(?!)")
+        others = {name for name in last_names if not name.startswith("*") or _SPECIAL.search(name, 1)}
+        self._endings = tuple(name[1:] for name in last_names - others)
+        self._others = re.compile("|".join(map(fnmatch.translate, others)) or "(?!)")
 
     def _add(self, number: int, line: str) -> None:
         if line.startswith("!"):
@@ -61,8 +64,12 @@ class _File:
 
     def ignores(self, path: str, name: str) -> bool | None:
         """Tell whether the directory ``path``, which is called ``name``, is left out; None where no line says."""
-        near = [*self._by_name.get(name, ()), *(self._with_wildcard if self._any_wildcard.match(name) else ())]
-        names = path.removeprefix(self._prefix).split("/") if near else []
+        near = self._by_name.get(name, [])
+        if name.endswith(self._endings) or self._others.match(name):
+            near = near + self._with_wildcard
+        if not near:
+            return None
+        names = path.removeprefix(self._prefix).split("/")
         last = max((pattern.number for pattern in near if pattern.matches(names)), default=None)
         return None if last is None else last not in self._negated
 

@@ -51,7 +51,9 @@ def test_random_files_leave_out_what_git_leaves_out(tmp_path):
     random = Random(1)  # noqa: S311 - the same cases each time
 
     def line():
-        names = random.choices(("a", "b", "ab", "*", "**", "a*", "?", "[ab]", "[!a]", r"\a"), k=random.randint(1, 3))
+        names = random.choices(
+            ("a", "b", "ab", "*", "**", "a*", "*b", "?", "[ab]", "[!a]", r"\a"), k=random.randint(1, 3)
+        )
         return random.choice(("", "", "!")) + random.choice(("", "/")) + "/".join(names) + random.choice(("", "/", " "))
 
     for _ in range(300):
