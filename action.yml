@@ -10,7 +10,7 @@ inputs:
     description: auto (what the event asks for), or another command for GitHub, with options; split at blanks.
     default: auto
   root:
-    description: The directory that holds sluiceway.yaml.
+    description: The directory that holds sluiceway.yaml, or that is searched for stacks where there is none.
     default: .
 
 outputs:

@@ -1,6 +1,6 @@
 # The documentation site. `mkdocs build --strict` needs no network, and neither does a browser that reads it.
 site_name: Sluiceway
-site_description: Preview kubectl, Helm, OpenTofu and Terraform stacks, find drift, and deploy exactly what was approved.
+site_description: Preview kubectl, Helm, OpenTofu, Terraform and Pulumi stacks, find drift, and deploy exactly what was approved.
 docs_dir: docs
 site_dir: site
 use_directory_urls: false # a page is a file: the site can be read from a disk
@@ -75,6 +75,7 @@ nav:
       - kubectl.md
       - helm.md
       - opentofu.md
+      - pulumi.md
       - reports.md
       - json.md
   - Background:

@@ -1,3 +1,3 @@
-"""Preview kubectl, Helm, OpenTofu and Terraform stacks, find drift, and deploy exactly what was approved."""
+"""Preview kubectl, Helm, OpenTofu, Terraform and Pulumi stacks, find drift, and deploy what was approved."""
 
 __version__ = "0.1.0"

@@ -54,7 +54,7 @@ def _main(
 
 @command("sluiceway check", "sluiceway check --format json | jq -r '.problems[].problem'", without=["no_summary"])
 def check(args: Arguments, output: "Output") -> int:
-    """Validate sluiceway.yaml and the files that it names.
+    """Validate sluiceway.yaml and the files of all stacks.
 
     It also checks workflows that run Sluiceway, but does not read manifests. Needs no tool or cluster.
     """
@@ -65,7 +65,7 @@ def check(args: Arguments, output: "Output") -> int:
 
 @command("sluiceway stacks", "sluiceway stacks --format json | jq -r '.stacks[].stack'", without=["no_summary"])
 def stacks(args: Arguments, output: "Output") -> int:
-    """Show the stacks, their tools and options.
+    """Show the stacks, declared and found, with their tools and options.
 
     Needs no tool or cluster.
     """

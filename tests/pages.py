@@ -4,7 +4,7 @@
 
 lists every console block of the pages, and who runs it. The line before a block says so:
 
-- nothing: ``tests/live/test_pages.py`` or ``tests/live/opentofu/test_tutorial.py`` types it and compares the output,
+- nothing: ``tests/live/test_pages.py`` or a tool's ``test_tutorial.py`` types it and compares the output,
 - ``<!-- not run: REASON -->``: nobody does, for that reason,
 - ``<!-- run by .ci/run -->``: it is a step of that script,
 - ``<!-- run by tests/test_adapter_example.py -->``: that test types it, without a cluster; ``…`` is any text,
@@ -88,10 +88,14 @@ def guides(path: Path) -> dict[str, str]:
     return {part.partition("\n")[0].lstrip("# "): part for part in parts if any(it.is_typed for it in blocks(part))}
 
 
-def cases(*, cluster: bool) -> list[tuple[Path, str]]:
-    """Return the page and heading of each guide that needs a ``cluster``, or of each that needs OpenTofu instead."""
+def cases(needs: str) -> list[tuple[Path, str]]:
+    """Return the page and heading of each guide that ``needs`` a ``cluster``, or ``opentofu`` or ``pulumi`` instead."""
     found = [(path, heading, guide) for path in PAGES for heading, guide in guides(path).items()]
-    return [(path, heading) for path, heading, guide in found if ("tool: opentofu" not in guide) == cluster]
+    return [(path, heading) for path, heading, guide in found if _needs(guide) == needs]
+
+
+def _needs(guide: str) -> str:
+    return "opentofu" if "tool: opentofu" in guide else "pulumi" if "$ pulumi " in guide else "cluster"
 
 
 def is_known(block: Block) -> bool:

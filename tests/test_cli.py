@@ -73,7 +73,7 @@ def test_nor_on_a_reader_that_is_gone():
 def test_a_narrow_terminal_folds_what_a_command_does(capsys, monkeypatch):
     monkeypatch.setenv("COLUMNS", "50")
     assert run(["--help"]) == 0
-    assert "Validate sluiceway.yaml and the\n                files that it names." in capsys.readouterr().out
+    assert "Validate sluiceway.yaml and the\n                files of all stacks." in capsys.readouterr().out
 
 
 @pytest.mark.parametrize(

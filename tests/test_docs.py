@@ -26,7 +26,7 @@ RECORDS = sorted((DOCS / "decisions").glob("0*.md"))
 FILES = [*sorted(ROOT.glob("*.md")), *sorted(DOCS.rglob("*.md")), *sorted((ROOT / "examples").rglob("*.md"))]
 FIRST_RECORD = 71
 PROGRAMS = {
-    *("pip", "pytest", "python", "ruff", "mypy", "lint-imports", "mkdocs"),
+    *("pulumi", "pip", "pytest", "python", "ruff", "mypy", "lint-imports", "mkdocs"),
     *("kubectl", "helm", "helm3", "kind", "jq", "less"),
     *("cat", "chmod", "echo", "export", "ln", "mkdir", "mv", "rm", "touch", "xargs"),
 }

@@ -36,7 +36,7 @@ def test_every_typed_block_is_in_one_guide_that_declares_its_own_stacks() -> Non
 
     assert len(found) > 10
     assert typed == [block.text for _page, block in console_blocks() if block.is_typed]
-    assert all("sluiceway.yaml" in {block.title for block in blocks(guide)} for guide in found)
+    assert all({"sluiceway.yaml", "infra/Pulumi.yaml"} & {block.title for block in blocks(guide)} for guide in found)
 
 
 def test_what_ci_is_said_to_run_is_a_step_there() -> None:

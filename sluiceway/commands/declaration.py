@@ -14,7 +14,7 @@ from typer.core import TyperCommand
 from sluiceway.commands.arguments import Arguments, Format
 
 app = typer.Typer(
-    help="Preview kubectl, Helm, OpenTofu and Terraform stacks, find drift, and deploy exactly what was approved.",
+    help="Preview kubectl, Helm, OpenTofu, Terraform and Pulumi stacks, find drift, and deploy what was approved.",
     rich_markup_mode=None,
     pretty_exceptions_enable=False,
     no_args_is_help=True,

@@ -212,7 +212,7 @@ class CheckDocument(TypedDict):
 
 
 class StackDocument(TypedDict):
-    """One stack as sluiceway.yaml declares it."""
+    """One stack, as sluiceway.yaml declares it or as it was found."""
 
     stack: Id
     path: Annotated[str, Says("Relative to the root, with forward slashes.")]

@@ -100,7 +100,7 @@ def guide(path: Path, heading: str) -> str:
 
 
 @pytest.mark.parametrize(
-    ("path", "heading"), [pytest.param(path, heading, id=heading) for path, heading in cases(cluster=True)]
+    ("path", "heading"), [pytest.param(path, heading, id=heading) for path, heading in cases("cluster")]
 )
 def test_a_guide_is_followed_and_shows_what_is_printed(path: Path, guide: str, reader: Reader) -> None:
     followed = reader.follow(guide)

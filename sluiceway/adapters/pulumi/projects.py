@@ -158,7 +158,7 @@ def sightings(path: str, root: Path) -> list[Sighting]:
     if project.broken:
         return [Sighting("", file, project.broken.problem, project.broken.line, harmless=True)]
     missing = _from_root(project.stack_file("NAME"), root)
-    advice = f"commit {missing} for each of its stacks, be it empty"
+    advice = f"commit {missing} for each of its stacks"
     return [Sighting("", file, f"is a project without a stack file, so it has no row: {advice}", harmless=True)]
 
 
@@ -226,7 +226,7 @@ def check(stack: Stack, root: Path) -> list[FileProblem]:
     if not stack.name:
         return [FileProblem("name", f"is required: the name of Pulumi's stack. {has}")]
     missing = _from_root(project.stack_file(stack.name), root)
-    return [FileProblem("name", f"there is no {missing}: mend the name, or make that file, which may be empty. {has}")]
+    return [FileProblem("name", f"there is no {missing}: mend the name, or commit that file. {has}")]
 
 
 def reads(stack: Stack, root: Path) -> tuple[str, ...]:

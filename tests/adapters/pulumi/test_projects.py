@@ -112,7 +112,7 @@ def test_a_stack_that_the_project_lacks_is_told_with_those_it_has(tmp_path):
     lay_out(tmp_path, pulumi_project(".", "dev", "prod"))
     assert [told(tmp_path, name)[0][2] for name in (None, "qa")] == [
         "is required: the name of Pulumi's stack. The project has: dev, prod",
-        "there is no Pulumi.qa.yaml: mend the name, or make that file, which may be empty. The project has: dev, prod",
+        "there is no Pulumi.qa.yaml: mend the name, or commit that file. The project has: dev, prod",
     ]
 
 

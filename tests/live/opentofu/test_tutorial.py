@@ -12,7 +12,7 @@ from tests.pages import cases, guides
 pytestmark = pytest.mark.live
 
 
-@pytest.mark.parametrize(("path", "heading"), cases(cluster=False), ids=lambda it: getattr(it, "name", it))
+@pytest.mark.parametrize(("path", "heading"), cases("opentofu"), ids=lambda it: getattr(it, "name", it))
 def test_a_guide_is_followed_and_shows_what_is_printed(path: Path, heading: str, tmp_path: Path) -> None:
     (tmp_path / "home").mkdir()
     machine = {"HOME": str(tmp_path / "home"), "TMPDIR": str(tmp_path), **mirror.variables(tmp_path)}
