@@ -278,6 +278,8 @@ class Probe:
             self._edit(f"Edit {count + 1} of {_EDITS}.")
         history, written = self._caught_up(MOST), self._bodies[::-1]
         bodies = [edit.body for edit in history.edits]
+        if any(edit.editor != self._bot and edit.body not in written for edit in history.edits):
+            raise _Unasked("Somebody edited the issue meanwhile: run this again.")
         if bodies != (written if history.whole else written[: len(bodies)]):
             raise DashboardError(f"Of {len(written)} versions GitHub gives {len(bodies)}, and Sluiceway sees no gap.")
         return f"Of {len(written)} versions, the newest {len(bodies)} can be relied on."

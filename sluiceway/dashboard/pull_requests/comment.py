@@ -22,7 +22,7 @@ from sluiceway.dashboard.body.markers import Marker, ending
 from sluiceway.dashboard.errors import DashboardError, Denied
 from sluiceway.dashboard.github import Actor, Comment, GitHub
 from sluiceway.dashboard.pull_requests.handover import Forecast, Pull
-from sluiceway.dashboard.pull_requests.text import comment_text, no_result_text
+from sluiceway.dashboard.pull_requests.text import comment_text, no_result_text, overtaken_text
 from sluiceway.dashboard.sharding import read_part
 from sluiceway.dashboard.step import bot_of
 from sluiceway.job_log.log import JobLog
@@ -34,6 +34,7 @@ from sluiceway.processes.temp_dirs import private_directory
 
 _KIND = "pull-request"
 _TRIES = 4
+_LEFT = "A later push or run has the say: the comment is left to it."
 
 
 def comment(args: Arguments, github: GitHub, pull: Pull, file: Path, log: JobLog) -> str:
@@ -151,11 +152,9 @@ class _Thread:
             if head != self.pull.head or (stamp and stamp.rank(head) > self.stamp.rank(head)):
                 if best and done == "added" and stamp == self.stamp:  # the later run may have had nothing to say
                     self.github.delete_comment(best.id)
-                return "A later push or run has the say: the comment is left to it.", ""
+                return _LEFT, ""
             if not text:
-                if best:
-                    self.github.delete_comment(best.id)
-                return f"Merging would deploy nothing: {'the comment is deleted' if best else 'no comment'}.", ""
+                return self._delete(best) if best else "Merging would deploy nothing: no comment.", ""
             if best and (best.body == body or (done and stamp == self.stamp)):
                 return "The comment is up to date:", best.url
             if best:
@@ -171,6 +170,14 @@ class _Thread:
         head = self.github.pull_request(self.pull.number).head
         stamped = ((it, stamp) for it, stamp in found if stamp)
         return sorted(stamped, key=lambda pair: (pair[1].rank(head), -pair[0].id)), head
+
+    def _delete(self, found: Comment) -> str:
+        """Delete the comment. Nothing undoes that, so after a push meanwhile, say that nothing is known."""
+        self.github.delete_comment(found.id)
+        if self.github.pull_request(self.pull.number).head != self.pull.head and not self._look()[0]:
+            self.github.add_comment(self.pull.number, self.stamp.on(overtaken_text()))
+            return _LEFT
+        return "Merging would deploy nothing: the comment is deleted."
 
     def _put_back(self, written: Comment, head: str) -> bool:
         """Undo our edit where it fell on what the run of a later push wrote between our look and our write."""

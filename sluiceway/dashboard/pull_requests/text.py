@@ -55,7 +55,12 @@ def comment_text(forecast: Forecast, settings: BodySettings, head: str, run_url:
         if lines := _listed(items, section):
             parts += [f"### {section}", *_explained(section, forecast), lines]
     if lines := _listed(items, _ANYWAY):
-        parts += [f"<details><summary>{_anyway(forecast.anyway)}</summary>", lines, "</details>"]
+        parts += [
+            "### Not from this pull request",
+            f"<details><summary>{_anyway(forecast.anyway)}</summary>",
+            lines,
+            "</details>",
+        ]
     return "\n\n".join(parts) + "\n"
 
 
@@ -63,6 +68,11 @@ def no_result_text(settings: BodySettings, head: str, run_url: str) -> str:
     """Return the comment where the job that previews left nothing: what an earlier commit's said must not stand."""
     why = f"The preview of commit {settings.commit(head)} ended without a result"
     return f"{TITLE}\n\n**Not known.** {why}: the {link('log of the run', run_url)} says why.\n"
+
+
+def overtaken_text() -> str:
+    """Return the comment in place of one that was deleted while a later push came: it may have been that push's."""
+    return f"{TITLE}\n\n**Not known.** Two runs crossed. If the last commit's run has ended, run it again.\n"
 
 
 def _items(forecast: Forecast, settings: BodySettings, run_url: str) -> Iterator[_Item]:
@@ -167,4 +177,4 @@ def _destroyed(rows: Iterable[Row]) -> Iterator[str]:
 def _anyway(rows: Sequence[Row]) -> str:
     changes, losses = number(sum(len(row.changes) for row in rows), "change"), sum(_losses(rows))
     lost = f", with {number(losses, 'object')} deleted or replaced" if losses else ""
-    return f"Not from this pull request: the default branch would deploy {changes} anyway{lost}"
+    return f"The default branch would deploy {changes} anyway{lost}"

@@ -104,14 +104,25 @@ def test_a_force_push_also_back_to_an_earlier_commit(world, push):
 
 @pytest.mark.parametrize(("had_one", "newer"), [(False, ["new"]), (True, ["new"]), (False, []), (True, [])])
 def test_a_later_push_wins_wherever_it_overtakes_an_older_run(world, push, had_one, newer):
-    for request in range(5, 11):  # from the first look at the comments on
+    for request in range(6, 10):  # from the look before the write to the one after it
         push(*["earlier"] * had_one).comment()
         old, transport = push("old"), InProcess(world.server)
         transport.before[request] = lambda: push(*newer).comment()
 
         assert old.comment(transport).code == 0
-        if not transport.before:
-            assert said(world) == newer, request
+        assert (said(world), transport.before) == (newer, {}), request
+
+
+def test_a_delete_that_a_later_push_overtakes_does_not_pass_for_nothing_to_deploy(world, push):
+    push("earlier").comment()
+    old, transport, later = push(), InProcess(world.server), []
+    transport.before[7] = lambda: (later.append(push("new")), later[0].comment())
+
+    old.comment(transport)
+    assert ["Two runs crossed" in one.body for one in world.issue().comments] == [True]
+
+    later[0].comment()
+    assert said(world) == ["new"]
 
 
 def test_two_comments_become_one(world, push):

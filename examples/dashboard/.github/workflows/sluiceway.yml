@@ -88,9 +88,6 @@ jobs:
   #   timeout-minutes: 40
   #   permissions:
   #     contents: read # the checkout
-  #   concurrency:
-  #     group: sluiceway-preview-${{ github.event.pull_request.number }}
-  #     cancel-in-progress: true
   #   steps:
   #     - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
   #       with:
@@ -122,6 +119,7 @@ jobs:
   # pr-comment:
   #   name: Comment on the pull request
   #   needs: pr-preview
+  #   # Neither job has `concurrency`, by which an older run can cancel a newer one: the last push has the say anyway.
   #   if: >-
   #     !cancelled() && github.event_name == 'pull_request' &&
   #     (needs.pr-preview.result == 'success' || needs.pr-preview.result == 'failure')
@@ -130,9 +128,6 @@ jobs:
   #   permissions:
   #     contents: read # sluiceway.yaml of the default branch, which says what may be shown
   #     pull-requests: write # the comment
-  #   concurrency:
-  #     group: sluiceway-comment-${{ github.event.pull_request.number }}
-  #     cancel-in-progress: false
   #   steps: # no checkout, tool or cluster
   #     - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
   #       continue-on-error: true # without the file, the comment says that there is no result
