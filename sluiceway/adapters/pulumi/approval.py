@@ -10,7 +10,7 @@ from typing import Any
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.json_trees import canonical, child, items, mapping, text
 from sluiceway.adapters.pulumi.changes import Planned
-from sluiceway.adapters.pulumi.events import Step, type_and_name
+from sluiceway.adapters.pulumi.events import Step, Stream, type_and_name
 from sluiceway.adapters.pulumi.projects import PROJECT_FILES, Project
 from sluiceway.adapters.pulumi.properties import SIGNATURE, is_withheld
 from sluiceway.adapters.pulumi.state import Config
@@ -75,14 +75,18 @@ class Sealer:
 
     def __init__(self, place: Workplace, project: Project, config: Config, names: RandomNames) -> None:
         self._place, self._project, self._config, self._names = place, project, config, names
+        roots = sorted({str(place.root.resolve()), str(place.root.absolute())}, key=len, reverse=True)
+        self._checkout = re.compile(rf"(?<![\w./-])(?:{'|'.join(map(re.escape, roots))})(?![\w.-])")
 
-    def stated(self, changes: Sequence[Planned], steps: Iterable[Step]) -> dict[str, str]:
+    def stated(self, changes: Sequence[Planned], stream: Stream) -> dict[str, str]:
         """Return what is sealed of each change, by its address. What belongs to the whole row goes with the first."""
         stated = {it.change.address: canonical(self._of(it)) for it in changes}
         if stated:
-            providers = {type_and_name(it.urn)[0].partition(":")[0] for it in steps if not it.is_component}
-            is_open = all(map(self._is_open, changes))
-            stated[min(stated)] += canonical([self._settings(providers), "" if is_open else self._program()])
+            providers = {type_and_name(it.urn)[0].partition(":")[0] for it in stream.closed if not it.is_component}
+            outputs = root.new.get("outputs") if (root := stream.root) else None
+            is_open = not is_withheld(outputs) and all(map(self._is_open, changes))
+            whole = [self._steady(outputs), self._settings(providers), "" if is_open else self._program()]
+            stated[min(stated)] += canonical(whole)
         return stated
 
     def _of(self, it: Planned) -> list[Any]:
@@ -90,8 +94,9 @@ class Sealer:
         # An approval is for this object, not for the next one of its name.
         ids = [old.get("id"), new.get("id") if it.change.tracking == "import" else None]
         settings = [new.get(name) for name in ("protect", "retainOnDelete", "parent")]
-        values = new.get("outputs" if it.step.is_root else "inputs")
-        return [ids, settings, text(new.get("provider")).rpartition("::")[0], self._steady(values)]
+        provider = text(new.get("provider")).rpartition("::")[0]
+        # The remarks tell whether the old object goes first, or stays.
+        return [ids, settings, provider, it.remarks, self._steady(new.get("inputs"))]
 
     def _steady(self, node: Any) -> Any:
         """Return a value without what differs between two previews of the same code."""
@@ -102,14 +107,12 @@ class Sealer:
             return list(map(self._steady, node))
         if type(node) is not str:
             return node
-        for path, name in ((self._place.root.resolve(), "<root>"), (self._place.root, "<root>")):
-            node = node.replace(str(path), name) if path.is_absolute() and path.name else node
-        return self._names.without(node)
+        return self._names.without(self._checkout.sub("<root>", node))
 
     def _is_open(self, it: Planned) -> bool:
         """Tell whether the preview prints all that the change writes."""
-        values = mapping(it.step.new.get("outputs" if it.step.is_root else "inputs"))
-        if it.change.op == "update" and not it.step.is_root:
+        values = mapping(it.step.new.get("inputs"))
+        if it.change.op == "update" and it.change.tracking != "import":
             # What does not change now can't begin to without a new key on the row.
             changed = {above for key in it.change.changed_keys for above in ancestors(key)}
             values = {key: node for key, node in values.items() if {key, write_path((key,))} & changed}
@@ -118,11 +121,9 @@ class Sealer:
     def _settings(self, providers: set[str]) -> dict[str, str]:
         """Return the config, without the providers' credentials that an environment makes for each run."""
         written = _content(self._project.stack_file(self._place.stack.name or "")).decode("utf-8", "replace")
-        return {
-            key: value
-            for key, value in self._config.values.items()
-            if key not in self._config.secret_keys or key.partition(":")[0] not in providers or key in written
-        }
+        names = {key: key.partition(":") for key in self._config.secret_keys}
+        passing = {key for key, (owner, _, name) in names.items() if owner in providers and name not in written}
+        return {key: value for key, value in self._config.values.items() if key not in passing}
 
     def _program(self) -> str:
         """Return a digest of the project file, and of the program's source files."""

@@ -5,7 +5,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
-from sluiceway.adapters.json_trees import child, items, mapping, text
+from sluiceway.adapters.json_trees import Tree, child, items, mapping, text
 from sluiceway.adapters.pulumi.events import Step, type_and_name
 from sluiceway.adapters.pulumi.properties import Secrets, has_unknown, marks, surely_differ
 from sluiceway.adapters.unreadable import UnknownStep, Unreadable
@@ -20,6 +20,7 @@ NOTHING_WRITTEN = ("same", "read", "discard", "refresh")
 """The steps that touch no object."""
 OF_A_REPLACE = ("create-replacement", "import-replacement", "read-replacement")
 """The steps that bring the new object of a replacement."""
+DELETED_FIRST = "deleted before it is made anew"
 
 _OLD_GOES = ("delete-replaced", "discard-replaced", "remove-pending-replace")
 _KINDS: dict[str, EditOp] = {"add": "add", "delete": "remove"}
@@ -57,12 +58,13 @@ def planned(closed: Sequence[Step], secrets: Secrets, secret_outputs: Collection
     steps, left_over = folded(closed)
     was_marked: dict[str, set[Path]] = defaultdict(set)
     for step in closed:  # a refresh may have dropped a mark that the state has
-        was_marked[step.urn] |= _marks_in(step, "old") if step.op == "refresh" else set()
+        if step.op == "refresh" and step.has_marks:
+            was_marked[step.urn] |= _marks_in(step.old)
     found = [_left_over(address, step) for address, step in left_over.items()]
     roots = []
     for urn, own in steps.items():
-        if roots_step := next((it for op, it in own.items() if it.is_root and op != "refresh"), None):
-            roots.append(roots_step)
+        if root := next((it for op, it in own.items() if it.is_root and op != "refresh"), None):
+            roots.append(root)
         elif it := _resource(urn, own, secrets, was_marked[urn]):
             found.append(it)
     for root in roots:
@@ -80,13 +82,17 @@ def folded(steps: Iterable[Step]) -> tuple[dict[str, dict[str, Step]], dict[str,
     steps = list(steps)
     # A replacement under an alias has the new URN, and the delete of its old object the old one.
     replaced = {(text(it.old.get("urn")), text(it.old.get("id"))): it.urn for it in steps if it.op == "replace"}
+    declared = {it.urn for it in steps if it.new and it.op != "refresh"}
     own: dict[str, dict[str, Step]] = defaultdict(dict)
     left_over: dict[str, Step] = {}
     times = Counter[str]()
     for step in steps:
         old_id = text(step.old.get("id"))
         urn = replaced.get((step.urn, old_id)) if step.op in _OLD_GOES else None
-        if step.op == "delete-replaced" and (urn is None or step.op in own[urn]):
+        if step.op == "delete-replaced" and urn is None and not step.old.get("delete") and step.urn not in declared:
+            # The program no longer has it, and it goes early because what it depends on is replaced.
+            own[step.urn]["delete"] = step
+        elif step.op == "delete-replaced" and (urn is None or step.op in own[urn]):
             address = f"{step.urn}#{old_id}"
             times[address] += 1
             left_over[address if times[address] == 1 else f"{address}#{times[address]}"] = step
@@ -131,6 +137,8 @@ def _kept(step: Step, own: dict[str, Step], secrets: Secrets, was_marked: set[Pa
     lines = [] if is_imported else list(_settings(step))
     if step.op in ("update", "replace"):
         lines += lines_of(step, secrets)
+        # Where it is replaced along with what it depends on, only the create says for which keys.
+        lines += lines_of(own["create-replacement"], secrets) if "create-replacement" in own else ()
     elif not is_imported:
         lines += _now_secret(step, secrets, was_marked)
     before = text(step.old.get("urn"))
@@ -149,13 +157,12 @@ def lines_of(step: Step, secrets: Secrets) -> list[Line]:
     if not kinds and not step.metadata.get("keys"):
         differing = changed_paths(mapping(step.old.get("inputs")), mapping(step.new.get("inputs")))
         kinds = {write_path(path[:1]): "" for path in differing}
-    lines = [
-        Line(key.written, _KINDS.get(kind.partition("-")[0], "change"), key.path, kind.endswith("-replace"))
-        if key.path is not None or key.written == written
-        else Line(key.written, forces=kind.endswith("-replace"))
-        for written, kind in kinds.items()
-        for key in [secrets.key(step.urn, written)]
-    ]
+    lines = []
+    for written, kind in kinds.items():
+        key = secrets.key(step.urn, written)
+        is_cut = key.path is None and key.written != written
+        op = "change" if is_cut else _KINDS.get(kind.partition("-")[0], "change")
+        lines.append(Line(key.written, op, key.path, kind.endswith("-replace")))
     if not any(it.forces for it in lines):
         forcing = (secrets.key(step.urn, text(key)) for key in items(step.metadata.get("keys")))
         lines += [Line(key.written, path=key.path, forces=True) for key in forcing]
@@ -180,17 +187,16 @@ def _provider(reference: object) -> str:
     return "" if name == "default" or name.startswith("default_") else urn
 
 
-def _marks_in(step: Step, side: str) -> set[Path]:
-    state = step.old if side == "old" else step.new
+def _marks_in(state: Tree) -> set[Path]:
     return {(part, *path) for part in ("inputs", "outputs") for path in marks(state.get(part))}
 
 
 def _now_secret(step: Step, secrets: Secrets, was_marked: set[Path]) -> Iterator[Line]:
     """Yield what the state holds in the clear until a deploy encrypts it."""
-    if step.is_component or not secrets.any_mark:
+    if step.is_component or not step.has_marks:
         return
-    was_marked = was_marked | _marks_in(step, "old")
-    for path in _marks_in(step, "new") - was_marked:
+    was_marked = was_marked | _marks_in(step.old)
+    for path in _marks_in(step.new) - was_marked:
         is_new = not any(path[:end] in was_marked for end in range(len(path)))
         if is_new and at_path(step.old, path) is not MISSING:
             yield Line(secrets.key(step.urn, write_path(path[1:])).written)
@@ -238,7 +244,7 @@ def _remarks(step: Step, own: dict[str, Step]) -> Iterator[str]:
         yield "the old object is kept (retainOnDelete)"
     # The old object is flagged once the new one is there.
     elif "delete-replaced" in own and not own["delete-replaced"].old.get("delete"):
-        yield "deleted before it is made anew"
+        yield DELETED_FIRST
     if step.op == "replace" and step.old.get("taint"):
         yield "replaced because it is tainted"
     if step.op == "update" and step.old.get("initErrors"):
@@ -256,8 +262,8 @@ def _of_unknowns(step: Step) -> tuple[str, ...]:
 
 def notes(changes: Iterable[Planned]) -> Iterator[str]:
     """Yield one note for all the changes that a remark is true of."""
-    addresses: dict[str, list[str]] = defaultdict(list)
+    names: dict[str, list[str]] = defaultdict(list)
     for it in changes:
         for remark in it.remarks:
-            addresses[remark].append(it.change.address)
-    return (f"{listed(sorted_unique(addresses[remark]), _MOST)}: {remark}" for remark in sorted(addresses))
+            names[remark].append(f"{it.change.type} {it.change.name}")
+    return (f"{listed(sorted_unique(names[remark]), _MOST)}: {remark}" for remark in sorted(names))

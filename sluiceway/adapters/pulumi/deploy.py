@@ -12,13 +12,14 @@ from sluiceway.adapters.pulumi.errors import failure, tell
 from sluiceway.adapters.pulumi.events import Step, Stream
 from sluiceway.adapters.pulumi.preview import Reading, read_preview
 from sluiceway.adapters.pulumi.properties import Secrets
+from sluiceway.adapters.pulumi.saved_plan import cannot_hold, outputs_differ, spared
 from sluiceway.adapters.pulumi.state import State, how_to_settle
 from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.order import by_code_unit, sorted_unique
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.model.text import listed, visible
-from sluiceway.processes import Outcome
+from sluiceway.processes import Command, Outcome
 
 _OTHER_OBJECTS = Reason(
     "tool-error",
@@ -29,6 +30,9 @@ _OTHER_OBJECTS = Reason(
 _CUT_SHORT = (
     "pulumi up did not end in order: the stack may stay locked, and the state may lack what was under way. Free it "
     "with `pulumi cancel {}`; the next preview names interrupted creates"
+)
+_NOT_REPLACED = (
+    "needed no replacement after all. Pulumi's history has this deploy as failed for that, and all else is done"
 )
 _WORDS = {
     "create": ("creating", "created"),
@@ -43,6 +47,8 @@ _WORDS = {
 def deploy(place: Workplace, plan: Plan) -> Deployed | Failure:
     """Run the program again, and let it do only what ``plan`` has."""
     reading = _own(plan)
+    if reading.file and (reason := cannot_hold(reading.planned)):
+        return Failure(reason, refused=True)
     if refusal := _refusal(place, reading):
         return refusal
     stream = Stream("stdout of pulumi up")
@@ -53,13 +59,25 @@ def deploy(place: Workplace, plan: Plan) -> Deployed | Failure:
         place.relay(_CUT_SHORT.format(place.stack.name))
         raise
     tell(place, stream, Secrets((*stream.begun, *stream.closed)))
+    return _result(place, reading, command, outcome, stream)
+
+
+def _result(
+    place: Workplace, reading: Reading, command: Command, outcome: Outcome, stream: Stream
+) -> Deployed | Failure:
     # A component has no closing event unless it registers outputs, and is in the state from its first one.
     ended = [*stream.closed, *(it for it in stream.begun if it.is_component and it.op in ("create", "update"))]
     done = _done(ended, reading)
     if succeeded(outcome):
         unread = ("some of what pulumi up printed could not be read, so more may have been done",)
         return Deployed(done, unread if stream.fault else ())
-    failed = failure(place, command, outcome, stream.diagnostics)
+    is_by_plan = reading.file is not None and (outcome.ended, outcome.exit_code) == ("exited", 1)
+    if is_by_plan and (stayed := spared(stream, reading.planned)):
+        return Deployed(done, (f"{listed(sorted_unique(stayed))}: {_NOT_REPLACED}",))
+    if is_by_plan and (reason := outputs_differ(stream, outcome.stderr)):
+        failed = Failure(reason, moved=True)
+    else:
+        failed = failure(place, command, outcome, stream.diagnostics)
     notes = tuple(_left(stream, ended, reading))
     if outcome.ended == "interrupted":
         failed = replace(failed, reason=replace(failed.reason, next_step="Preview again: that shows what is left."))

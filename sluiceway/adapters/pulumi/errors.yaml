@@ -92,14 +92,14 @@
   next: Keep it as it is, or take `protect` away and deploy that first.
 
 - id: plugin-missing
-  pattern: "(?:stderr|error|resource): .*?no (?:language|resource|analyzer) plugin '(?P<plugin>[\\w.-]{1,100})' found"
+  pattern: "\\w+: .*?no (?:language|resource|analyzer) plugin '(?P<plugin>[\\w.-]{1,100})' found"
   detail: plugin-missing
   what: Pulumi lacks the plugin {plugin}
   next: Run `pulumi install` in {path}. The hosts of languages come with Pulumi, and belong beside it on PATH.
 
 - id: plugin-not-loaded
   pattern: >-
-    (?:stderr|error|resource): .*?(?:failed to load (?:language )?plugin|[Cc]ould not automatically download and install resource plugin)
+    \w+: .*?(?:failed to load (?:language )?plugin|[Cc]ould not automatically download and install resource plugin)
   detail: plugin-missing
   what: Pulumi can't get or start a plugin
   next: Run `pulumi install` in {path}. The job log names the plugin.

@@ -1,13 +1,15 @@
 """The stream that ``preview``, ``refresh`` and ``up`` print with ``--json``: one event a line."""
 
 from collections import Counter
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.json_trees import Tree, loaded, mapping, text
 from sluiceway.adapters.unreadable import Unreadable
 
-ROOT_TYPE = "pulumi:pulumi:Stack"
+SECRET = "1b47061264138c4ac30d75fd1eb44270"  # noqa: S105 - the signature of one
+"""What marks a map that stands for a secret."""
 
+_ROOT_TYPE = "pulumi:pulumi:Stack"
 _STEPS = ("resourcePreEvent", "resOutputsEvent", "resOpFailedEvent")
 _COUNTED = ("create", "update", "replace", "delete", "import")
 _TOLD = ("error", "warning", "info", "info#err")
@@ -30,6 +32,8 @@ class Step:
     old: Tree = field(repr=False)
     new: Tree = field(repr=False)
     metadata: Tree = field(repr=False)
+    has_marks: bool = True
+    """False where its states surely hold no secret, which spares a look at each of their values."""
 
     @property
     def identity(self) -> tuple[str, str, str]:
@@ -39,7 +43,7 @@ class Step:
     @property
     def is_root(self) -> bool:
         """Whether it is the resource that stands for the stack, and holds its outputs."""
-        return type_and_name(self.urn)[0] == ROOT_TYPE and not (self.new or self.old).get("parent")
+        return type_and_name(self.urn)[0] == _ROOT_TYPE and not (self.new or self.old).get("parent")
 
     @property
     def is_component(self) -> bool:
@@ -65,6 +69,7 @@ class Stream:
         self._summary: Tree | None = None
         self.fault: Unreadable | None = None
         """The first line that could not be read."""
+        self._old: dict[tuple[str, str, str], Tree] = {}
         self.begun: list[Step] = []
         self.closed: list[Step] = []
         """The steps that ended well. In a preview a component is there twice, the second time with its outputs."""
@@ -89,21 +94,24 @@ class Stream:
             event = loaded(line, place)
             if not (self._has_events or any(key.endswith("Event") for key in event)):
                 raise Unreadable(place, "an event")  # noqa: TRY301 - handled like any other text
-            self._take_event(event, place)
+            self._take_event(event, place, has_marks=SECRET in line)
         except Unreadable as error:
             if self._has_events:
                 self.fault = self.fault or error
             else:  # the installers of plugins and policies print there
                 self._before.append(line)
 
-    def _take_event(self, event: Tree, place: str) -> None:
+    def _take_event(self, event: Tree, place: str, *, has_marks: bool) -> None:
         if not self._has_events:
             # Only now: output without any event may be a document of another form, full of values.
             self._has_events = True
             self.diagnostics += [Diagnostic("info", line) for line in self._before]
         for kind, steps in zip(_STEPS, (self.begun, self.closed, self.failed), strict=True):
             if kind in event:
-                steps.append(_step(mapping(mapping(event[kind]).get("metadata")), place))
+                step = _step(mapping(mapping(event[kind]).get("metadata")), place, has_marks=has_marks)
+                if step.op == "same":  # the engine puts new marks on both states before such a step ends
+                    step = replace(step, old=self._old.setdefault(step.identity, step.old))
+                steps.append(step)
         if "summaryEvent" in event:
             self._summary = mapping(event["summaryEvent"])
         if (said := _diagnostic(event)) and said.message.strip():
@@ -117,7 +125,7 @@ class Stream:
             raise Unreadable(self._source, "events, and a summary among them")
         if self._summary.get("result", "succeeded") != "succeeded":  # older versions have none
             raise Unreadable(f"the summary in {self._source}", "the result succeeded")
-        if self.maybe_corrupt:
+        if self._summary.get("maybeCorrupt"):
             raise Unreadable(f"the summary in {self._source}", "maybeCorrupt: false")
         read = Counter(op for _, op, _ in {step.identity for step in self.closed})
         counted = mapping(self._summary.get("resourceChanges"))
@@ -126,17 +134,22 @@ class Stream:
                 raise Unreadable(self._source, f"as many steps to {op} as the summary counts")
 
     @property
-    def maybe_corrupt(self) -> bool:
-        """Whether a provider failed without saying what it had done."""
-        return bool(mapping(self._summary).get("maybeCorrupt"))
+    def has_summary(self) -> bool:
+        """Whether the engine came to its end, well or not."""
+        return self._summary is not None
+
+    @property
+    def root(self) -> Step | None:
+        """The step that has the stack's new outputs."""
+        return next((step for step in reversed(self.closed) if step.is_root and step.op != "refresh"), None)
 
 
-def _step(metadata: Tree, place: str) -> Step:
+def _step(metadata: Tree, place: str, *, has_marks: bool) -> Step:
     op, urn = text(metadata.get("op")), text(metadata.get("urn"))
     old, new = mapping(metadata.get("old")), mapping(metadata.get("new"))
     if not (op and type_and_name(urn)[0] and (old or new)):
         raise Unreadable(place, "a step with an op, a URN and a state")
-    return Step(op, urn, old, new, metadata)
+    return Step(op, urn, old, new, metadata, has_marks)
 
 
 def _diagnostic(event: Tree) -> Diagnostic | None:

@@ -8,7 +8,6 @@ from typing import Self
 
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.json_trees import child, loaded, mapping
 from sluiceway.adapters.private_files import digest_of, new_file
 from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.approval import RandomNames, Sealer
@@ -16,7 +15,8 @@ from sluiceway.adapters.pulumi.changes import Planned, notes, planned, with_valu
 from sluiceway.adapters.pulumi.errors import WITHHELD, conceal_state, failure, tell
 from sluiceway.adapters.pulumi.events import Stream
 from sluiceway.adapters.pulumi.projects import Project, read_project
-from sluiceway.adapters.pulumi.properties import Secrets, marks
+from sluiceway.adapters.pulumi.properties import Secrets
+from sluiceway.adapters.pulumi.saved_plan import settle_outputs
 from sluiceway.adapters.pulumi.state import Config, State
 from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.changes import Change, Diff, sort_changes
@@ -160,7 +160,8 @@ def _read(
     if isinstance(found, Failure):
         return found
     stream, secrets = found
-    changes = planned(stream.closed, secrets, _secret_outputs(stream, file))
+    root = stream.root
+    changes = planned(stream.closed, secrets, settle_outputs(file, root) if file and root else ())
     names = RandomNames(changes, context.config)
     return Reading(
         context,
@@ -169,20 +170,9 @@ def _read(
         "--refresh" in command.argv,
         tuple(changes),
         sort_changes([with_values(it, secrets, place.shows, names.are_in) for it in changes]),
-        Sealer(place, context.project, context.config, names).stated(changes, stream.closed),
+        Sealer(place, context.project, context.config, names).stated(changes, stream),
         secrets,
     )
-
-
-def _secret_outputs(stream: Stream, file: Path | None) -> set[str]:
-    """Return the stack's secret outputs that change. Both sides read the same in the events: only the plan tells."""
-    root = next((step for step in reversed(stream.closed) if step.is_root and step.new), None)
-    secret = {str(path[0]) for path in marks(mapping(root.new.get("outputs")))} if root else set()
-    # A recording has no plan file.
-    if not (root and secret and file and (content := file.read_bytes())):
-        return set()
-    goal = child(child(loaded(content, "the saved plan").get("resourcePlans"), root.urn), "goal")
-    return secret & mapping(child(child(goal, "outputDiff"), "updates")).keys()
 
 
 def tool_diff(place: Workplace) -> ToolDiff | Failure:

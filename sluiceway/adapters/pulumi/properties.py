@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, NamedTuple
 
 from sluiceway.adapters.json_trees import child, keys
-from sluiceway.adapters.pulumi.events import Step
+from sluiceway.adapters.pulumi.events import SECRET, Step
 from sluiceway.job_log.masking import Concealed
 from sluiceway.model.paths import Path, Segment
 from sluiceway.model.trees import MISSING, at_path
@@ -15,8 +15,9 @@ SIGNATURE = "4dabf18193072939515e22adb298388d"
 """The key of a map that stands for something else: a secret, an asset, a resource."""
 UNKNOWN = "04da6b54-80e4-46f7-96ec-b56ff0331ba9"
 """Stands for a value that is known only when deployed."""
+EXPORTED = "@isPulumiResource"
+"""A key that a whole resource among the stack's outputs has, in a preview only."""
 
-_SECRET = "1b47061264138c4ac30d75fd1eb44270"  # noqa: S105 - the signature of one
 _FILTERED = "[secret]"
 """What the engine puts in the place of a secret of the config, within any text."""
 _SEGMENT = re.compile(
@@ -26,7 +27,7 @@ _SEGMENT = re.compile(
 
 def is_marked(node: Any) -> bool:
     """Tell whether a node stands for a secret."""
-    return bool(child(node, SIGNATURE) == _SECRET)
+    return bool(child(node, SIGNATURE) == SECRET)
 
 
 def nodes(tree: Any, at: Path = ()) -> Iterator[tuple[Path, Any]]:
@@ -61,7 +62,7 @@ def has_unknown(tree: Any) -> bool:
 def surely_differ(old: Any, new: Any) -> bool:
     """Tell whether two values differ, whatever the unknown parts of the new one turn out to be."""
     if isinstance(old, dict) and isinstance(new, dict):
-        return old.keys() != new.keys() or any(surely_differ(old[key], new[key]) for key in old)
+        return old.keys() != new.keys() - {EXPORTED} or any(surely_differ(old[key], new[key]) for key in old)
     if isinstance(old, list) and isinstance(new, list):
         return len(old) != len(new) or any(map(surely_differ, old, new))
     return new != UNKNOWN and (type(old) is not type(new) or old != new)
@@ -79,10 +80,15 @@ class Secrets:
 
     def __init__(self, steps: Iterable[Step], of_the_config: Iterable[str] = ()) -> None:
         self._trees: dict[str, list[Any]] = defaultdict(list)
+        self._marks: dict[str, set[Path]] = defaultdict(set)
         for step in steps:
-            self._trees[step.urn] += [side.get(part) for side in (step.old, step.new) for part in ("inputs", "outputs")]
-        self._marks = {urn: set[Path]().union(*map(marks, trees)) for urn, trees in self._trees.items()}
-        self.any_mark = any(self._marks.values())
+            trees = [side.get(part) for side in (step.old, step.new) for part in ("inputs", "outputs")]
+            self._trees[step.urn] += trees
+            self._marks[step.urn].update(*map(marks, trees if step.has_marks else ()))
+        self._above = {
+            (urn, path[:end]) for urn, own in self._marks.items() for path in own for end in range(len(path))
+        }
+        self.any_mark = bool(self._above)
         self.unmarked = {
             found
             for urn, marked in self._marks.items()
@@ -107,16 +113,12 @@ class Secrets:
         marked, here = self._marks.get(urn, set()), self._trees.get(urn, [])
         kept, path, lost = "", tuple[Segment, ...](), False
         for part, segment in _segments(written):
-            below = [it for it in (_below(node, segment) for node in here) if it is not MISSING]
-            is_blind = not below and not lost and any(map(marks, here))
+            below = [it for it in (at_path(node, (segment,)) for node in here) if it is not MISSING]
+            is_blind = not below and (urn, path) in self._above
             if path and (path in marked or is_blind or self._known.holds_secret(str(segment))):
                 return Key(kept, None)
             kept, path, here, lost = kept + part, (*path, segment), below, lost or not below
         return Key(kept, None if lost or path in marked else path)
-
-
-def _below(node: Any, segment: Segment) -> Any:
-    return at_path(node, (segment,))
 
 
 def _segments(written: str) -> Sequence[tuple[str, Segment]]:
