@@ -9,13 +9,12 @@ Helm's check adds the three-way diff, since its preview compares with the stored
 
 import argparse
 import json
-import subprocess
 from dataclasses import replace
 
 import stage
 from helm import HELMS, environment_of, write_chart
 from sets import deployments
-from timing import LIMIT, compare
+from timing import compare
 
 _NAMESPACE = f"--namespace={stage.NAMESPACE}"
 
@@ -37,12 +36,12 @@ def main() -> None:
             for state, tag in (("in sync", "1"), ("changed", "2"), ("one deleted", "1")):
                 _write(made, asked.tool, objects, tag)
                 if state == "one deleted":
-                    first = _run(made, "kubectl", "get", "deployments", _NAMESPACE, "--output=name").split()[0]
-                    _run(made, "kubectl", "delete", first, _NAMESPACE)
+                    first = made.run("kubectl", "get", "deployments", _NAMESPACE, "--output=name").split()[0]
+                    made.run("kubectl", "delete", first, _NAMESPACE)
                 preview = made.preview()
                 argv = ["drift" if word == "preview" else word for word in preview.argv]
                 drift = replace(preview, name="sluiceway drift", argv=argv)
-                (row,) = json.loads(_run(made, *drift.argv))["stacks"]
+                (row,) = json.loads(made.run(*drift.argv))["stacks"]
                 compare(f"{asked.tool}, {objects} objects, {state} (row: {row['state']})", drift, preview, asked.rounds)
 
 
@@ -54,7 +53,7 @@ def _deploy(made: stage.Stage, tool: str, objects: int) -> None:
     stacks = [{"path": "s0", "tool": "helm", "options": options}]
     (made.root / "sluiceway.yaml").write_text(json.dumps({"stacks": stacks}))
     _write(made, tool, objects, "1")
-    _run(made, "helm", "upgrade", "--install", "bench", "s0/chart", _NAMESPACE)
+    made.run("helm", "upgrade", "--install", "bench", "s0/chart", _NAMESPACE)
 
 
 def _write(made: stage.Stage, tool: str, objects: int, tag: str) -> None:
@@ -62,10 +61,6 @@ def _write(made: stage.Stage, tool: str, objects: int, tag: str) -> None:
         made.write(deployments(objects, tag))
     else:
         write_chart(made.root / "s0", objects, tag)
-
-
-def _run(made: stage.Stage, *argv: str) -> str:
-    return subprocess.check_output(argv, env=made.environment, cwd=made.root, text=True, timeout=LIMIT)
 
 
 if __name__ == "__main__":

@@ -46,7 +46,7 @@ class Repo:
 
     def configure(self, stacks: int = 1, **options: object) -> None:
         """Have this many stacks, ``s0`` and on."""
-        entry = {"tool": "kubectl", "options": {"namespace": "limits", "concurrency": 8, **options}}
+        entry = {"tool": "kubectl", "options": {"namespace": "limits", **options}}
         listed = [{"path": f"s{number}", **entry} for number in range(stacks)]
         (self.root / "sluiceway.yaml").write_text(json.dumps({"stacks": listed}), encoding="utf-8")
 

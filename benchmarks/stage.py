@@ -36,8 +36,9 @@ class Stage:
     environment: dict[str, str] = field(repr=False)
 
     def configure(self, stacks: int = 1, **options: object) -> None:
-        """Have this many stacks, ``s0`` and on."""
-        entry = {"tool": "kubectl", "options": {"namespace": NAMESPACE, **options}}
+        """Have this many stacks, ``s0`` and on. An option that is None is left out."""
+        given = {name: value for name, value in {"namespace": NAMESPACE, **options}.items() if value is not None}
+        entry = {"tool": "kubectl", "options": given}
         listed = [{"path": f"s{number}", **entry} for number in range(stacks)]
         (self.root / "sluiceway.yaml").write_text(json.dumps({"stacks": listed}))
 
@@ -50,8 +51,11 @@ class Stage:
         """Have one stack of so many Deployments, in sync with the cluster."""
         self.configure()
         self.write(deployments(objects, "1"))
-        argv = ["kubectl", "apply", "--server-side", f"--namespace={NAMESPACE}", "-f", "s0/all.yaml"]
-        subprocess.run(argv, env=self.environment, cwd=self.root, check=True, capture_output=True, timeout=600)
+        self.run("kubectl", "apply", "--server-side", f"--namespace={NAMESPACE}", "-f", "s0/all.yaml")
+
+    def run(self, *argv: str) -> str:
+        """Run a command that is not timed, and return what it printed."""
+        return subprocess.check_output(argv, env=self.environment, cwd=self.root, text=True, timeout=600)
 
     def preview(self, *more: str, environment: dict[str, str] | None = None) -> Run:
         """Return a preview of all stacks, start-up included."""

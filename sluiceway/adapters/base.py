@@ -56,7 +56,7 @@ class Workplace:
     """Takes values that must never reach the job log; call it before the command that could print them."""
     seal_key: str = field(default="", repr=False)
     """The user's key for :class:`Seals`. If empty, the adapter finds one that readers of a row don't have."""
-    shared: dict[object, str] = field(default_factory=dict, repr=False, compare=False)
+    shared: dict[object, Any] = field(default_factory=dict, repr=False, compare=False)
     """A cache for all stacks of the job whose tools run in the same environment."""
     built: Path | None = None
     """What an adapter that :class:`Builds` made for this stack."""
@@ -79,6 +79,8 @@ class Workplace:
     """
     former_repositories: tuple[str, ...] = ()
     """The names that the repository had before, as ``sluiceway.yaml`` lists them."""
+    scanning: bool = False
+    """Whether it is previewed among many, with no deploy in between: what one has just read, the next may use."""
 
     @property
     def directory(self) -> Path:

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
 from threading import Lock
-from typing import TextIO, cast
+from typing import Any, TextIO, cast
 
 from sluiceway import __version__
 from sluiceway.adapters.base import working_directory
@@ -53,7 +53,7 @@ class CommandContext:
     _environments: dict[str, Mapping[str, str]] = field(default_factory=dict, repr=False)
     _warned: set[str] = field(default_factory=set, repr=False)
     _warning: Lock = field(default_factory=Lock, repr=False)
-    _caches: dict[object, dict[object, str]] = field(default_factory=dict, repr=False)
+    _caches: dict[object, dict[object, Any]] = field(default_factory=dict, repr=False)
 
     def job(self) -> Job:
         """Return the job over all stacks of the project."""
@@ -105,7 +105,7 @@ class CommandContext:
     def _environment(self, stack: Stack) -> Mapping[str, str]:
         return self._environments[stack.id]
 
-    def _shared(self, stack: Stack) -> dict[object, str]:
+    def _shared(self, stack: Stack) -> dict[object, Any]:
         """Return the cache of the stacks that surely reach the same cluster as the same user. A replay has none."""
         environment = self._environment(stack)
         own = any(path and not path.startswith("/") for path in environment.get("KUBECONFIG", "").split(":"))

@@ -6,6 +6,7 @@ from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from threading import Lock
+from typing import Any
 
 from sluiceway.adapters.base import Adapter, Builds, ChecksVersionInPreview, Preview, Workplace
 from sluiceway.model.reasons import Reason, internal_error
@@ -37,6 +38,7 @@ class Job:
     """How many stacks are previewed side by side."""
     requests: int = 1
     """How many requests all stacks together may have under way; 1 while recording and replaying."""
+    scanning: bool = False
     observe: Callable[[Stack, Preview | Failure], None] = lambda _stack, _preview: None
     """Sees each preview as the adapter returned it."""
     clock: Callable[[], float] = time.monotonic
@@ -49,7 +51,7 @@ class Job:
     holds_secret: Callable[[str], bool] = lambda _text: False
     """Tells whether a text holds a secret that ``conceal`` was given."""
     seal_key: str = field(default="", repr=False)
-    shared: Callable[[Stack], dict[object, str]] = lambda _stack: {}
+    shared: Callable[[Stack], dict[object, Any]] = lambda _stack: {}
     spare: Callable[[Iterable[str]], None] = lambda _names: None
     warn: Callable[[str], None] = lambda _text: None
     environment: Callable[[Stack], Mapping[str, str]] = lambda _stack: {}
@@ -69,9 +71,9 @@ class Job:
             raise LookupError(stack.tool)
         return adapter
 
-    def shared_by(self, stacks: int) -> "Job":
-        """Return this job for so many stacks side by side: each has its share of the requests, and at least two."""
-        return replace(self, requests=min(self.requests, max(2, self.requests // stacks)))
+    def for_a_scan(self, at_once: int) -> "Job":
+        """Return this job for previews alone, so many side by side: each has its share of the requests, at least 2."""
+        return replace(self, requests=min(self.requests, max(2, self.requests // at_once)), scanning=True)
 
     def failure_of(self, stack: Stack, error: Exception) -> Failure:
         """Report what an adapter let through while it worked on ``stack``, and return it as a failure."""
@@ -102,6 +104,7 @@ class Job:
                 next_second=lambda: time.sleep(1 - time.time() % 1),
                 built=self._built.get(stack.id),
                 requests=self.requests,
+                scanning=self.scanning,
             )
 
     def _environment_of(self, stack: Stack) -> Mapping[str, str] | None:

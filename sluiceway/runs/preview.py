@@ -84,7 +84,7 @@ def preview_stacks(
     """
     ordered = by_code_unit({stack.id: stack for stack in stacks}.values(), key=lambda stack: stack.id)
     workers = max(1, min(job.concurrency, len(ordered)))
-    job = job.shared_by(workers)
+    job = job.for_a_scan(workers)
 
     def row(stack: Stack) -> Row:
         progress.begin(stack)

@@ -151,3 +151,20 @@ def test_a_deploy_drift_and_diff_work_as_without(repo: Repo) -> None:
     repo.write("app/all.yaml", documents(*(config_map(f"m-{number}", data={"k": "1"}) for number in range(4))))
     repo.put_out("--repair-drift")
     assert repo.config_maps() == {f"m-{number}" for number in range(4)}
+
+
+def test_the_stacks_of_a_scan_share_lists_and_have_the_rows_that_they_have_alone(repo: Repo) -> None:
+    names = [f"s{number:02}" for number in range(12)]
+    repo.configure(*(repo.stack(name, prune=name == "s11") for name in names))
+    for name in names:
+        repo.write(f"{name}/all.yaml", documents(*maps(2, prefix=name)))
+    repo.by_hand("apply", "--server-side", "-f", "-", content=documents(*(maps(1, prefix=it)[0] for it in names)))
+    repo.by_hand("patch", "configmap", "s07-0", "--patch", '{"data": {"k": "by hand"}}')
+    repo.by_hand("apply", "-f", "-", content=documents(config_map("s08-1", data={"k": "1"}, labels={"goes": "yes"})))
+    repo.write("s09/all.yaml", documents(*maps(1, prefix="s09")))
+    repo.write("s10/all.yaml", documents(*maps(2, "2", prefix="s10")))
+    scan = repo.run("drift", "--format=json", "--concurrency=1")
+    for name in names[6:]:
+        assert {**scan.rows[name], "seconds": 0} == {**repo.drift(name).row, "seconds": 0}
+    assert any("ConfigMap.v1." in argv for argv in scan.argv("get"))
+    assert len([argv for argv in scan.argv("get") if "-f" in argv]) < len(names)

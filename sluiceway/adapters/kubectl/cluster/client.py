@@ -29,6 +29,8 @@ class Kubectl:
     commands: Commands
     manifests: tuple[Manifest, ...] = ()
     inventory: Manifest | None = None
+    shares: bool = False
+    """Whether the live objects may come from lists that the stacks of a scan share."""
 
     @classmethod
     def at(cls, place: Workplace) -> "Kubectl":

@@ -47,12 +47,17 @@ def to_list(manifests: Iterable[Manifest], concurrency: int | None = None) -> di
     """Return the objects that are read by listing their kinds, by the namespace as written."""
     groups: dict[tuple[str | None, str], list[Manifest]] = {}
     for manifest in manifests:
-        groups.setdefault((manifest.namespace, _resource(manifest)), []).append(manifest)
+        groups.setdefault((manifest.namespace, resource_of(manifest)), []).append(manifest)
     found: dict[str | None, list[Manifest]] = {}
-    for (namespace, resource), group in groups.items():
-        if len(group) >= max(2, MANY // (concurrency or 1)) and _LISTABLE.fullmatch(resource):
+    for (namespace, _), group in groups.items():
+        if len(group) >= max(2, MANY // (concurrency or 1)) and is_listable(group[0]):
             found.setdefault(namespace, []).extend(group)
     return found
+
+
+def is_listable(manifest: Manifest) -> bool:
+    """Tell whether the kind of an object may be listed."""
+    return bool(_LISTABLE.fullmatch(resource_of(manifest)))
 
 
 def read_set(kubectl: Kubectl) -> Readings | Failure:
@@ -73,7 +78,7 @@ def read_set(kubectl: Kubectl) -> Readings | Failure:
 
 def _by_lists(kubectl: Kubectl, groups: dict[str | None, list[Manifest]], *, key: bool) -> Readings | Failure | None:
     """List ``groups``, and read the other objects by name; None where a list is refused."""
-    lists = [kubectl.commands.get_list(dict.fromkeys(map(_resource, group)), at) for at, group in groups.items()]
+    lists = [kubectl.commands.get_list(dict.fromkeys(map(resource_of, group)), at) for at, group in groups.items()]
     in_lists = {manifest.identity for group in groups.values() for manifest in group}
     with _naming(kubectl, [manifest for manifest in kubectl.manifests if manifest.identity not in in_lists]) as files:
         outcomes = _side_by_side(kubectl, [*lists, *_gets(kubectl, files, key=key)])
@@ -229,6 +234,6 @@ def _lacks_only_the_key(outcome: Outcome) -> bool:
     return outcome.exit_code == 1 and bool(errors) and all(line.startswith(KEY_DENIED) for line in errors)
 
 
-def _resource(manifest: Manifest) -> str:
-    """Return the kind at the manifest's version as ``kubectl get`` takes it: ``Deployment.v1.apps``, ``Pod.v1.``."""
-    return f"{manifest.kind}.{manifest.api_version.removeprefix(f'{manifest.group}/')}.{manifest.group}"
+def resource_of(found: ObjectRef | LiveObject) -> str:
+    """Return the kind at an object's version as ``kubectl get`` takes it: ``Deployment.v1.apps``, ``Pod.v1.``."""
+    return f"{found.kind}.{found.api_version.removeprefix(f'{found.group}/')}.{found.group}"

@@ -24,6 +24,8 @@ class Readings:
     live: tuple[LiveObject, ...] = ()
     key: str = field(default="", repr=False)
     notes: tuple[str, ...] = ()
+    shared: bool = False
+    """Whether ``live`` is from lists that several stacks share, and so may be older than the diff."""
 
     @property
     def raced(self) -> list[str]:

@@ -49,7 +49,8 @@ def _preview(saved: SavedSet, *, keep: bool) -> Preview | Failure:
     kubectl = saved.kubectl
     if not kubectl.objects:
         return Preview(Diff(kubectl.place.stack.id), notes=saved.rendered.notes, fingerprint=digest(saved.content))
-    surveyed = survey(kubectl)
+    prunes = saved.pruning is not None and bool(saved.pruning.deletes or saved.pruning.generated)
+    surveyed = survey(replace(kubectl, shares=kubectl.place.scanning and not keep and not prunes))
     if isinstance(surveyed, Failure):
         return surveyed
     readings = surveyed.readings

@@ -11,6 +11,7 @@ from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
 from sluiceway.adapters.kubectl.cluster.diffing import diff_beside
 from sluiceway.adapters.kubectl.cluster.live_objects import read_set, to_list
 from sluiceway.adapters.kubectl.cluster.readings import Readings, read_diff_outcome, run_diff
+from sluiceway.adapters.kubectl.cluster.shared_reads import share_key, shared_read
 from sluiceway.adapters.kubectl.commands import Commands
 from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
@@ -99,21 +100,32 @@ def take_readings(kubectl: Kubectl) -> Readings | Failure:
 
 def _once(kubectl: Kubectl) -> Readings | Failure:
     outcome, found = diff_beside(kubectl, Commands.diff, partial(_read_and_conceal, kubectl), any_conflict=True)
-    live = () if isinstance(found, Failure) else found.live
     diffs = read_diff_outcome(outcome, kubectl.manifests)
     if isinstance(diffs, Failure) and diffs.reason.detail == "conflict":
         kubectl = kubectl.forcing()
         diffs = _forced_diff(kubectl) or diffs
+    if not isinstance(found, Failure) and found.shared and not _bears_out(kubectl, diffs, found):
+        found = _read_and_conceal(replace(kubectl, shares=False))
     if isinstance(diffs, Failure):
-        return Failure(explain_diff(kubectl, diffs.reason, live))
+        return Failure(explain_diff(kubectl, diffs.reason, () if isinstance(found, Failure) else found.live))
     return found if isinstance(found, Failure) else replace(found, diffs=tuple(diffs))
 
 
 def _read_and_conceal(kubectl: Kubectl) -> Readings | Failure:
     """Read the live objects before what the diff wrote is relayed: a refusal can quote an old value of a Secret."""
-    found = read_set(kubectl)
-    kubectl.conceal_live(() if isinstance(found, Failure) else found.live)
+    found = shared_read(kubectl) or read_set(kubectl)
+    if not isinstance(found, Failure):
+        kubectl.conceal_live(found.live)
+        share_key(kubectl, found.key)
     return found
+
+
+def _bears_out(kubectl: Kubectl, diffs: list[ObjectDiff] | Failure, shared: Readings) -> bool:
+    """Tell whether a shared read has each object that differs as the diff found it, and has all the others."""
+    if isinstance(diffs, Failure) or disagreement(kubectl, replace(shared, diffs=tuple(diffs))):
+        return False
+    versions = {live.address: live.resource_version for live in shared.live}
+    return all(versions.get(diff.either.address) == (diff.live and diff.live.resource_version) for diff in diffs)
 
 
 def _forced_diff(kubectl: Kubectl) -> list[ObjectDiff] | Failure:

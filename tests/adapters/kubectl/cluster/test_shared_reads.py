@@ -1,0 +1,116 @@
+import json
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+
+from sluiceway.adapters.kubectl.cluster import shared_reads
+from sluiceway.adapters.kubectl.cluster.readings import Readings
+from sluiceway.adapters.kubectl.cluster.shared_reads import FIRST, FRESH, PROCESS
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.preview.survey import take_readings
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
+from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.processes import Command, Outcome
+from tests.adapters.kubectl.cluster.test_diff_output import HEAD, hunk
+from tests.adapters.kubectl.cluster.test_live_objects import DENIED, NOTHING, objects
+from tests.adapters.kubectl.made import Answered, kubectl_for, live, manifest, workplace
+from tests.adapters.kubectl.preview.test_survey import changed, config_map
+
+KEY = live(name="kube-root-ca.crt", metadata={"uid": "key"})
+
+
+def at(version: str, **metadata: Any) -> LiveObject:
+    return live(metadata={"resourceVersion": version, **metadata}, data={"k": "v"})
+
+
+@dataclass
+class Scan:
+    """Previews stacks of the ConfigMap `a` one after the other, and notes how each read it."""
+
+    private: Path
+    there: list[LiveObject] = field(default_factory=lambda: [at("1")])
+    diff: Outcome = NOTHING
+    lists: Outcome | None = None
+    now: float = 0
+    shared: dict[object, Any] = field(default_factory=dict)
+    reads: list[str] = field(default_factory=list)
+
+    def start(self, command: Command) -> Answered:
+        if command.argv[1] == "diff":
+            return Answered(self.diff)
+        self.reads.append("name" if "-f" in command.argv else "list")
+        return Answered(objects(*self.there, KEY) if "-f" in command.argv else self.lists or objects(*self.there, KEY))
+
+    def run(self, command: Command) -> Outcome:
+        return self.start(command).wait()
+
+    def next(self, *stated: Manifest, shares: bool = True, **options: str) -> tuple[Readings, list[str]]:
+        self.reads = []
+        place = workplace(self, self.private, {"namespace": "t", **options}, shared=self.shared)
+        return take_readings(replace(kubectl_for(place, *(stated or [manifest()])), shares=shares)), self.reads
+
+
+@pytest.fixture
+def scan(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Scan:
+    """A scan whose next stack is the first to list."""
+    made = Scan(tmp_path)
+    monkeypatch.setattr(shared_reads, "time", SimpleNamespace(monotonic=lambda: made.now))
+    assert [made.next()[1] for _ in range(FIRST)] == [["name"]] * FIRST
+    return made
+
+
+def test_one_list_serves_the_stacks_of_a_few_seconds_with_what_they_would_have_read(scan: Scan) -> None:
+    own, _ = scan.next(shares=False)
+    assert [scan.next() for _ in range(3)] == [(replace(own, shared=True), reads) for reads in (["list"], [], [])]
+    assert own.key == "key"
+    scan.now += FRESH
+    assert scan.next()[1] == ["list"]
+
+
+def test_a_difference_at_the_listed_version_needs_no_read(scan: Scan) -> None:
+    scan.next()
+    scan.diff = changed("1", "1")
+    assert scan.next()[1] == []
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "diff"),
+    [
+        ([at("1")], [at("2")], changed("2", "2")),
+        ([], [at("1")], NOTHING),
+        ([], [at("1")], changed("1", "1")),
+        ([at("1")], [], Outcome("exited", 1, (HEAD + hunk("", config_map("", "v"))).encode())),
+    ],
+    ids=["written", "made as stated", "made otherwise", "deleted"],
+)
+def test_a_list_that_the_diff_does_not_bear_out_is_not_used(scan: Scan, before: Any, after: Any, diff: Outcome) -> None:
+    scan.there = before
+    scan.next()
+    scan.there, scan.diff = after, diff
+    found, reads = scan.next()
+    assert (found.live, found.notes, reads) == (tuple(after), (), ["name"])
+
+
+@pytest.mark.parametrize("metadata", [{"annotations": {LAST_APPLIED: "{}"}}, {"deletionTimestamp": "now"}], ids=str)
+def test_an_object_that_may_change_without_a_diff_is_read_anew(scan: Scan, metadata: Any) -> None:
+    scan.there = [at("1", **metadata)]
+    assert [scan.next()[1] for _ in range(2)] == [["list", "name"], ["name"]]
+
+
+def test_no_secret_is_listed_and_no_list_serves_another_cluster_or_namespace(scan: Scan) -> None:
+    scan.next()
+    assert scan.next(manifest(), manifest("Secret"))[1] == ["name"]
+    assert scan.next(context="other")[1] == scan.next(namespace="other")[1] == ["name"]
+
+
+@pytest.mark.parametrize("crowded", [False, True], ids=["refused", "crowded"])
+def test_a_list_that_does_not_pay_is_not_asked_for_again_soon(scan: Scan, crowded: bool) -> None:
+    padded = json.dumps({"items": [dict(at("1").tree)], "padding": "x" * 9 * PROCESS}).encode()
+    scan.lists = Outcome("exited", 0, padded) if crowded else DENIED
+    found, reads = scan.next()
+    assert (found.live, reads[0]) == ((at("1"),), "list")
+    scan.now += FRESH
+    assert [scan.next()[1] for _ in range(8)] == [["name"]] * 8
