@@ -15,7 +15,8 @@ def main() -> int:
         print(f"sluiceway {__version__}")  # noqa: T201 - what was asked for
         return 0
     # Modules and trees are many small objects without cycles: looking through them again and again finds nothing.
-    gc.set_threshold(50_000)
+    # A small preview makes some 100,000, and so never looks.
+    gc.set_threshold(200_000)
     atexit.register(gc.freeze)
     try:
         from sluiceway.cli import run  # noqa: PLC0415 - see above

@@ -7,6 +7,7 @@ import errno
 import os
 import sys
 from collections.abc import Callable, Sequence
+from copy import copy
 from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Final
@@ -373,7 +374,7 @@ def run(arguments: Sequence[str]) -> int:
     """Do what ``arguments`` say and return the exit code. No exception but ``KeyboardInterrupt`` leaves it."""
     _open_closed_streams()
     try:
-        _program()(args=list(arguments), prog_name="sluiceway")
+        _program(arguments[0] if arguments else "")(args=list(arguments), prog_name="sluiceway")
     except SystemExit as ended:
         return _flushed(ended.code if isinstance(ended.code, int) else Exit.DONE)
     except OSError as error:
@@ -394,9 +395,13 @@ def run(arguments: Sequence[str]) -> int:
 
 
 @cache
-def _program() -> Callable[..., object]:
-    """Return the parser of all commands; typer would build it anew for each call of ``app``."""
-    return typer.main.get_command(app)
+def _program(first: str) -> Callable[..., object]:
+    """Return the parser of the command that the ``first`` word names, else of all: each takes a millisecond or two."""
+    chosen = copy(app)
+    chosen.registered_commands = [
+        each for each in app.registered_commands if each.callback and each.callback.__name__ == first
+    ] or app.registered_commands
+    return typer.main.get_command(chosen)
 
 
 def _open_closed_streams() -> None:

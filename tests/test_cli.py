@@ -47,7 +47,8 @@ def test_what_a_command_does_not_use_it_does_not_load(tmp_path):
         "check": {"pydantic", "yaml", "importlib.metadata", "sluiceway.config"},
         "stacks": set(),
         "preview": {"sluiceway.runs"},
-        "preview --format=json": {"sluiceway.reports.json", "sluiceway.reports.markdown"},
+        "preview --format=json": {"sluiceway.reports.json"},
+        "preview --format=markdown": {"sluiceway.reports.markdown"},
     }
     watched = {"rich", "asyncio", "concurrent.futures", "sluiceway.recordings"}.union(*loaded_from.values())
     ended = python("-c", SESSION, *loaded_from, cwd=tmp_path, env={"TMPDIR": str(tmp_path)})
@@ -155,7 +156,7 @@ def test_no_arguments_show_the_help(capsys: pytest.CaptureFixture[str]) -> None:
 def test_a_bug_below_the_commands_shows_no_traceback(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    def broken(**_given: object) -> None:
+    def broken(_first: str) -> None:
         raise ValueError(CANARY)
 
     monkeypatch.setattr("sluiceway.cli._program", broken)

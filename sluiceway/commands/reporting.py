@@ -59,11 +59,13 @@ def _render(rows: Sequence[Row], form: Format, *, command: str, options: Sequenc
     if form is Format.TEXT:
         blocks = block_lines((row, False) for row in rows)
         return as_text(line for lines in (*blocks, closing_lines(rows, options)) for line in lines)
-    from sluiceway.reports import html, json, junit, markdown  # noqa: PLC0415 - text needs none of them
+    from sluiceway.reports import json  # noqa: PLC0415 - text needs none of them
+
+    if form is Format.JSON:
+        return json.written(json.rows_document(rows))
+    from sluiceway.reports import html, junit, markdown  # noqa: PLC0415 - nor does JSON need these
 
     match form:
-        case Format.JSON:
-            return json.written(json.rows_document(rows))
         case Format.MARKDOWN:
             return markdown.rows_markdown(rows, options)
         case Format.HTML:
