@@ -1,13 +1,13 @@
 """What the cluster says of a set: the diff and the live objects, paired with the manifests."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.kubectl.cluster import diffing
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff, UnreadableDiff, read_diff
 from sluiceway.adapters.kubectl.errors import failed
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
 from sluiceway.adapters.kubectl.manifests.locating import locate
 from sluiceway.adapters.kubernetes.object_changes import differing
 from sluiceway.adapters.kubernetes.objects import LiveObject, address_of
@@ -123,12 +123,15 @@ class Pairing:
 def pair(manifests: Sequence[Manifest], readings: Readings, home: str | None) -> Pairing:
     """Pair manifests with what was read. Where ``home`` is None only kubectl knows it, and its answers tell."""
     new = tuple(diff.merged for diff in readings.diffs if diff.live is None and diff.merged is not None)
-    home = home or _home(manifests, _by_name((*readings.live, *new)))
-    sides, diffs = (_by_name(readings.live), _by_name(new)), {diff.either.address: diff for diff in readings.diffs}
+    home = home or _home(manifests, by_name((*readings.live, *new)))
+    sides = [{ObjectRef.of(each).identity: each for each in reversed(side)} for side in (readings.live, new)]
+    diffs = {diff.either.address: diff for diff in readings.diffs}
     pairs = []
     for manifest in manifests:
-        named = (side.get((manifest.group, manifest.kind, manifest.name), []) for side in sides)
-        live, created = (next((each for each in alike if manifest.matches(each, home)), None) for alike in named)
+        group, kind, namespace, name = manifest.identity
+        live, created = (
+            side.get((group, kind, namespace or home, name)) or side.get((group, kind, None, name)) for side in sides
+        )
         address = address_of(manifest.group, manifest.kind, manifest.namespace or home, manifest.name)
         address = found.address if (found := live or created) else address
         pairs.append(Pair(manifest, live, created, address, diffs.get(address)))
@@ -138,7 +141,8 @@ def pair(manifests: Sequence[Manifest], readings: Readings, home: str | None) ->
 _Named = dict[tuple[str, str, str], list[LiveObject]]
 
 
-def _by_name(objects: tuple[LiveObject, ...]) -> _Named:
+def by_name(objects: Iterable[LiveObject]) -> _Named:
+    """Return objects by group, kind and name, in whichever namespace."""
     named: _Named = {}
     for live in objects:
         named.setdefault((live.group, live.kind, live.name), []).append(live)

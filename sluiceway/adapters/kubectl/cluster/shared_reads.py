@@ -62,7 +62,7 @@ def shared_read(kubectl: Kubectl) -> Readings | None:
             there.saved += PROCESS // len(groups)
             if key is not None and _has_listed(kubectl, there, namespace, map(resource_of, group)):
                 found |= {each.identity: there.lists[resource_of(each)][1].get(each.name) for each in group}
-    if len(found) < len(kubectl.objects):
+    if key is None or len(found) < len(kubectl.objects):
         return None
     live = tuple(it for each in kubectl.objects if (it := found[each.identity]))
     return (
@@ -71,7 +71,7 @@ def shared_read(kubectl: Kubectl) -> Readings | None:
 
 
 def share_key(kubectl: Kubectl, key: str) -> None:
-    """Keep the key of the seals that a stack has read, for the others that have the same. A missing one may yet come."""
+    """Keep the key of the seals that a stack has read for the others. None is not kept: it may yet be made."""
     if kubectl.shares and key:
         kubectl.place.shared[_key_of(kubectl)] = key
 

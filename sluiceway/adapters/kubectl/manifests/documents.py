@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from itertools import pairwise
-from typing import Any, TypeVar
+from typing import Any, Generic, TypeVar
 
 from sluiceway import yaml_errors
 from sluiceway.adapters.kubernetes import gojson, goyaml
@@ -93,6 +93,20 @@ class ObjectRef:
         """Tell whether this names ``live``, where objects that write no namespace go to ``home``."""
         alike = self.name == live.name and self.kind == live.kind and self.group == live.group
         return alike and live.namespace in (None, self.namespace or home)
+
+
+class Names(Generic[T]):
+    """Things by the objects that they name, where those that write no namespace go to ``home``."""
+
+    def __init__(self, named: Iterable[tuple[ObjectRef, T]], home: str | None = None) -> None:
+        self._first: dict[tuple[str, str, str | None, str], T] = {}
+        for ref, thing in named:
+            for namespace in (ref.namespace or home, None):  # the object may be one of the cluster
+                self._first.setdefault((ref.group, ref.kind, namespace, ref.name), thing)
+
+    def of(self, live: LiveObject) -> T | None:
+        """Return the first thing whose name :meth:`~ObjectRef.matches` an object, without going through them all."""
+        return self._first.get(ObjectRef.of(live).identity)
 
 
 @dataclass(frozen=True, slots=True)

@@ -74,10 +74,14 @@ def _read_group(kubectl: Kubectl, group: list[ObjectRef], *, namespaced: bool) -
 
 def matched(asked: Iterable[ObjectRef], answers: Iterable[LiveObject]) -> list[Candidate]:
     """Pair what was asked for with what the cluster answered; what it did not answer is gone."""
-    rest, found = list(answers), []
+    rest: dict[tuple[str, str, str], dict[str | None, LiveObject]] = {}
+    for live in answers:
+        rest.setdefault((live.group, live.kind, live.name), {}).setdefault(live.namespace, live)
+    found = []
     for ref in asked:
-        if answer := next((live for live in rest if ref.matches(live, live.namespace)), None):
-            rest.remove(answer)
+        alike = rest.get((ref.group, ref.kind, ref.name), {})
+        namespace = ref.namespace or next(iter(alike), None)  # without one, it is where kubectl found it
+        if answer := alike.pop(namespace, None) or alike.pop(None, None):
             found.append(Candidate(ref, answer))
     return found
 

@@ -15,7 +15,7 @@ from sluiceway.adapters.kubectl.pruning.candidates import delete_file, read_one_
 from sluiceway.adapters.kubectl.pruning.inventory import objects_text
 from sluiceway.adapters.kubectl.pruning.other_stacks import listed_uses, read_inventories
 from sluiceway.adapters.kubectl.pruning.planning import Pruning
-from sluiceway.adapters.kubectl.pruning.rules import Rules, changed_since, used_by
+from sluiceway.adapters.kubectl.pruning.rules import Rules, by_object, changed_since
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
@@ -125,12 +125,14 @@ def taken_over(kubectl: Kubectl, pruning: Pruning, gone: list[LiveObject]) -> tu
     own, others = inventories
     if own.mark != pruning.mark:  # with the same mark it lists them because its deploy deletes them too
         others += listed_uses(own, "another deploy of this stack")
-    if not any(used_by(live, others) for live in gone):
+    uses = by_object(others)
+    if not any(map(uses.of, gone)):
         return None, []
     again = _read(kubectl, pruning)  # who came after the delete has made them anew, and lost nothing
     still = gone if isinstance(again, Reason) else _gone(pruning, again)
-    notes = [_made_anew(live.address) for live in gone if live not in still]
-    taken = {live.address: other.by for live in still if (other := used_by(live, others))}
+    lost = {live.address for live in still}
+    notes = [_made_anew(live.address) for live in gone if live.address not in lost]
+    taken = {live.address: other.by for live in still if (other := uses.of(live))}
     reason = Reason(
         "tool-error",
         "; ".join(f"{address} was deleted, and {by} took it over in that moment" for address, by in taken.items()),

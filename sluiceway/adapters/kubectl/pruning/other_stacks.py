@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
+from sluiceway.adapters.kubectl.cluster.readings import by_name
 from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
 from sluiceway.adapters.kubectl.manifests.rendering import render
 from sluiceway.adapters.kubectl.pruning.inventory import (
@@ -16,7 +17,7 @@ from sluiceway.adapters.kubectl.pruning.inventory import (
     is_inventory,
     own_name,
 )
-from sluiceway.adapters.kubectl.pruning.rules import Candidate, OtherUse, used_by
+from sluiceway.adapters.kubectl.pruning.rules import Candidate, OtherUse, by_object
 from sluiceway.adapters.kubernetes.managed_fields import entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, text
 from sluiceway.adapters.kubernetes.wording import listed
@@ -78,11 +79,13 @@ def earlier_inventories(kubectl: Kubectl, own: Inventory, live: Sequence[LiveObj
     uses = [
         use for use in _in_inventories(kubectl.place, () if isinstance(objects, Reason) else objects, own) if use.advice
     ]
-    for other in {use.inventory: use for one in applied if (use := used_by(one, uses))}.values():
+    there = {ObjectRef.of(one).identity for one in live}
+    for other in {use.inventory: use for use in map(by_object(uses).of, applied) if use}.values():
         left = [
             f"{use.ref.kind} {use.ref.name}"
             for use in uses
-            if use.inventory == other.inventory and not any(use.ref.matches(one, None) for one in live)
+            if use.inventory == other.inventory
+            and there.isdisjoint((use.ref.identity, replace(use.ref, namespace=None).identity))
         ]
         more = f", and {listed(left)}, which the manifests do not have" if left else ""
         yield f"{other.by} lists objects of this stack{more}: nothing that it lists is pruned{other.advice}"
@@ -124,22 +127,32 @@ def _advice(place: Workplace, inventory: str, stack: str) -> str:
 
 def _in_manifests(kubectl: Kubectl, own: Inventory, candidates: list[LiveObject]) -> tuple[list[OtherUse], set[str]]:
     """Render the other stacks of the same cluster. Return what they state, and the inventories of those that render."""
-    uses, inventories = list[OtherUse](), set[str]()
+    uses, inventories, alike = list[OtherUse](), set[str](), by_name(candidates)
     for stack in (each for each in kubectl.place.neighbours if each.tool == kubectl.place.stack.tool):
         other = Kubectl.at(replace(kubectl.place, stack=stack))
         if other.target.context != kubectl.target.context:
             continue
-        rendered = render(other.place, other.commands)
-        if isinstance(rendered, Failure):
+        stated = _stated_by(other)
+        if isinstance(stated, Failure):
             by = f"the stack {stack.id}, which can't be rendered, perhaps"
-            uses += (OtherUse(ObjectRef.of(live), by) for live in candidates if rendered.reason.detail != "empty-set")
+            uses += (OtherUse(ObjectRef.of(live), by) for live in candidates if stated.reason.detail != "empty-set")
             continue
         inventories.add(own_name(other.place))
         home = own.home if other.target.namespace == kubectl.target.namespace else other.target.namespace
-        for manifest in rendered.manifests:
-            ref = replace(ObjectRef.of(manifest), namespace=manifest.namespace or home)
+        for ref in (replace(each, namespace=each.namespace or home) for each in stated):
             uses.append(OtherUse(ref, f"the stack {stack.id}"))
             if ref.namespace is None:  # it may be any
                 by = f"the stack {stack.id}, which names no namespace, perhaps"
-                uses += (OtherUse(ObjectRef.of(live), by) for live in candidates if ref.matches(live, live.namespace))
+                uses += (OtherUse(ObjectRef.of(live), by) for live in alike.get((ref.group, ref.kind, ref.name), ()))
     return uses, inventories
+
+
+def _stated_by(other: Kubectl) -> list[ObjectRef] | Failure:
+    """Return what another stack states. A scan renders it once, however many stacks have something to delete."""
+    known, key = other.place.shared if other.place.scanning else {}, ("stated", other.place.stack.id)
+    if key not in known:
+        rendered = render(other.place, other.commands)
+        if isinstance(rendered, Failure):
+            return rendered
+        known[key] = [ObjectRef.of(manifest) for manifest in rendered.manifests]
+    return list(known[key])

@@ -6,8 +6,9 @@ and the stack's own field manager applied. Everything else is kept, and a note s
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 
-from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
+from sluiceway.adapters.kubectl.manifests.documents import Manifest, Names, ObjectRef
 from sluiceway.adapters.kubectl.pruning.inventory import Inventory, is_inventory
 from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, entries_of
@@ -41,7 +42,7 @@ class OtherUse:
     advice: str = ""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Rules:
     """The rules for one stack: its manifests, its field manager, its live inventory, and what others use."""
 
@@ -64,7 +65,7 @@ class Rules:
 
     def still_in_set(self, live: LiveObject) -> bool:
         """Tell whether the set holds this very object: else writing its default namespace out would delete it."""
-        return any(manifest.matches(live, self.inventory.home) for manifest in self.manifests)
+        return self._stated.of(live) is not None
 
     def kept_because(self, live: LiveObject) -> str | None:
         """Return why an object is not deleted, or None."""
@@ -73,8 +74,20 @@ class Rules:
             return f"it is being deleted already, since {live.deletion_time}{waits}"
         if why := self._protected(live) or self._not_ours(live) or self._needed(live):
             return why
-        other = used_by(live, self.others)
+        other = self._uses.of(live)
         return f"{other.by} holds it{other.advice}" if other else None
+
+    @cached_property
+    def _stated(self) -> Names[Manifest]:
+        return Names(((each, each) for each in self.manifests), self.inventory.home)
+
+    @cached_property
+    def _uses(self) -> Names[OtherUse]:
+        return by_object(self.others)
+
+    @cached_property
+    def _first_in_namespace(self) -> dict[str | None, Manifest]:
+        return {each.namespace or self.inventory.home: each for each in reversed(self.manifests)}
 
     def _protected(self, live: LiveObject) -> str | None:
         if is_inventory(live, self.inventory.name):
@@ -101,7 +114,7 @@ class Rules:
 
     def _needed(self, live: LiveObject) -> str | None:
         if (live.group, live.kind) == _NAMESPACE:
-            inside = next((m for m in self.manifests if (m.namespace or self.inventory.home) == live.name), None)
+            inside = self._first_in_namespace.get(live.name)
             return f"{inside.kind} {inside.name} of the manifests lives in it" if inside else None
         if (live.group, live.kind) == _DEFINITION:
             user = next((m for m in self.manifests if (m.group, m.kind) == crd.defined(live)), None)
@@ -109,9 +122,9 @@ class Rules:
         return None
 
 
-def used_by(live: LiveObject, others: Iterable[OtherUse]) -> OtherUse | None:
-    """Return the first of the others that needs an object."""
-    return next((other for other in others if other.ref.matches(live, None)), None)
+def by_object(others: Iterable[OtherUse]) -> Names[OtherUse]:
+    """Return what finds the first of the others that needs an object."""
+    return Names((other.ref, other) for other in others)
 
 
 def _warnings(live: LiveObject) -> Iterator[str]:

@@ -64,7 +64,7 @@ def _state(place: Workplace, stack: Stack) -> str:
         environment = place.environment_of(stack)
         described = ascii(stack.id if environment is None else _described(stack, place.root, environment))
         place.shared["state", stack.id] = hashlib.sha256(described.encode()).hexdigest()
-    return place.shared["state", stack.id]
+    return str(place.shared["state", stack.id])
 
 
 def backend_of(stack: Stack, module: Module, environment: Mapping[str, str]) -> tuple[str, dict[str, str]]:
