@@ -9,7 +9,7 @@ from sluiceway.adapters.unreadable import Unreadable
 SECRET = "1b47061264138c4ac30d75fd1eb44270"  # noqa: S105 - the signature of one
 """What marks a map that stands for a secret."""
 
-_ROOT_TYPE = "pulumi:pulumi:Stack"
+ROOT_TYPE = "pulumi:pulumi:Stack"
 _STEPS = ("resourcePreEvent", "resOutputsEvent", "resOpFailedEvent")
 _COUNTED = ("create", "update", "replace", "delete", "import")
 _TOLD = ("error", "warning", "info", "info#err")
@@ -43,7 +43,7 @@ class Step:
     @property
     def is_root(self) -> bool:
         """Whether it is the resource that stands for the stack, and holds its outputs."""
-        return type_and_name(self.urn)[0] == _ROOT_TYPE and not (self.new or self.old).get("parent")
+        return type_and_name(self.urn)[0] == ROOT_TYPE and not (self.new or self.old).get("parent")
 
     @property
     def is_component(self) -> bool:

@@ -94,6 +94,7 @@ def preview_of(
         plan=reading if keep else None,
         shape=tuple(f"{it.op} {it.address}" for it in reading.changes),
         seals=Seals.keyed(key, stated) if key or not stated else Seals(None, _NO_KEY),
+        footprint=state.footprint,
         reading=reading,
     )
 

@@ -1,13 +1,15 @@
 """What the commands beside a preview tell: the stack's state, and its config."""
 
+import hashlib
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 
 from sluiceway.adapters.json_trees import Tree, child, items, loaded, mapping, text
-from sluiceway.adapters.pulumi.events import type_and_name
+from sluiceway.adapters.pulumi.events import ROOT_TYPE, type_and_name
 from sluiceway.adapters.pulumi.properties import is_marked, nodes, texts
 from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.order import sorted_unique
+from sluiceway.model.rows import Footprint
 from sluiceway.model.text import listed
 
 PROVIDER = "pulumi:providers:"
@@ -49,6 +51,15 @@ class State:
             sorted_unique(urn for urn, is_create in pending if is_create),
             sorted_unique(urn for urn, is_create in pending if not is_create),
         )
+
+    @property
+    def footprint(self) -> Footprint:
+        """What tells that two stacks have this one state, as a project and its copy of the same name do."""
+        if not self.key:
+            return Footprint()
+        # Shards write it to a file, and the key can't be had from its digest.
+        where = hashlib.sha256(f"state {self.key}".encode(errors="replace")).hexdigest()
+        return Footprint(where, sorted_unique(urn for urn, _ in self.objects if type_and_name(urn)[0] == ROOT_TYPE))
 
     def notes(self, stack: str) -> Iterator[str]:
         """Yield what a row says of steps that did not end. A preview is silent about them."""

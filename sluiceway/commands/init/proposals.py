@@ -33,7 +33,7 @@ def proposed(root: Path) -> Proposed:
 
 def usual_values(proposals: Proposed) -> list[str]:
     """Return what ``dashboard.showValues`` usually has for the tools of these stacks."""
-    adapters = map(find_adapter, dict.fromkeys(tool for tool, one in proposals if not one.left_out))
+    adapters: list[object] = [find_adapter(tool) for tool, one in proposals if not one.left_out]
     return list(dict.fromkeys(it for one in adapters if isinstance(one, SuggestsValues) for it in one.usual_values()))
 
 
