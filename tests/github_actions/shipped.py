@@ -25,7 +25,7 @@ def workflows() -> dict[str, str]:
     files = [
         *ROOT.glob(".github/workflows/*"),
         *ROOT.glob("examples/*/.github/workflows/*"),
-        ROOT / "examples/ci/github-actions.yml",
+        *ROOT.glob("examples/*/*github*.yml"),
     ]
     found = {path.relative_to(ROOT).as_posix(): path.read_text(encoding="utf-8") for path in sorted(files)}
     for name, tools in {**{tool: [tool] for tool in BUILT_IN}, "all tools": BUILT_IN, "another": ["other"]}.items():

@@ -8,6 +8,7 @@ import yaml
 
 from sluiceway.commands.init.workflow_text import ACTION, job_steps, workflow_text
 from sluiceway.workflows.checks import NEEDS
+from tests.github_actions import shipped
 from tests.github_actions.workflow import WorkflowRun
 from tests.test_examples import parsed
 from tests.workflows.test_checks import ROOT, told
@@ -15,8 +16,7 @@ from tests.workflows.test_checks import ROOT, told
 
 def commented_in(*tools, root="."):
     text = workflow_text("acme/sluiceway@v1", root=root, steps=job_steps(Path(), dict.fromkeys(tools, ())))
-    before, start, jobs = text.partition("  # pr-preview:")
-    return before + re.sub("(?m)^  # ", "  ", start + jobs)
+    return shipped.commented_in(text)
 
 
 def commands(text):

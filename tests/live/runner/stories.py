@@ -12,9 +12,11 @@ from recorder.clusters.local import LocalCluster
 from sluiceway.commands.init.command import WORKFLOW
 from sluiceway.dashboard.body import parse
 from tests.dashboard.github.standin import GitHubServer
+from tests.dashboard.pull_requests import checkouts
+from tests.github_actions.shipped import commented_in
 from tests.github_actions.workflow import read_workflow
 from tests.live.repo import CANARY, config_map, documents
-from tests.live.runner.act import ACTION, Repository
+from tests.live.runner.act import ACTION, TOKEN, Repository
 from tests.live.server import Server
 
 pytestmark = pytest.mark.live
@@ -87,10 +89,36 @@ def test_a_push_is_scanned_and_a_tick_deploys_it(repo: Repository, cluster: Loca
     assert repo.happens("issues", told.issue_edited(1, repo.server.state.bot, before)).jobs == {}
 
 
-def test_a_pull_request_and_a_merge_queue_are_checked_and_no_more(repo: Repository) -> None:
-    told, ada = repo.server.events, repo.server.person("ada")
+def with_previews(repo: Repository) -> None:
+    """Have the workflow of ``init`` with its jobs for pull requests commented in."""
     settings(repo, "one")
     repo.sluiceway("init", f"--action={ACTION}")
+    write(repo, WORKFLOW, commented_in((repo.root / WORKFLOW).read_text(encoding="utf-8")))
+
+
+def test_a_pull_request_gets_a_comment_with_what_it_would_deploy(repo: Repository, cluster: LocalCluster) -> None:
+    state = repo.server.state
+    repo.secrets = {"KUBECONFIG_PREVIEW": repo.secrets["KUBECONFIG"]}
+    with_previews(repo)
+    state.files["sluiceway.yaml"] = (repo.root / "sluiceway.yaml").read_bytes()
+    state.token(TOKEN, state.bot, read_workflow(repo.root / WORKFLOW)["jobs"]["pr-comment"]["permissions"])
+    head = checkouts.merge_of(repo.root, lambda: write(repo, "app/new.yaml", documents(config_map("new", "default"))))
+    repo.git("update-ref", "refs/pull/1/merge", "HEAD")
+    opened = repo.server.events.pull_request(1, repo.server.person("ada"), fork=False)
+
+    run = repo.happens("pull_request", opened | checkouts.pushed(repo.server, head), "refs/pull/1/merge")
+
+    assert run.jobs == dict.fromkeys(("check", "pr-preview", "pr-comment"), "success"), run.log
+    (comment,) = state.issues[0].comments
+    own, _, anyway = comment.body.partition("Not from this pull request")
+    assert ("default/new" in own, "default/settings" in own, "default/settings" in anyway) == (True, False, True)
+    assert Server(cluster).names("v1", "ConfigMap", "default") <= {"kube-root-ca.crt"}
+    assert CANARY not in run.log + comment.body
+
+
+def test_a_fork_and_a_merge_queue_are_checked_and_no_more(repo: Repository) -> None:
+    told, ada = repo.server.events, repo.server.person("ada")
+    with_previews(repo)
     repo.commit()
 
     settings(repo, "two")

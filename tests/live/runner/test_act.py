@@ -40,7 +40,7 @@ def test_on_a_runner(story: str, wheels: Path, tmp_path: Path) -> None:
         stdin=subprocess.DEVNULL,
         capture_output=True,
         text=True,
-        timeout=SECONDS,
+        timeout=2 * SECONDS,
         check=False,
     )
     if done.returncode:
