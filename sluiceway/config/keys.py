@@ -196,7 +196,9 @@ class StackKeys(Options):
         ),
     )
     environment: Maybe[Environment] = Field(
-        default=None, description="The GitHub environment of the stack's deployment records."
+        default=None,
+        description="The GitHub environment of the stack's deployment records. Its rules apply only to a job that "
+        "names it.",
     )
     tickers: Maybe[Tickers] = Field(
         default=None,
