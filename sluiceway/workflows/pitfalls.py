@@ -26,6 +26,8 @@ _WORTH_READING = re.compile(rb"\bsluiceway[ \t]+(?:preview|drift|deploy)\b|\bgit
 _PUSH = re.compile(r"\bgit push((?: +[\w:/.-]+){0,4}) *(?:$|[;&|#])", re.MULTILINE)
 _SECRET = re.compile(r"\bsecrets\.(?!GITHUB_TOKEN\b)", re.IGNORECASE)
 _STARTS_ANOTHER = re.compile(r"gh workflow run|/dispatches\b|[-_]dispatch@|createWorkflowDispatch")
+_OUT_OF_SIGHT = re.compile(r"\.sh\b|\./|\b(?:make|just|task|asdf|aqua|brew|mise|nix|devbox|flox|hermit)\b")
+"""Scripts, the repo's own actions and managers of tools: what these install can't be told."""
 _MOST_NAMED = 3
 
 
@@ -102,7 +104,8 @@ def _tools(workflow: Workflow, tools: Sequence[str]) -> Iterator[Pitfall]:
         job = workflow.jobs[name]
         steps = [step for index, step in enumerate(_steps(job)) if ("jobs", name, "steps", index) not in own]
         hosted = re.fullmatch(r"ubuntu-(?:latest|\d\d\.04)(?:-arm)?", str(job.get("runs-on"))) is not None
-        if hosted and "container" not in job and not any(str(step.get("uses")).startswith("./") for step in steps):
+        done = "\n".join(str(step.get(key)) for step in steps for key in ("uses", "run"))
+        if hosted and "container" not in job and not _OUT_OF_SIGHT.search(done):
             adapters = (adapter for adapter in map(find_adapter, tools) if isinstance(adapter, ChecksJobs))
             yield from ((("jobs", name), words) for one in adapters if (words := one.check_job(job["runs-on"], steps)))
 

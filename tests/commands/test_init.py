@@ -295,6 +295,33 @@ def test_the_workflow_gives_each_job_the_least_that_works() -> None:
     assert all(step["with"] == {"persist-credentials": False} for job in jobs.values() for step in job["steps"][:1])
 
 
+def test_the_job_gets_the_steps_of_the_tools_that_are_found_and_a_cluster_once(tmp_path: Path) -> None:
+    def written() -> tuple[list[str], str]:
+        said = io.StringIO()
+        run(Arguments(root=tmp_path), Output(said), force=True, action=None)
+        steps = read_workflow(tmp_path / WORKFLOW)["jobs"]["dashboard"]["steps"][1:-1]
+        return [step.get("name") or step["uses"].partition("@")[0] for step in steps], said.getvalue()
+
+    write(tmp_path, "net/main.tf", 'terraform {\n  backend "s3" {}\n}\n')
+    steps, said = written()
+    assert (steps, "KUBECONFIG" in said) == (["hashicorp/setup-terraform"], False)
+
+    write(tmp_path, "k8s/all.yaml")
+    chart(tmp_path, "web")
+    steps, said = written()
+    assert steps == ["Install helm's diff plugin", "hashicorp/setup-terraform", "Give the tools their cluster"]
+    assert said.count("KUBECONFIG") == 1
+
+
+def test_the_set_up_names_what_github_keeps_silent_about(tmp_path: Path) -> None:
+    said = io.StringIO()
+    run(Arguments(root=tmp_path), Output(said), force=False, action="acme/sluiceway@v1")
+    docs = (ROOT / "docs" / "dashboard.md").read_text("utf-8")
+    assert all("Settings > Actions > General > Access" in text for text in (said.getvalue(), docs))
+    assert all("queue: max" in text for text in (workflow_text(), docs))
+    assert f"gh workflow run {Path(WORKFLOW).name}" in docs
+
+
 def test_the_docs_name_each_permission() -> None:
     docs = (ROOT / "docs" / "dashboard.md").read_text("utf-8")
     for name, level in yaml.safe_load(workflow_text())["jobs"]["dashboard"]["permissions"].items():

@@ -32,7 +32,7 @@ def other_with(*steps: str, on: str = "release") -> str:
 
 
 def test_a_workflow_from_before_is_left_alone_where_nothing_goes_wrong(tmp_path: Path) -> None:
-    assert warned(tmp_path, ONCE, other_with("uses: a/b@v1"), Stacks(("kubectl", "opentofu"))) == {}
+    assert warned(tmp_path, ONCE, other_with("uses: a/b@v1"), Stacks(("kubectl",))) == {}
 
 
 def test_a_merge_queue_is_told_by_another_workflow(tmp_path: Path) -> None:
@@ -96,6 +96,13 @@ def test_only_jobs_that_start_helm_need_the_plugin_and_init_gives_it(tmp_path: P
     assert len(warned(tmp_path, MANY, stacks=HELM)) == 4
     assert list(warned(tmp_path, ONCE, stacks=HELM)) == ["jobs.dashboard"]
     assert warned(tmp_path, workflow_text("a/sluiceway@v1", steps=job_steps(tmp_path, {"helm": []})), stacks=HELM) == {}
+
+
+@pytest.mark.parametrize("tool", ["opentofu", "terraform"])
+def test_a_root_module_needs_its_tool_and_init_gives_it(tmp_path: Path, tool: str) -> None:
+    assert warned(tmp_path, ONCE, stacks=Stacks((tool,)))["jobs.dashboard"].endswith(f"/setup-{tool}`")
+    written = workflow_text("a/sluiceway@v1", steps=job_steps(tmp_path, {tool: []}))
+    assert warned(tmp_path, written, stacks=Stacks((tool,))) == {}
 
 
 CHECKOUT = "uses: actions/checkout@v6"

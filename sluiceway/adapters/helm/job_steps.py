@@ -18,8 +18,7 @@ STEPS = with_cluster(f"""\
     {commands.INSTALL} "${{flags[@]}}"
 """)
 
-_MAY_BRING_IT = re.compile(r"diff|plugin|helmfile|\.sh\b|\./|\b(?:make|just|task|mise|nix|devbox|flox)\b")
-"""The plugin itself, and scripts and tools of which it can't be told what they install."""
+_MAY_BRING_IT = re.compile(r"diff|plugin|helmfile")
 _WITH_HELM_3 = ("ubuntu-22.04", "ubuntu-24.04")
 
 

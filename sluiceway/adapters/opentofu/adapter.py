@@ -1,6 +1,6 @@
 """The adapter for root modules, with OpenTofu or Terraform."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -16,25 +16,6 @@ if TYPE_CHECKING:
 
 # Each step loads what it needs when it is called: start-up is part of every preview.
 # ruff: noqa: PLC0415
-
-_INSTALL = {
-    "opentofu": """\
-# Name the version that you use. The action's wrapper would change what the tool prints.
-- uses: opentofu/setup-opentofu@a1320f892987e89d278cc92dc5adc984fb93aca4 # v2.0.2
-  with: {tofu_version: 1.12.6, tofu_wrapper: false}
-""",
-    "terraform": """\
-# Name the version that you use. The action's wrapper would change what the tool prints.
-- uses: hashicorp/setup-terraform@dfe3c3f87815947d99a8997f908cb6525fc44e9e # v4.0.1
-  with: {terraform_version: 1.15.5, terraform_wrapper: false}
-""",
-}
-_CREDENTIALS = """\
-# Here go the credentials of the state's backend and of the providers. For AWS, with `id-token: write` above:
-# - uses: aws-actions/configure-aws-credentials@e6de054238d6b7531b4efff3b6587d9aade6a06c # v6.2.3
-#   with: {role-to-assume: "arn:aws:iam::111122223333:role/deploy", aws-region: eu-central-1}
-"""
-_TO_DO = "Give the job `dashboard` the credentials of the state's backend and of the providers."
 
 
 class OpenTofuAdapter:
@@ -117,7 +98,15 @@ class OpenTofuAdapter:
 
     def job_steps(self, top: Path, paths: Sequence[str]) -> JobSteps:  # noqa: ARG002
         """Return the steps that give a GitHub job the tool, and an example of credentials."""
-        return JobSteps(_INSTALL[self.tool], _CREDENTIALS, to_do=_TO_DO)
+        from sluiceway.adapters.opentofu.job_steps import steps_for
+
+        return steps_for(self.tool)
+
+    def check_job(self, runner: str, steps: Sequence[Mapping[str, Any]]) -> str:
+        """Return why a GitHub job ends up without the tool; empty where it may have it."""
+        from sluiceway.adapters.opentofu.job_steps import lacks
+
+        return lacks(self.tool, runner, steps)
 
     def reads(self, stack: Stack, root: Path) -> tuple[str, ...]:
         """Return the local modules, var files and other files that the stack reads outside of its directory."""
