@@ -56,7 +56,8 @@ def _workflows(args: Arguments, project: Project | None) -> WorkflowReport:
 def _asked_of_workflows(project: Project) -> Stacks:
     entries = (project.config.entry(stack.id) for stack in project.stacks)
     environments = sorted_unique(entry.environment for entry in entries if entry and entry.environment)
-    return Stacks(sorted_unique(stack.tool for stack in project.stacks), environments)
+    # A stack that was only found is skipped where its tool is missing.
+    return Stacks(sorted_unique(stack.tool for stack in project.stacks if stack.origin == "entry"), environments)
 
 
 def _branch(args: Arguments, top: Path) -> str | None:

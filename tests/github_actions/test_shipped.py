@@ -14,7 +14,7 @@ def test_each_action_has_one_full_commit_and_its_version() -> None:
 
     assert [line for line in theirs if not re.fullmatch(r"[\w-]+/[\w-]+@[0-9a-f]{40} # v\d+\.\d+\.\d+", line)] == []
     assert sorted(names) == sorted(set(names))
-    assert "actions/checkout" in names
+    assert {"actions/checkout", "actions/setup-node"} <= set(names)
 
 
 def test_no_account_can_have_the_name_of_the_placeholder() -> None:

@@ -98,9 +98,9 @@ def test_only_jobs_that_start_helm_need_the_plugin_and_init_gives_it(tmp_path: P
     assert warned(tmp_path, workflow_text("a/sluiceway@v1", steps=job_steps(tmp_path, {"helm": []})), stacks=HELM) == {}
 
 
-@pytest.mark.parametrize("tool", ["opentofu", "terraform"])
-def test_a_root_module_needs_its_tool_and_init_gives_it(tmp_path: Path, tool: str) -> None:
-    assert warned(tmp_path, ONCE, stacks=Stacks((tool,)))["jobs.dashboard"].endswith(f"/setup-{tool}`")
+@pytest.mark.parametrize("tool", ["opentofu", "terraform", "pulumi"])
+def test_a_tool_that_the_runner_lacks_is_needed_and_init_gives_it(tmp_path: Path, tool: str) -> None:
+    assert tool in warned(tmp_path, ONCE, stacks=Stacks((tool,)))["jobs.dashboard"].partition("add ")[2]
     written = workflow_text("a/sluiceway@v1", steps=job_steps(tmp_path, {tool: []}))
     assert warned(tmp_path, written, stacks=Stacks((tool,))) == {}
 

@@ -1,6 +1,6 @@
 """The adapter for Pulumi stacks."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -50,6 +50,12 @@ class PulumiAdapter:
         from sluiceway.adapters.pulumi.job_steps import job_steps
 
         return job_steps(top, paths)
+
+    def check_job(self, runner: str, steps: Sequence[Mapping[str, Any]]) -> str:
+        """Return why a GitHub job ends up without Pulumi; empty where it may have it."""
+        from sluiceway.adapters.pulumi.job_steps import lacks
+
+        return lacks(runner, steps)
 
     def reads(self, stack: Stack, root: Path) -> tuple[str, ...]:
         """Return the program, plugins, packages and stack file that lie outside of the stack's directory."""

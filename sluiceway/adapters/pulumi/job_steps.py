@@ -1,8 +1,9 @@
 """What a GitHub job needs for Pulumi: the CLI, the programs' languages and packages, and a login."""
 
 import json
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
+from typing import Any
 
 from sluiceway.adapters.base import JobSteps
 from sluiceway.adapters.pulumi.projects import Project, read_project
@@ -59,6 +60,14 @@ _TO_DO = (
     "For Pulumi, set the secret PULUMI_ACCESS_TOKEN, or the variable PULUMI_BACKEND_URL and the secret "
     "PULUMI_CONFIG_PASSPHRASE, and give the job `dashboard` the providers' credentials."
 )
+_RUNNERS_WITH_IT = ("ubuntu-22.04", "ubuntu-24.04")
+
+
+def lacks(runner: str, steps: Sequence[Mapping[str, Any]]) -> str:
+    """Return why a job with ``steps`` ends up without Pulumi; empty where it may have it."""
+    if runner.startswith(_RUNNERS_WITH_IT) or "pulumi" in str([(step.get("uses"), step.get("run")) for step in steps]):
+        return ""
+    return "has no step that installs Pulumi, so each of its stacks fails: add `pulumi/actions`"
 
 
 def job_steps(top: Path, paths: Sequence[str]) -> JobSteps:
