@@ -65,6 +65,7 @@ nav:
       - how-to/stacks.md
       - how-to/takeover.md
       - how-to/pipelines.md
+      - waiting.md
       - dashboard.md
       - pull-requests.md
       - first-run.md

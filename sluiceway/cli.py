@@ -140,6 +140,12 @@ def deploy(  # noqa: PLR0913 - each an option of the command line
     timeout: Annotated[
         float | None, typer.Option(min=0.01, metavar="MINUTES", help="Time limit of each stack's deploy.")
     ] = None,
+    wait: Annotated[
+        bool | None,
+        typer.Option(
+            "--wait/--no-wait", help="Wait until the workloads run, or don't, whatever the stack's options say."
+        ),
+    ] = None,
 ) -> int:
     """Deploy exactly what was approved.
 
@@ -147,7 +153,7 @@ def deploy(  # noqa: PLR0913 - each an option of the command line
     """
     from sluiceway.commands import deploy
 
-    request = deploy.Request(tuple(stacks), tuple(hash or ()), repair_drift, timeout)
+    request = deploy.Request(tuple(stacks), tuple(hash or ()), repair_drift, timeout, wait)
     return deploy.run(args, output, request)
 
 

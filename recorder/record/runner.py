@@ -16,6 +16,8 @@ class Taken:
     asked: Asked
     places: Places
     outcome: Outcome | None = None
+    look: int = 0
+    private: Path | None = None
 
 
 @dataclass(slots=True)
@@ -26,10 +28,12 @@ class Tape:
     _running: list["_Recorded"] = field(default_factory=list)
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
-    def start(self, command: Command, places: Places, runner: Runner) -> "_Recorded":
-        """Start ``command`` and keep its place in the order."""
+    def start(self, command: Command, places: Places, runner: Runner, private: Path) -> "_Recorded":
+        """Start ``command`` and keep its place in the order. ``private`` tells one stack from another."""
         with self._lock:
-            taken = Taken(Asked.of(command, places), places)
+            taken = Taken(Asked.of(command, places), places, look=command.look, private=private)
+            # How often a wait looks is chance, and only its last look decides.
+            self.commands[:] = (it for it in self.commands if not (0 < it.look < taken.look and it.private == private))
             running = runner.start(command)
             self.commands.append(taken)
             recorded = _Recorded(running, taken)
@@ -61,9 +65,8 @@ class RecordingRunner:
         self.before(command)
         if self.tape is None:
             return self.inner.start(command)
-        return self.tape.start(
-            command, Places(self.root, self.private, command.placeholders, command.originals), self.inner
-        )
+        places = Places(self.root, self.private, command.placeholders, command.originals)
+        return self.tape.start(command, places, self.inner, self.private)
 
     def run(self, command: Command) -> Outcome:
         """Start ``command`` and wait for it."""

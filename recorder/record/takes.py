@@ -47,7 +47,7 @@ GRACE_SECONDS = 5.0
 """How long a command that is ended may take to end, in seconds."""
 
 NODES: Final = {"helm": 1}
-"""How many nodes stand in for a tool that waits until pods are ready; kubectl's recordings are made without."""
+"""How many nodes stand in for a tool that waits until pods are ready; others have one with ``pods: ready``."""
 
 _PODS = (
     "\nHelm waits for pods and volume claims. On kind the node must be able to run them; "
@@ -142,7 +142,7 @@ class _Taking:
         self.directory = directory
         self.root = directory / "root"
         self.source = directory / "source"
-        self.nodes = NODES.get(self.scenario.tool, 0)
+        self.nodes = NODES.get(self.scenario.tool, int(self.scenario.pods))
         self.tools = tools_of(self.scenario, setup.version)
         self.rules = rules_of(self.scenario.tool)
         self.standing = self._standing()

@@ -114,6 +114,7 @@ class Scenario:
     namespaces: tuple[str, ...]
     steps: tuple[Step, ...]
     services: tuple[str, ...] = ()
+    pods: bool = False
     document: Located | None = field(default=None, compare=False, repr=False, kw_only=True)
 
     @property
@@ -160,7 +161,7 @@ class Scenario:
         """Read ``file``; raise :class:`ScenarioError` with its line for whatever is not as it must be."""
         if file.suffix != ".yaml":
             raise ScenarioError(f"{file}:1: a scenario's file ends in .yaml: rename it to {file.stem}.yaml")
-        keys = ("description", "example", "repository", "namespaces", "services", "stacks", "steps")
+        keys = ("description", "example", "repository", "namespaces", "services", "pods", "stacks", "steps")
         document = Located.load(file)
         parts = document.mapping(keys, required=("description", "example", "repository", "steps"))
         tool = file.absolute().parent.name
@@ -176,6 +177,7 @@ class Scenario:
             namespaces=_namespaces(parts["namespaces"]) if "namespaces" in parts else (NAMESPACE,),
             steps=steps,
             services=_services(parts["services"]) if "services" in parts else (),
+            pods="pods" in parts and parts["pods"].one_of(("ready", "pending")) == "ready",
             document=document,
         )
 

@@ -32,6 +32,7 @@ __all__ = [
     "SetsUpJobs",
     "Sighting",
     "SuggestsValues",
+    "Waits",
     "Workplace",
     "working_directory",
 ]
@@ -81,6 +82,14 @@ class Workplace:
     """The names that the repository had before, as ``sluiceway.yaml`` lists them."""
     scanning: bool = False
     """Whether it is previewed among many, with no deploy in between: what one has just read, the next may use."""
+    minutes: float | None = None
+    """The time limit that the runner's commands share."""
+    wait: bool | None = None
+    """What ``--wait`` or ``--no-wait`` asks of an adapter that :class:`Waits`. It must not change a row's hash."""
+    tell: Callable[[Sequence[str]], None] = lambda _lines: None
+    """Shows a person what is waited for now, a line for each thing. Never a value."""
+    holds_secret: Callable[[str], bool] = lambda _text: False
+    """Tells whether a text holds a secret that ``conceal`` was given."""
 
     @property
     def directory(self) -> Path:
@@ -128,6 +137,8 @@ class Preview:
     """What the preview's own readings tell of changes outside the code, for the adapter's drift check."""
     footprint: Footprint = field(default=Footprint(), repr=False)
     """All that the stack deploys, by which a run tells the stacks that share objects."""
+    running: bool | None = None
+    """Of a stack whose options say that it waits: whether its workloads run, as far as the preview's readings tell."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -305,6 +316,15 @@ class ChecksVersionInPreview(Protocol):
     """An adapter whose tool is slow to start: it asks for the version beside a preview, and the job does not wait."""
 
     checks_version_in_preview: bool
+
+
+@runtime_checkable
+class Waits(Protocol):
+    """An adapter whose deploys can wait until what they applied runs."""
+
+    def wait(self, place: Workplace, plan: Plan) -> Deployed | Failure:
+        """Wait for a stack that is in sync, if its options or ``place.wait`` ask for that. Changes nothing."""
+        ...
 
 
 class Adapter(Protocol):

@@ -81,6 +81,7 @@ class CommandContext:
             shared=self._shared,
             environment=self._environment,
             relay=self._relay,
+            tell=self.progress.waits,
             # A recording answers for an environment that is not here.
             seal_key=_seal_key(self.args.environ) if project.replay is None else "",
         )

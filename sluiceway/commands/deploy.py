@@ -67,12 +67,16 @@ class Approval:
 
 @dataclass(frozen=True, slots=True)
 class Request:
-    """What is to be deployed: stack ids, hashes as they were typed, and options. ``minutes`` limits each deploy."""
+    """What is to be deployed: stack ids, hashes as they were typed, and options. ``minutes`` limits each deploy.
+
+    ``wait`` is None where each stack's options decide.
+    """
 
     names: tuple[str, ...]
     hashes: tuple[str, ...] = ()
     repair_drift: bool = False
     minutes: float | None = None
+    wait: bool | None = None
 
 
 def run(args: Arguments, output: Output, request: Request) -> int:
@@ -88,7 +92,7 @@ def deploy_approved(context: CommandContext, request: Request, approval: Approva
     context.progress.expect(len(stacks))
     options = DeployOptions(approval, repair_drift=request.repair_drift, minutes=request.minutes)
     with context.signals.deferred():
-        deployed = deploy_stacks(context.job(), stacks, options, progress=context.progress)
+        deployed = deploy_stacks(replace(context.job(), wait=request.wait), stacks, options, progress=context.progress)
         if not request.repair_drift:
             deployed = (_with_repair_hint(row, approval.given.get(row.stack)) for row in deployed)
         rows = report(context, deployed, "deploy", lambda row: row.stack in approval.seen)

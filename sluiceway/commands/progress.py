@@ -1,7 +1,7 @@
 """Shows progress on stderr: which stacks are at work, for how long, and how many are done."""
 
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from datetime import timedelta
 from threading import Event, Lock, RLock, Thread
@@ -18,6 +18,7 @@ if TYPE_CHECKING:
     from rich.live import Live
 
 _SPINNER = "-\\|/"
+_MOST_AWAITED = 5
 _STATE_WORDS = {"in-sync": "in sync", "preview-failed": "preview failed"}
 
 
@@ -33,6 +34,9 @@ class Progress(Observer):
         """Count up to ``count`` stacks from now on."""
         self._total, self._done = count, 0
 
+    def waits(self, stack: Stack, lines: Sequence[str]) -> None:
+        """Show what the deploy of ``stack`` waits for now."""
+
     @contextmanager
     def paused(self) -> Iterator[None]:
         """Keep the terminal free for a row or a question."""
@@ -46,6 +50,11 @@ class Progress(Observer):
         return f"{self._done} of {self._total} done" if self._total > 1 else ""
 
 
+def _awaited(lines: Sequence[str]) -> list[str]:
+    more = [f"waiting for {len(lines) - _MOST_AWAITED} more"] if lines[_MOST_AWAITED:] else []
+    return [*map(visible, lines[:_MOST_AWAITED]), *more]
+
+
 class LogProgress(Progress):
     """For a log: a line when work on a stack starts, one ``every`` so many seconds, and one when it ends."""
 
@@ -55,6 +64,7 @@ class LogProgress(Progress):
         self._every = every
         self._counting = Lock()
         self._over: dict[str, Event] = {}
+        self._awaited: dict[str, list[str]] = {}
 
     def begin(self, stack: Stack) -> None:
         """Say that work on ``stack`` starts."""
@@ -62,9 +72,17 @@ class LogProgress(Progress):
         over = self._over[stack.id] = Event()
         Thread(target=self._remind, args=(stack, over), daemon=True).start()
 
+    def waits(self, stack: Stack, lines: Sequence[str]) -> None:
+        """Say what is waited for, as far as that is news."""
+        before, self._awaited[stack.id] = self._awaited.get(stack.id, []), _awaited(lines)
+        for line in self._awaited[stack.id]:
+            if line not in before:
+                self._log.say(f"{visible(stack.id)}: {line}")
+
     def end(self, stack: Stack, row: Row) -> None:
         """Say how work on ``stack`` ended, and how long it took."""
         self._over.pop(stack.id, Event()).set()
+        self._awaited.pop(stack.id, None)
         ended = row.shown_state
         with self._counting:
             self._done += 1
@@ -97,6 +115,7 @@ class TerminalProgress(Progress):
         self._console = Console(file=stream)
         self._first_began = 0.0
         self._began: dict[str, float] = {}
+        self._awaited: dict[str, list[str]] = {}
         self._display: Live | None = None
 
     def begin(self, stack: Stack) -> None:
@@ -105,10 +124,15 @@ class TerminalProgress(Progress):
             self._first_began = self._first_began or time.monotonic()
             self._began[stack.id] = time.monotonic()
 
+    def waits(self, stack: Stack, lines: Sequence[str]) -> None:
+        """Show what is waited for below the line of ``stack``."""
+        self._awaited[stack.id] = _awaited(lines)
+
     def end(self, stack: Stack, row: Row) -> None:  # noqa: ARG002 - the row is reported on stdout
         """Show ``stack`` no more."""
         with self.paused():
             self._began.pop(stack.id, None)
+            self._awaited.pop(stack.id, None)
             self._done += 1
 
     def close(self) -> None:
@@ -155,4 +179,5 @@ class TerminalProgress(Progress):
             shown, room = visible(name), self._console.width - len(clock)
             # A name that is too long keeps its end, where paths differ.
             lines.append(clock + (shown if len(shown) <= room else f"...{shown[-max(room - 3, 1) :]}"))
+            lines += (f"    {line}" for line in self._awaited.get(name, ()))
         return Text("\n".join(lines), no_wrap=True, overflow="crop")

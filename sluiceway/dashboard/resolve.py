@@ -30,8 +30,6 @@ from sluiceway.dashboard.step import Step
 from sluiceway.dashboard.writing import comment_on_stacks, with_notes, write
 from sluiceway.runs.dependencies import dependencies
 
-_DEPLOYED = ("in-sync", "drift")
-"""The states of a stack that holds nobody back: all that its code says is deployed (decision 0110)."""
 UNSCANNED = (
     "The branch is at {}, with changes that bear on it and that no scan has seen. It is scanned first: the tick is "
     "deployed only if its row stays the same."
@@ -173,7 +171,7 @@ class _Batch:
         """Open a record for a tick, queued behind the records of the stacks ``before`` it."""
         step, stack, rows = self.step, approval.stack, self.board.rows
         behind = {other: self.under_way[other].id for other in before if other in self.under_way}
-        stuck = [one for one in before if one not in behind and (one not in rows or rows[one].state not in _DEPLOYED)]
+        stuck = [one for one in before if one not in behind and (one not in rows or not rows[one].done)]
         if stuck:
             self._leave(stack, f"It depends on {', '.join(stuck)}, which must be deployed first: tick that too.")
         elif record := self._open(replace(approval, behind=behind)):

@@ -79,7 +79,13 @@ def _read(form: Any, value: Any) -> Any:
 def _fields(form: Any, value: Mapping[str, Any]) -> Any:
     forms = _field_types(form)
     if form is Row:  # a job of an earlier version does not write these
-        value = {"upkeep": False, "excused": False, "footprint": {"where": "", "addresses": []}, **value}
+        value = {
+            "upkeep": False,
+            "excused": False,
+            "running": None,
+            "footprint": {"where": "", "addresses": []},
+            **value,
+        }
     if value.keys() != forms.keys():
         raise ValueError(form)
     return form(**{name: _read(forms[name], item) for name, item in value.items()})

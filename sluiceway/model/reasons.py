@@ -47,6 +47,8 @@ Detail = Literal[
     "plugin-missing",
     "lock-held",
     "create-interrupted",
+    "not-ready",
+    "workload-failed",
 ]
 
 

@@ -36,6 +36,7 @@ class Row:
     where drift was not asked for. ``seconds`` is wall time. ``done`` holds ``applied <address>`` and
     ``deleted <address>`` of a deploy. ``upkeep``: a deploy has something to put in order even if no object changes.
     ``refreshed``: the drift check found other changes than the preview did, so only a repair deploys this row.
+    ``running``: whether the workloads of a stack that waits ran when it was previewed; None for any other stack.
     ``excused``: nobody asked for this stack, so its reasons fail no run.
     """
 
@@ -55,6 +56,7 @@ class Row:
     upkeep: bool = False
     footprint: Footprint = field(default=Footprint(), repr=False, compare=False)
     refreshed: bool = False
+    running: bool | None = None
     excused: bool = False
 
     @property

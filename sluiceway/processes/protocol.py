@@ -58,6 +58,10 @@ class Command:
     """Gets each line of stdout as it comes."""
     patient: bool = False
     """Whether its grace counts from its last output, so that it is not killed while it still prints."""
+    seconds: float | None = None
+    """A time limit of its own, within the runner's."""
+    look: int = 0
+    """Of a command that polls, which round it belongs to, from 1. A recording keeps only the last round."""
 
     def is_given_up(self, outcome: "Outcome") -> bool:
         """Tell whether the command ended with an exit code above ``tried_above``."""

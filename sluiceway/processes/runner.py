@@ -1,5 +1,6 @@
 """The real ``Runner``: starts the tools of one stack, within one environment and one time limit."""
 
+import math
 import os
 import threading
 import time
@@ -57,6 +58,8 @@ class ProcessRunner:
         """
         environment = command_environment(self._state.environment, command)
         state = replace(self._state, environment=environment)
+        if command.seconds is not None and (own := time.monotonic() + command.seconds) < (state.deadline or math.inf):
+            state = replace(state, limit=command.seconds / 60, deadline=own)
         supervised = RunningCommand(command, find_tool(command.argv[0], environment), state)
         with self._starting:
             self._running = [running for running in self._running if not running.ended] + [supervised]

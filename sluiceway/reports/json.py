@@ -61,6 +61,7 @@ def row_document(row: Row) -> Document:
         notes=list(row.notes),
         reason=row.reason and _reason(row.reason),
         excused=row.excused or None,
+        running=row.running,
         outcome=row.outcome,
         done=done and {"applied": done["applied"], "deleted": done["deleted"]},
     )

@@ -183,6 +183,7 @@ class RowDocument(TypedDict):
     excused: NotRequired[
         Annotated[bool, Says("True where the stack was found and nobody asked for it: its reasons fail no run.")]
     ]
+    running: NotRequired[Annotated[bool, Says("Whether the workloads of a stack that waits run, before a deploy.")]]
     outcome: NotRequired[Annotated[Outcome, Says("How the deploy ended.")]]
     done: NotRequired[Annotated[DoneDocument, Says("What the deploy did.")]]
 

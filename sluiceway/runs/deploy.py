@@ -5,7 +5,7 @@ from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from sluiceway.adapters.base import LooksAgain, Plan
+from sluiceway.adapters.base import LooksAgain, Plan, Waits
 from sluiceway.model.changes import Diff
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.reasons import Reason
@@ -19,6 +19,7 @@ from sluiceway.runs.preview import UNOBSERVED, Observer, Previewed, failed_row, 
 INTERRUPTED = "Nothing was deployed: the run was interrupted before this stack's deploy began."
 UNSEEN = "Nothing was deployed: what would change could not be told."
 IN_VAIN = "Nothing was deployed: this deploy can't do what the row asks for."
+NOT_RUNNING = "Nothing was deployed: the stack is in sync, and counts as done only when its workloads run."
 UNKNOWN_END = "How far the deploy came can't be told. A new preview shows what is left."
 REPAIR_HINT = "If the approved hash is one that `sluiceway drift` gave, deploy it with --repair-drift."
 
@@ -26,6 +27,7 @@ VALUES_HINT = "A value that the row does not show may have changed."
 NO_KEY_HERE = "It may have been approved with a key for its values, which this job can't read: give it the right to."
 VALUES_COUNT_NOW = "It was approved before approvals covered the values too: preview and approve it anew."
 _NOT_AS_APPROVED = "Nothing was deployed: {} was approved"
+NO_WAIT_HERE = "{flag} does not apply to {tool} stacks: a deploy ends when the tool does."
 SHARED_HINT = "If it shares an object with a stack that this run deployed before it, that is why."
 
 
@@ -58,6 +60,10 @@ class DeployOptions:
     repair_drift: bool = False
     minutes: float | None = None
 
+    def minutes_of(self, stack: Stack) -> float | None:
+        """Return the time limit of the deploy of ``stack``."""
+        return stack.deploy_timeout if self.minutes is None else self.minutes
+
 
 def deploy_stack(
     job: Job,
@@ -69,9 +75,9 @@ def deploy_stack(
 ) -> Row:
     """Preview ``stack`` afresh, ask ``approve`` about that row, deploy exactly it, and return how that ended.
 
-    A stack in sync, with nothing to bring up to date, ends as ``in-sync`` and nobody is asked. What does not hash to
-    the approved hash ends as ``moved``, and nothing is deployed. The saved plan is left on every way out. Never raises
-    for what an adapter does.
+    A stack in sync, with nothing to bring up to date, ends as ``in-sync`` and nobody is asked; one that waits only
+    once its workloads run. What does not hash to the approved hash ends as ``moved``, and nothing is deployed. The
+    saved plan is left on every way out. Never raises for what an adapter does.
     """
     started = job.clock()
     options = DeployOptions(approve, repair_drift, minutes)
@@ -79,6 +85,9 @@ def deploy_stack(
         row = _preview_and_deploy(job, stack, options, started)
     except Exception as error:  # noqa: BLE001 - a bug in one adapter is that stack's failure
         row = _failed(job, stack, error, UNKNOWN_END, drift=repair_drift)
+    if job.wait is not None and not isinstance(job.find_adapter(stack.tool), Waits):
+        note = NO_WAIT_HERE.format(flag="--wait" if job.wait else "--no-wait", tool=stack.tool)
+        row = replace(row, notes=(*row.notes, note))
     return replace(without_secrets(row, job.holds_secret), seconds=job.clock() - started)
 
 
@@ -165,8 +174,21 @@ def _preview_and_deploy(job: Job, stack: Stack, options: DeployOptions, started:
             note = IN_VAIN if previewed.row.reason and previewed.preview else UNSEEN
             return replace(previewed.row, outcome="failed", notes=(*previewed.row.notes, note))
         if previewed.row.state == "in-sync" and not previewed.row.upkeep:
-            return replace(previewed.row, outcome="in-sync")
+            return _in_sync(job, stack, private, previewed, options)
         return _approve_and_apply(job, stack, private, previewed, options)
+
+
+def _in_sync(job: Job, stack: Stack, private: Path, previewed: Previewed, options: DeployOptions) -> Row:
+    """End the deploy of a stack in sync. It waits like any other: else a failed wait turns green on the next try."""
+    row, adapter = replace(previewed.row, running=None), job.adapter(stack)
+    if not isinstance(adapter, Waits) or previewed.preview is None or previewed.preview.plan is None:
+        return replace(row, outcome="in-sync")
+    with job.workplace(stack, options.minutes_of(stack), private) as place:
+        result = adapter.wait(place, previewed.preview.plan)
+    row = replace(row, notes=tuple(dict.fromkeys((*row.notes, *result.notes))))
+    if isinstance(result, Deployed):
+        return replace(row, outcome="in-sync")
+    return replace(row, outcome="failed", reason=result.reason, notes=(*row.notes, NOT_RUNNING))
 
 
 def _approve_and_apply(job: Job, stack: Stack, private: Path, previewed: Previewed, options: DeployOptions) -> Row:
@@ -202,10 +224,9 @@ def _random_render(job: Job, stack: Stack, private: Path, previewed: Previewed) 
 
 
 def _apply(job: Job, stack: Stack, private: Path, previewed: Previewed, options: DeployOptions) -> Row:
-    row = previewed.row
-    minutes = stack.deploy_timeout if options.minutes is None else options.minutes
+    row = replace(previewed.row, running=None)  # from here on the outcome tells that
     try:
-        with job.workplace(stack, minutes, private) as place:
+        with job.workplace(stack, options.minutes_of(stack), private) as place:
             # Only drift that this row shows is repaired: the fresh check found it, and the approved hash covers it.
             result = job.adapter(stack).deploy(place, _plan(previewed), repair_drift=bool(row.drift))
     except Exception as error:  # noqa: BLE001 - the row that was approved is shown, whatever broke

@@ -57,6 +57,8 @@ class Job:
     environment: Callable[[Stack], Mapping[str, str]] = lambda _stack: {}
     relay: Callable[[Stack, str], None] = lambda _stack, _text: None
     former_repositories: tuple[str, ...] = ()
+    wait: bool | None = None
+    tell: Callable[[Stack, Sequence[str]], None] = lambda _stack, _lines: None
 
     _lock: Lock = field(default_factory=Lock, repr=False)
     _unfit_tools: dict[str, Reason | None] = field(default_factory=dict, repr=False)
@@ -105,6 +107,10 @@ class Job:
                 built=self._built.get(stack.id),
                 requests=self.requests,
                 scanning=self.scanning,
+                minutes=minutes,
+                wait=self.wait,
+                tell=lambda lines: self.tell(stack, lines),
+                holds_secret=self.holds_secret,
             )
 
     def _environment_of(self, stack: Stack) -> Mapping[str, str] | None:

@@ -189,6 +189,7 @@ def _fresh_row(stack: Stack, preview: Preview) -> Row:
         notes=preview.notes,
         upkeep=preview.upkeep,
         footprint=preview.footprint,
+        running=preview.running,
     )
 
 

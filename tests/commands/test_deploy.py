@@ -245,3 +245,12 @@ def test_a_bug_in_an_adapter_shows_its_type_only(program: Program) -> None:
     assert "web: RuntimeError\n" in ended.err
     assert "sluiceway/runs/deploy.py:" in ended.err
     assert CANARY not in ended.out + ended.err
+
+
+def test_wait_says_so_where_a_tool_cannot(program: Program) -> None:
+    ended = program("deploy", "db", "--wait", "--format=json")
+    (row,) = ended.json["stacks"]
+    assert (ended.code, row["notes"]) == (
+        0,
+        ["--wait does not apply to fake stacks: a deploy ends when the tool does."],
+    )

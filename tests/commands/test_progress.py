@@ -173,3 +173,19 @@ def test_no_colours(screen: Screen) -> None:
     live.begin(WEB)
     live.close()
     assert "\x1b[3" not in screen.getvalue()
+
+
+def test_the_log_says_what_is_waited_for_when_that_is_news() -> None:
+    log = io.StringIO()
+    plain = LogProgress(JobLog(log, github=False))
+    for lines in (["a", "b"], ["a", "b"], ["a", "c\n"], list("abcdefg")):
+        plain.waits(WEB, lines)
+    assert log.getvalue().replace("web: ", "").splitlines() == [*"ab", "c\\n", *"bcde", "waiting for 2 more"]
+
+
+def test_a_terminal_shows_what_is_waited_for_below_its_stack(screen: Screen) -> None:
+    live = TerminalProgress(screen)
+    live.waits(WEB, ["waiting for [bold]it"])
+    live.begin(WEB)
+    live.close()
+    assert re.search(r"web *\n    waiting for \[bold\]it", plain_text(screen))

@@ -69,10 +69,18 @@ class Server:
         return _well(self._request("POST", f"{where}?fieldManager={manager}", tree), tree["kind"])
 
     def patch(  # noqa: PLR0913 - who, where, what, as whom
-        self, api_version: str, kind: str, namespace: str | None, name: str, body: Tree, *, manager: str = "someone"
+        self,
+        api_version: str,
+        kind: str,
+        namespace: str | None,
+        name: str,
+        body: Tree,
+        *,
+        manager: str = "someone",
+        subresource: str = "",
     ) -> Tree:
         """Change an object by a JSON merge patch, as the field manager ``manager``."""
-        where = f"{path(api_version, kind, namespace, name)}?fieldManager={manager}"
+        where = f"{path(api_version, kind, namespace, name)}{subresource and '/'}{subresource}?fieldManager={manager}"
         return _well(self._request("PATCH", where, body, "application/merge-patch+json"), kind)
 
     def apply(self, tree: Tree, *, manager: str, force: bool = False) -> Tree:

@@ -38,6 +38,13 @@ def no_interrupt() -> Iterator[None]:
     forget_interrupt()
 
 
+def test_a_command_may_have_a_shorter_time_limit_than_its_runner(tmp_path: Path) -> None:
+    with ProcessRunner(environment={}, relay=print, shown=print, limit=HOUR) as runner:
+        command = Command(("/bin/sleep", "60"), tmp_path, seconds=0.01)
+        assert runner.run(command).ended == "timed-out"
+        assert runner.run(Command(("/bin/sleep", "0"), tmp_path)).ended == "exited"
+
+
 class Bench:
     """Makes runners and commands, and keeps what they relay."""
 

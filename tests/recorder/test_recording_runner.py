@@ -1,5 +1,5 @@
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 import pytest
@@ -91,3 +91,12 @@ def test_each_command_waits_for_its_time(tool: Tool, tape: Tape | None) -> None:
 
 def test_an_arranged_step_keeps_nothing(tool: Tool) -> None:
     assert recording(tool, None).run(command("diff")).exit_code == 1
+
+
+def test_of_a_wait_only_the_last_look_is_kept_for_each_stack(tool: Tool) -> None:
+    tape = Tape()
+    other = RecordingRunner(tool, Path("/repo"), Path("/other"), tape, lambda _: None)
+    other.run(replace(command("other"), look=1))
+    for word, look in (("apply", 0), ("first", 1), ("pods", 1), ("second", 2), ("events", 2), ("delete", 0)):
+        recording(tool, tape).run(replace(command(word), look=look))
+    assert [taken.asked.argv[1] for taken in tape.commands] == ["other", "apply", "second", "events", "delete"]

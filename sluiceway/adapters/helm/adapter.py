@@ -78,6 +78,19 @@ class HelmAdapter:
             raise TypeError("a plan of another adapter")
         return deploy(place, plan, repair_drift=repair_drift)
 
+    def wait(self, place: Workplace, plan: Plan) -> Deployed | Failure:
+        """Wait until the workloads of a release in sync run, if ``--wait`` asks for it."""
+        if not place.wait:
+            return Deployed()
+        from sluiceway.adapters.helm.client import HelmClient
+        from sluiceway.adapters.helm.deploy.waiting import wait_for
+        from sluiceway.adapters.helm.preview.plan import HelmPlan
+        from sluiceway.adapters.kubernetes.waiting.patience import Patience
+
+        if not isinstance(plan, HelmPlan):
+            raise TypeError("a plan of another adapter")
+        return wait_for(HelmClient.at(place), plan, Patience(place.minutes))
+
     def chance(self, place: Workplace, plan: Plan) -> Failure | None:
         """Return a failure if the chart renders something else than a moment ago, or None."""
         from sluiceway.adapters.helm.deploy.preflight import chance

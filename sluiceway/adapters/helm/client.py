@@ -30,7 +30,7 @@ class HelmClient:
     @classmethod
     def at(cls, place: Workplace) -> "HelmClient":
         """Return the client for the stack of ``place``, and conceal what its values files hold."""
-        target, tree = Target.of(place.stack), tree_of(place.stack, place.root)
+        target, tree = Target.of(place.stack).waiting(wait=place.wait), tree_of(place.stack, place.root)
         place.conceal(values_of(place, tree))
         place.spare((target.release, target.namespace))
         chart = str(place.built or target.chart)

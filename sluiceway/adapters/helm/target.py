@@ -1,6 +1,6 @@
 """The options of a Helm stack as plain values: its release, its chart, and the flags that name them."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, OPTION, IgnoreRules
 from sluiceway.model.stacks import Stack
@@ -35,6 +35,10 @@ class Target:
             wait=options.get("wait", True),
             rollback=options.get("wait", True) and options.get("rollback", True),
         )
+
+    def waiting(self, *, wait: bool | None) -> "Target":
+        """Return it as ``--wait`` or ``--no-wait`` asks. Neither brings a rollback that the options rule out."""
+        return self if wait is None else replace(self, wait=wait, rollback=wait and self.rollback)
 
     @property
     def is_local(self) -> bool:

@@ -7,6 +7,7 @@ from typing import Any
 
 from sluiceway.adapters.base import FileProblem, JobSteps, Plan, Preview, Proposal, Workplace
 from sluiceway.adapters.kubectl import commands
+from sluiceway.adapters.kubectl.commands import waits
 from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests import paths
 from sluiceway.adapters.kubernetes import tool_versions
@@ -64,7 +65,11 @@ class KubectlAdapter:
         """Return what a deploy would change."""
         from sluiceway.adapters.kubectl.preview.row import preview
 
-        return preview(place, keep=keep)
+        if not (keep and waits(place)):
+            return preview(place, keep=keep)
+        from sluiceway.adapters.kubectl.waiting import once_webhooks_answer
+
+        return once_webhooks_answer(place, lambda: preview(place, keep=True))
 
     def drift(self, place: Workplace, preview: Preview) -> DriftFound | CannotCheck | Failure:  # noqa: ARG002
         """Return which changes came from outside the code: the preview has read all that tells."""
@@ -84,6 +89,17 @@ class KubectlAdapter:
         if not isinstance(plan, KubectlPlan):
             raise TypeError("a plan of another adapter")
         return deploy(place, plan)
+
+    def wait(self, place: Workplace, plan: Plan) -> Deployed | Failure:
+        """Wait until the workloads of a stack in sync run, if it waits."""
+        if not waits(place):
+            return Deployed()
+        from sluiceway.adapters.kubectl.plan import KubectlPlan
+        from sluiceway.adapters.kubectl.waiting import wait_in_sync
+
+        if not isinstance(plan, KubectlPlan):
+            raise TypeError("a plan of another adapter")
+        return wait_in_sync(place, plan)
 
     def propose(self, root: Path) -> list[Proposal]:
         """Return the kustomizations that no other one reads, and the directories of plain manifests."""

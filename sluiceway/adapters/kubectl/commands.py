@@ -7,6 +7,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
+from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubernetes.digests import KEY_OBJECT
 from sluiceway.adapters.kubernetes.errors.quoted_values import QuotedValues
 from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, OPTION, IgnoreRules
@@ -53,6 +54,7 @@ _KUSTOMIZE_QUOTES = (
 """How kustomize's errors begin to quote what it can't use: it was not rendered, so no Secret in it is known."""
 
 _LIVE = ("--ignore-not-found", "--show-managed-fields", "--output=json")
+_STATUS = ("--ignore-not-found", "--output=json")
 _INVENTORY_OPTIONS = {"labels": "inventoryLabels", "annotations": "inventoryAnnotations"}
 
 
@@ -70,6 +72,7 @@ class Target:
     concurrency: int | None = None
     inventory_metadata: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     ignored: IgnoreRules = NO_IGNORE_RULES
+    wait: bool = False
 
     @classmethod
     def of(cls, stack: Stack) -> "Target":
@@ -86,6 +89,7 @@ class Target:
             concurrency=options.get("concurrency"),
             inventory_metadata={part: options[key] for part, key in _INVENTORY_OPTIONS.items() if key in options},
             ignored=IgnoreRules(options.get(OPTION, ())),
+            wait=options.get("wait", False),
         )
 
     @property
@@ -105,6 +109,11 @@ class Target:
         """Return the flags of ``diff`` and ``apply``, always in the same order."""
         force = ("--force-conflicts",) if self.force_conflicts else ()
         return (*self.cluster_flags(), *force, *_flag("field-manager", self.field_manager))
+
+
+def waits(place: Workplace) -> bool:
+    """Tell whether a deploy waits: as the command line says, else the stack. What a row shows is the stack's alone."""
+    return Target.of(place.stack).wait if place.wait is None else place.wait
 
 
 def _flag(name: str, value: str | int | None) -> tuple[str, ...]:
@@ -222,6 +231,16 @@ class Commands:
             "--field-selector=spec.nodeName!=,status.phase!=Succeeded,status.phase!=Failed", "--output=json",
         )  # fmt: skip
         return replace(command, tuning={}, answers=frozenset({"Error from server (Forbidden): pods is forbidden: *"}))
+
+    def get_status(self, file: str) -> Command:
+        """Read, for a wait, the objects that a private file names with their namespaces."""
+        return self._command("get", *self.target.context_flags(), *_STATUS, *self._from(file))
+
+    def list_status(self, resources: Iterable[str], namespace: str | None) -> Command:
+        """Read, for a wait, all objects of some kinds in a namespace, or in all; it may well be denied."""
+        where = f"--namespace={namespace}" if namespace else "--all-namespaces"
+        command = self._command("get", ",".join(resources), *self.target.context_flags(), where, *_STATUS)
+        return replace(command, tuning={}, answers=frozenset({"Error from server (Forbidden): *"}))
 
     def get_inventory(self, name: str) -> Command:
         """Read the stack's inventory; nothing is printed where there is none."""

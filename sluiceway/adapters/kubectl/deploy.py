@@ -1,4 +1,4 @@
-"""The deploy: apply exactly the saved set, then delete what its prune file names."""
+"""The deploy: apply exactly the saved set, wait if asked to, then delete what its prune file names."""
 
 import re
 from collections import Counter
@@ -9,17 +9,25 @@ from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.client_side.replacements import move_entries
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.json_output import applied_words
+from sluiceway.adapters.kubectl.commands import PRUNE, waits
+from sluiceway.adapters.kubectl.errors import each_error, failed
 from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
 from sluiceway.adapters.kubectl.ownership.forced_apply import written_since
 from sluiceway.adapters.kubectl.ownership.former_deployers import hand_over
 from sluiceway.adapters.kubectl.plan import KubectlPlan
+from sluiceway.adapters.kubectl.pruning.candidates import delete_file
 from sluiceway.adapters.kubectl.pruning.deletion import delete, recheck
+from sluiceway.adapters.kubectl.pruning.in_use import WAY_OUT, still_read
+from sluiceway.adapters.kubectl.pruning.planning import Pruning
 from sluiceway.adapters.kubectl.refusals import explain_apply
 from sluiceway.adapters.kubectl.stages.applies import stages_of
+from sluiceway.adapters.kubectl.waiting import gave_up_on_webhook, is_webhook_down, wait_for, webhook_words
 from sluiceway.adapters.kubernetes.errors.table import NAME
+from sluiceway.adapters.kubernetes.waiting.patience import Patience
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
+from sluiceway.processes import Outcome
 
 _NOTHING_DEPLOYED = ("nothing was deployed",)
 _LEFT = re.compile(
@@ -28,10 +36,13 @@ _LEFT = re.compile(
     re.MULTILINE,
 )
 """What kubectl says when it could not take out what a client-side apply left; it exits with 0 all the same."""
+_WEBHOOK_DOWN = ("failed calling webhook", "conversion webhook for")
+_MOST_NAMED = 20
 
 
 def deploy(place: Workplace, plan: KubectlPlan) -> Deployed | Failure:
     """Deploy ``plan``, unless its files or the cluster are no longer what the preview saw."""
+    patience = Patience(place.minutes) if waits(place) else None
     if not plan.is_unchanged():
         return Failure(_set_changed(place.stack.id, "the rendered set", "nothing was deployed"))
     saved = replace(plan.saved, kubectl=replace(plan.saved.kubectl, place=place))
@@ -43,7 +54,7 @@ def deploy(place: Workplace, plan: KubectlPlan) -> Deployed | Failure:
         return replace(moved, notes=_NOTHING_DEPLOYED)
     if plan.force and plan.replacing and (reason := move_entries(kubectl, plan.replacing, plan.shown)):
         return Failure(reason, notes=_NOTHING_DEPLOYED)
-    result = _apply_and_prune(kubectl, plan)
+    result = _apply_and_prune(kubectl, plan, patience)
     return (
         result
         if isinstance(result, Failure)
@@ -51,28 +62,87 @@ def deploy(place: Workplace, plan: KubectlPlan) -> Deployed | Failure:
     )
 
 
-def _apply_and_prune(kubectl: Kubectl, plan: KubectlPlan) -> Deployed | Failure:
+def _apply_and_prune(kubectl: Kubectl, plan: KubectlPlan, patience: Patience | None) -> Deployed | Failure:
     said, stderr = Counter[str](), ""
     for stage in stages_of(kubectl, plan.split) if plan.split else [kubectl]:
         if isinstance(stage, Reason):
             return _half_applied(stage, plan, said)
-        outcome = stage.run(stage.commands.apply())
-        said.update(applied_words(outcome.stdout))
-        stderr += outcome.stderr
-        if not succeeded(outcome):
-            return _half_applied(explain_apply(stage, outcome), plan, said)
+        taken, warnings, refusal = _apply(stage, plan, patience)
+        said.update(taken)
+        stderr += warnings
+        if refusal:
+            return _half_applied(refusal, plan, said)
     done, pruning = _done(plan, said), plan.saved.pruning
     if reason := _left_over(stderr) or _applied_after_all(plan, said):
         return _nothing_deleted(reason, done)
-    if pruning is None or not pruning.deletes:
-        return Deployed(done)
+    waited = wait_for(kubectl, plan, patience) if patience else Deployed()
+    if isinstance(waited, Failure):
+        return _nothing_deleted(_with_unpruned(waited.reason, plan), done)
+    result = _prune(kubectl, plan, pruning, done) if pruning and pruning.deletes else Deployed(done)
+    return replace(result, notes=(*waited.notes, *result.notes))
+
+
+def _apply(kubectl: Kubectl, plan: KubectlPlan, patience: Patience | None) -> tuple[Counter[str], str, Reason | None]:
+    """Apply, and return what kubectl took, its stderr, and why it refused the rest.
+
+    With ``patience``, what only a webhook that is down refuses is applied again: its pods may be part of the set.
+    """
+    outcome = kubectl.run(kubectl.commands.apply())
+    taken, stderr = Counter(applied_words(outcome.stdout)), outcome.stderr
+    while not succeeded(outcome):
+        reason = explain_apply(kubectl, outcome)
+        if patience is None or not _only_webhooks_are_down(outcome):
+            return taken, stderr, reason
+        kubectl.place.tell([webhook_words(reason)])
+        if not patience.pause():
+            return taken, stderr, gave_up_on_webhook(reason, patience)
+        # Not the whole set: the inventory states the version that it was read with, so it can be applied only once.
+        missed = Counter(each.word for each in kubectl.objects) - taken
+        pairs = [each for each in plan.pairs if each.manifest.word in missed]
+        if plan.force and (moved := written_since(kubectl, pairs, plan.shown)):
+            return taken, stderr, moved.reason
+        kubectl = kubectl.only(each for each in kubectl.objects if each.word in missed)
+        outcome = kubectl.run(replace(kubectl.commands.apply(), chatter=_WEBHOOK_DOWN))
+        taken, stderr = taken | Counter(applied_words(outcome.stdout)), stderr + outcome.stderr
+        if outcome.ended in ("timed-out", "interrupted"):
+            return taken, stderr, gave_up_on_webhook(reason, patience)
+    return taken, stderr, None
+
+
+def _only_webhooks_are_down(outcome: Outcome) -> bool:
+    return all(is_webhook_down(failed(error, "kubectl apply")) for error in each_error(outcome))
+
+
+def _with_unpruned(reason: Reason, plan: KubectlPlan) -> Reason:
+    addresses = [live.address for live in plan.saved.deletes]
+    if not addresses:
+        return reason
+    return replace(
+        reason,
+        next_step=f"{reason.next_step} Not pruned: {listed(addresses, _MOST_NAMED)}. {WAY_OUT}.",
+        names={**reason.names, "notPruned": ", ".join(addresses)},
+    )
+
+
+def _prune(kubectl: Kubectl, plan: KubectlPlan, pruning: Pruning, done: tuple[str, ...]) -> Deployed | Failure:
+    # The row of a stack that waits counts on old pods being gone by now.
+    generated = [each for each in pruning.generated if kubectl.target.wait and each in pruning.deletes]
+    kept = still_read(kubectl, generated, plan.saved.deletes, waited=waits(kubectl.place))
+    if isinstance(kept, Reason):
+        return _nothing_deleted(kept, done)
+    pruning = replace(pruning, deletes=tuple(each for each in pruning.deletes if each.live.address not in kept))
+    if not pruning.deletes:
+        return Deployed(done, tuple(kept.values()))
     there = recheck(kubectl, pruning)
     if isinstance(there, Reason):
         return _nothing_deleted(there, done)
     if not plan.is_unchanged():
         stack = kubectl.place.stack.id
         return _nothing_deleted(_set_changed(stack, "the prune file", "the set was applied, nothing was deleted"), done)
-    return delete(kubectl, pruning, there, done)
+    if kept:
+        kubectl.commands.write(PRUNE, delete_file(each.live for each in pruning.deletes))
+    result = delete(kubectl, pruning, there, done)
+    return replace(result, notes=(*kept.values(), *result.notes))
 
 
 def _asked(plan: KubectlPlan) -> Counter[str]:

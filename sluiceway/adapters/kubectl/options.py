@@ -69,6 +69,13 @@ class KubectlOptions(Options):
         default=None,
         description="How many objects `kubectl diff` requests in parallel. By default up to 16, in sets of 8 or more.",
     )
+    wait: bool = Field(
+        default=False,
+        description=(
+            "End a deploy only when the workloads run, and prune after that. Without `deployTimeout` the wait ends "
+            "after 10 minutes."
+        ),
+    )
     inventory_labels: Maybe[dict[MetadataKey, LabelValue]] = Field(
         json_schema_extra={"additionalProperties": False},
         default=None,

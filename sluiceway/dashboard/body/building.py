@@ -179,7 +179,8 @@ def _tickers(settings: BodySettings) -> str:
 def _sections(rows: Sequence[DashboardRow], settings: BodySettings, texts: Mapping[str, str]) -> Iterator[str]:
     sections = {title: [row for state in states for row in rows if row.state == state] for title, states in _SECTIONS}
     sections["In another state"] = [row for row in rows if row.state not in KNOWN_STATES]
-    sections["In sync, with something to put in order"] = [row for row in rows if row.upkeep]
+    sections["In sync, but not known to run"] = [row for row in rows if row.upkeep and row.unready]
+    sections["In sync, with something to put in order"] = [row for row in rows if row.upkeep and not row.unready]
     for title, found in sections.items():
         if found:
             yield from (f"## {title}", "\n".join(row.with_box(texts[row.stack]) for row in found))

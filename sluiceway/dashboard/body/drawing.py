@@ -12,6 +12,7 @@ from sluiceway.dashboard.body.rows import (
     DEPLOYABLE,
     FAILED,
     PLAIN,
+    SYNCED,
     UNTICKED,
     DashboardRow,
     Deployment,
@@ -132,7 +133,9 @@ class _Drawing:
     def __init__(self, view: RowView, settings: BodySettings, preview_url: str, failed: FailedDeploy | None) -> None:
         self._view, self._settings, self._preview_url, self._failed = view, settings, preview_url, failed
         self._row = row = view.row
-        self._upkeep = row.state == "in-sync" and row.upkeep
+        # Only a deploy's own wait makes up for one that failed: a preview does not see all that it waits for.
+        self._unready = row.state in SYNCED and (row.running is False or (bool(row.running) and failed is not None))
+        self._upkeep = row.state == "in-sync" and (row.upkeep or self._unready)
         self._unlisted = row.state == "in-sync" and not (settings.in_sync_section or self._upkeep)
         self.has_box = settings.boxes and row.hash is not None and (row.state in DEPLOYABLE or self._upkeep)
 
@@ -146,6 +149,7 @@ class _Drawing:
             "drift": len(self._view.drift),
             "upkeep": int(self._upkeep),
             "unseen": int(isinstance(self._row.reason, OpenReason)),
+            "unready": int(self._unready),
             "repair": int(self.has_box and self._row.refreshed and not self._view.drift),
         }
         known = {key: str(value) for key, value in found.items() if value}
@@ -195,6 +199,8 @@ class _Drawing:
             yield f"- {label}: {escaped(sentence if whole else cut(sentence))}"
         if self._failed:
             yield f"- **The last deploy failed**{self._failure(self._failed, whole=whole)}"
+        if self._unready and self._upkeep and self.has_box:
+            yield "- A tick waits until its workloads run. Stacks that depend on it wait for that."
         if row.hash is None and row.state in DEPLOYABLE and self._settings.boxes:
             checked = row.state == "drift" and row.drift_checked and row.outcome in (None, "refused")
             why = "no deploy repairs this" if checked else "there is no whole preview to approve"

@@ -22,6 +22,8 @@ WORKING = ("deploying", "queued")
 DEPLOYABLE = ("pending", "drift")
 """The states in which a tick deploys."""
 
+SYNCED = ("in-sync", "drift")
+"""The states in which all that a stack's code says is deployed."""
 UNTICKED, TICKED, PLAIN = "- [ ] ", "- [x] ", "- "
 """How the line of a row begins: with a box, with a ticked one, without one."""
 FAILED = "**last deploy failed**"
@@ -128,6 +130,16 @@ class DashboardRow:
         keys = self.marker.keys
         at = stamped(keys["failed"]) if "failed" in keys else None
         return FailedDeploy(at, keys.get("failed-run", ""), keys.get("failed-why", "")) if at else None
+
+    @property
+    def unready(self) -> bool:
+        """Whether the stack waits, and its workloads are not known to run although its code is deployed."""
+        return self.state in SYNCED and "unready" in self.marker.keys
+
+    @property
+    def done(self) -> bool:
+        """Whether the stack holds back none that depend on it (decision 0110)."""
+        return self.state in SYNCED and not self.unready
 
     @property
     def upkeep(self) -> bool:

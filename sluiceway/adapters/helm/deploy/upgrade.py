@@ -10,6 +10,7 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import CRDS_MADE
 from sluiceway.adapters.helm.deploy.preflight import check_cluster, other_render
 from sluiceway.adapters.helm.deploy.result import NOTHING, read_state, result_of
+from sluiceway.adapters.helm.deploy.waiting import wait_for
 from sluiceway.adapters.helm.ignore_differences import PostRendering, by_address, set_up
 from sluiceway.adapters.helm.live.forecast import Forecast
 from sluiceway.adapters.helm.live.lookup import has_namespace
@@ -17,6 +18,7 @@ from sluiceway.adapters.helm.manifests import Manifest
 from sluiceway.adapters.helm.post_renderer import IgnoredFields
 from sluiceway.adapters.helm.preview.plan import HelmPlan, rollback_objection
 from sluiceway.adapters.helm.preview.readings import Readings
+from sluiceway.adapters.kubernetes.waiting.patience import Patience
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
 
@@ -26,7 +28,7 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
 
     All but the upgrade itself comes first: a render, a version or a metadata that can't be read deploys nothing.
     """
-    client = HelmClient.at(place)
+    client, patience = HelmClient.at(place), Patience(place.minutes)
     now = other_render(client, plan.readings) or read_state(client, plan)
     if not isinstance(now, Readings):
         return _stopped(now)
@@ -42,6 +44,10 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
         return _stopped(post)
     upgrade = post.on(client.commands.upgrade(*flags))
     ended = _create_crds(client, checked) or result_of(client, checked, now, client.run(upgrade))
+    if place.wait and isinstance(ended, Deployed):
+        waited = wait_for(client, checked, patience)
+        stays = ["helm has deployed the release, and it is not rolled back"] if isinstance(waited, Failure) else []
+        ended = replace(waited, done=ended.done, notes=(*ended.notes, *waited.notes, *stays))
     return replace(ended, notes=(*rollback.notes(client.target, objection), *ended.notes))
 
 

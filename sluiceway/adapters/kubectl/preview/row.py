@@ -20,6 +20,7 @@ from sluiceway.adapters.kubectl.plan import KubectlPlan
 from sluiceway.adapters.kubectl.preview.changes import changes_of
 from sluiceway.adapters.kubectl.preview.survey import Survey, disagreement_on_names, survey
 from sluiceway.adapters.kubectl.pruning.candidates import delete_file
+from sluiceway.adapters.kubectl.pruning.in_use import WAY_OUT
 from sluiceway.adapters.kubectl.pruning.planning import settle_deletes
 from sluiceway.adapters.kubectl.saved_set import SavedSet, save_set
 from sluiceway.adapters.kubernetes import object_changes
@@ -72,9 +73,10 @@ def _preview(saved: SavedSet, *, keep: bool) -> Preview | Failure:
     owners = ownership_of(kubectl, changes, pairing, removals, inventory)
     owners = owners.blocked_by(surveyed.clash) if surveyed.clash else owners
     upkeep, upkeep_notes = _upkeep(saved, pairing, owners, keep=keep)
+    running, running_notes = _running(saved, pairing, keep=keep) if kubectl.target.wait else (None, [])
     return Preview(
         Diff(kubectl.place.stack.id, owners.changes),
-        notes=tuple(dict.fromkeys((*_notes(saved, pairing), *removals.notes, *upkeep_notes))),
+        notes=tuple(dict.fromkeys((*running_notes, *_notes(saved, pairing), *removals.notes, *upkeep_notes))),
         fingerprint=digest(saved.content),
         plan=_plan(saved, pairing, surveyed, owners) if keep else None,
         upkeep=upkeep,
@@ -85,7 +87,17 @@ def _preview(saved: SavedSet, *, keep: bool) -> Preview | Failure:
         seals=_seals(saved, pairing, changes),
         hindrance=owners.hindrance,
         drift=owners.drift,
+        running=running,
     )
+
+
+def _running(saved: SavedSet, pairing: Pairing, *, keep: bool) -> tuple[bool, list[str]]:
+    """Tell whether the workloads of a stack that waits run, by the live objects that were read anyway."""
+    from sluiceway.adapters.kubernetes.waiting.wait import not_running  # noqa: PLC0415 - most stacks don't wait
+
+    causes = not_running(saved.kubectl.place, pairing.live)
+    way_out = [f"the deletes come after the wait. {WAY_OUT}"] if saved.deletes else []
+    return not causes, [f"not running: {causes}", *way_out] if causes and not keep else []  # a deploy's wait says it
 
 
 def _home(saved: SavedSet, readings: Readings) -> str | None:

@@ -1,11 +1,11 @@
 """ConfigMaps, Secrets and claims that left the manifests while pods may still need them (decision 0122).
 
 A generator gives a ConfigMap or Secret a new name with each change, and the old pods read the old one until their
-rollout is over. So that one goes with a later deploy.
+rollout is over. So that one goes with a later deploy, unless the stack waits for the rollout.
 """
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import Any
 
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
@@ -13,10 +13,16 @@ from sluiceway.adapters.kubectl.cluster.readings import Pairing
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.pruning.rules import Candidate
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping, text
+from sluiceway.adapters.kubernetes.waiting.readiness import owners_of, replaces_pods
 from sluiceway.model.reasons import Reason
 
 _HASHED = re.compile(r"(.+)-(?:([2456789bcdfghkmt]{10})|(?=\d*[a-f])[0-9a-f]{8,64})")
 """A name that ends in a hash, as kustomize and ``kubectl create --append-hash`` write one, or in hex."""
+
+WAY_OUT = (
+    "New pods may need the very volume, port or quota that old objects hold. Then a deploy without the wait gets out: "
+    "--no-wait, or wait: false"
+)
 
 _LATER = "It goes with the next deploy that has something else to do"
 _AFTERWARDS = "It goes with a later deploy, when nothing does"
@@ -61,33 +67,101 @@ def generated_due(
             due.append(candidate)
     if not kubectl.manifests:  # the whole stack goes, so there is no later deploy
         return due, notes
-    readers: dict[str, str] = {}  # a rollout can hang for longer than one deploy
-    for namespace in dict.fromkeys(candidate.live.namespace or "" for candidate in due):
-        pods = kubectl.get(kubectl.commands.get_pods(namespace), "the pods", "kubectl get pods")
-        if not isinstance(pods, Reason):
-            readers |= _users(pod for pod in pods if not pod.deletion_time)
-        elif pods.detail == "denied":
-            notes.append(
-                f"the pods of {namespace} can't be listed, so whether one still reads a generated object that goes "
-                "can't be told"
-            )
-        else:
-            return pods
-    notes += (
-        _kept(each, f"{pod} still reads it. {_AFTERWARDS}") for each in due if (pod := readers.get(each.live.address))
-    )
-    return [each for each in due if each.live.address not in readers], notes
+    unread = _unread(kubectl, due, ())  # a rollout can hang for longer than one deploy
+    return unread if isinstance(unread, Reason) else (unread[0], [*notes, *unread[1]])
 
 
-def still_needed(deletes: Sequence[Candidate], pairing: Pairing) -> Iterator[str]:
-    """Yield a warning for each delete that a live object of the set refers to."""
-    users = _users(pairing.live)
+def generated_after_wait(
+    kubectl: Kubectl, generated: Sequence[Candidate], pairing: Pairing, deletes: Sequence[Candidate]
+) -> tuple[list[Candidate], list[str]] | Reason:
+    """Return the same for a stack that waits: the pods that its rollouts and ``deletes`` end don't count."""
+    if not kubectl.manifests:
+        return list(generated), []
+    users = _users(_as_stated(each.manifest, each.live or each.created) for each in pairing.pairs)
+    notes = [_kept(it, f"{user} refers to it") for it in generated if (user := users.get(it.live.address))]
+    ending = _rolled_out(pairing) | {each.live.address for each in deletes}
+    unread = _unread(kubectl, [each for each in generated if each.live.address not in users], ending)
+    return unread if isinstance(unread, Reason) else (unread[0], [*notes, *unread[1]])
+
+
+def still_read(
+    kubectl: Kubectl, generated: Sequence[Candidate], deletes: Iterable[LiveObject], *, waited: bool
+) -> dict[str, str] | Reason:
+    """Return, right before the delete, a note for each generated object that stays after all, by address."""
+    readers = _readers(kubectl, generated if kubectl.manifests else (), {live.address for live in deletes})
+    if isinstance(readers, Reason):
+        return readers
+    pods, denied = readers
+    unsure = [] if waited else [each for each in generated if each.live.namespace in denied]
+    return {it.live.address: _kept(it, f"old pods may still read it. {_AFTERWARDS}") for it in unsure} | {
+        it.live.address: _kept(it, f"{pod} still reads it. {_AFTERWARDS}")
+        for it in generated
+        if (pod := pods.get(it.live.address))
+    }
+
+
+def still_needed(deletes: Sequence[Candidate], pairing: Pairing, *, waits: bool) -> Iterator[str]:
+    """Yield a warning for each delete that a live object of the set refers to, unless the deploy waits that out."""
+    safe = _rolled_out(pairing) if waits else set()
+    stated = _users(_as_stated(each.manifest, each.live) for each in pairing.pairs if each.address in safe)
+    users = _users(live for live in pairing.live if live.address not in safe) | stated
     for address in (candidate.live.address for candidate in deletes):
         if address in users:
             yield (
                 f"{address} is deleted, and {users[address]} referred to it so far: its pods may need it, at least "
                 "until a rollout is over. Taking it out one deploy later is safer"
             )
+
+
+def _unread(
+    kubectl: Kubectl, generated: Sequence[Candidate], ending: Collection[str]
+) -> tuple[list[Candidate], list[str]] | Reason:
+    """Return those that no pod reads, and notes on the rest."""
+    readers = _readers(kubectl, generated, ending)
+    if isinstance(readers, Reason):
+        return readers
+    pods, denied = readers
+    notes = [
+        f"the pods of {namespace} can't be listed, so whether one still reads a generated object that goes "
+        "can't be told"
+        for namespace in denied
+    ]
+    notes += (
+        _kept(it, f"{pod} still reads it. {_AFTERWARDS}") for it in generated if (pod := pods.get(it.live.address))
+    )
+    return [each for each in generated if each.live.address not in pods], notes
+
+
+def _readers(
+    kubectl: Kubectl, generated: Iterable[Candidate], ending: Collection[str]
+) -> tuple[dict[str, str], list[str]] | Reason:
+    """Return a pod by the address of what it reads, and the namespaces whose pods may not be listed.
+
+    The pods of the workloads that are ``ending`` them are left out.
+    """
+    readers: dict[str, str] = {}
+    denied = []
+    for namespace in dict.fromkeys(candidate.live.namespace or "" for candidate in generated):
+        pods = kubectl.get(kubectl.commands.get_pods(namespace), "the pods", "kubectl get pods")
+        if not isinstance(pods, Reason):
+            staying = (pod for pod in pods if not any(it in ending for it in (pod.address, *owners_of(pod))))
+            readers |= _users(pod for pod in staying if not pod.deletion_time)
+        elif pods.detail == "denied":
+            denied.append(namespace)
+        else:
+            return pods
+    return readers, denied
+
+
+def _rolled_out(pairing: Pairing) -> set[str]:
+    """Return the addresses of the workloads of which no old pod is left after the wait."""
+    known = ((each.address, each.live, LiveObject(each.manifest.tree)) for each in pairing.pairs if each.live)
+    return {address for address, live, stated in known if live and replaces_pods(live) and replaces_pods(stated)}
+
+
+def _as_stated(manifest: Manifest, live: LiveObject | None) -> LiveObject:
+    """Return what a manifest states, in the namespace that the cluster gives it."""
+    return LiveObject({**manifest.tree, "metadata": live.metadata} if live else manifest.tree)
 
 
 def _replaced(generated: Iterable[Candidate], pairing: Pairing, users: dict[str, str]) -> set[str]:

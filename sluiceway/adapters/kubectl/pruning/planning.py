@@ -11,7 +11,7 @@ from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.readings import Pairing
 from sluiceway.adapters.kubectl.manifests.documents import RefusedManifest
 from sluiceway.adapters.kubectl.pruning.candidates import read_candidates
-from sluiceway.adapters.kubectl.pruning.in_use import generated_among, generated_due, still_needed
+from sluiceway.adapters.kubectl.pruning.in_use import generated_after_wait, generated_among, generated_due, still_needed
 from sluiceway.adapters.kubectl.pruning.inventory import (
     Inventory,
     fits,
@@ -100,7 +100,11 @@ def settle_deletes(kubectl: Kubectl, pruning: Pruning, pairing: Pairing, *, chan
     if not pruning.deletes and not pruning.generated:
         return replace(pruning, notes=(*pruning.notes, *earlier_inventories(kubectl, pruning.inventory, pairing.live)))
     busy = changes or bool(_without_the_set(pruning.deletes, pairing)[0]) or not kubectl.manifests
-    generated = generated_due(kubectl, pruning.generated, pairing, busy=busy)
+    generated = (
+        generated_after_wait(kubectl, pruning.generated, pairing, pruning.deletes)
+        if kubectl.target.wait
+        else generated_due(kubectl, pruning.generated, pairing, busy=busy)
+    )
     if isinstance(generated, Reason):
         return generated
     due, notes = generated
@@ -111,7 +115,9 @@ def settle_deletes(kubectl: Kubectl, pruning: Pruning, pairing: Pairing, *, chan
         due, _, said = Rules(kubectl.manifests, kubectl.target.manager, pruning.inventory, others[0]).sort(due)
         notes += (*others[1], *said)
     deletes, kept = _without_the_set((*pruning.deletes, *due), pairing)
-    return replace(pruning, deletes=deletes, notes=(*pruning.notes, *notes, *kept, *still_needed(deletes, pairing)))
+    checked = {each.live.address for each in due}  # against the pods themselves
+    needed = still_needed([it for it in deletes if it.live.address not in checked], pairing, waits=kubectl.target.wait)
+    return replace(pruning, deletes=deletes, notes=(*pruning.notes, *notes, *kept, *needed))
 
 
 def _without_the_set(deletes: Sequence[Candidate], pairing: Pairing) -> tuple[tuple[Candidate, ...], list[str]]:

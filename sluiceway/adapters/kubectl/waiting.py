@@ -1,0 +1,138 @@
+"""What a kubectl stack waits for: its workloads, read with a few requests, and a webhook that is not up yet."""
+
+from collections.abc import Callable, Collection, Iterable, Sequence
+from dataclasses import dataclass, field, replace
+
+from sluiceway.adapters.base import Preview, Workplace
+from sluiceway.adapters.exits import succeeded
+from sluiceway.adapters.kubectl.cluster.client import Kubectl
+from sluiceway.adapters.kubectl.cluster.json_output import read_objects
+from sluiceway.adapters.kubectl.cluster.live_objects import names_file
+from sluiceway.adapters.kubectl.commands import NAMED
+from sluiceway.adapters.kubectl.errors import ERRORS, failed
+from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
+from sluiceway.adapters.kubectl.plan import KubectlPlan
+from sluiceway.adapters.kubernetes.objects import LiveObject, group_of
+from sluiceway.adapters.kubernetes.waiting.patience import Patience
+from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness
+from sluiceway.adapters.kubernetes.waiting.wait import ended, until_running
+from sluiceway.adapters.kubernetes.waiting.watch import Awaited, Watch, is_refusal
+from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Deployed, Failure
+from sluiceway.processes import Command
+
+FEW = 5
+"""Up to so many objects are asked for by name: a list would bring those of all other stacks too."""
+FEW_NAMESPACES = 3
+"""Up to so many are listed one by one. For more, one list is of the whole cluster."""
+WEBHOOK_MINUTES = 1
+"""How long the preview of a deploy waits for a webhook whose pods an earlier stack has just seen ready."""
+
+
+def wait_in_sync(place: Workplace, plan: KubectlPlan) -> Deployed | Failure:
+    """Wait until the objects of a set run that needs no apply."""
+    return wait_for(replace(plan.saved.kubectl, place=place), plan, Patience(place.minutes))
+
+
+def wait_for(kubectl: Kubectl, plan: KubectlPlan, patience: Patience) -> Deployed | Failure:
+    """Wait until the objects of the set run."""
+    awaited = []
+    for each in plan.pairs:
+        seen, ignored = each.live or each.created, kubectl.target.ignored.may_name
+        # Whether a Service has a load balancer is for the manifest to say: this deploy may have given it one.
+        if seen and (has_readiness(seen) or has_readiness(LiveObject(each.manifest.tree))):
+            seen = LiveObject({**seen.tree, "apiVersion": each.manifest.api_version})
+            stated = {} if ignored(seen.kind, seen.name) else each.manifest.tree
+            awaited.append(Awaited(seen, each.live is None, each.address in plan.shown, stated))
+    if not awaited:
+        return Deployed()
+    acts = any(each.address in plan.shown for each in plan.pairs)
+    watch = Watch(awaited, _Reader(kubectl, patience), kubectl.place.holds_secret, acts=acts)
+    return until_running(kubectl.place, watch, patience)
+
+
+def is_webhook_down(reason: Reason) -> bool:
+    """Tell whether the API server could not ask an admission or conversion webhook."""
+    return reason.next_step == ERRORS["webhook-down"].next
+
+
+def once_webhooks_answer(place: Workplace, preview: Callable[[], Preview | Failure]) -> Preview | Failure:
+    """Take the preview of a deploy that waits again while a webhook is down, which its dry run asks too."""
+    patience = Patience(WEBHOOK_MINUTES)
+    while isinstance(result := preview(), Failure) and is_webhook_down(result.reason):
+        place.tell([webhook_words(result.reason)])
+        if not patience.pause():
+            break
+    return result
+
+
+def webhook_words(reason: Reason) -> str:
+    """Return what a person reads while a webhook is waited for."""
+    return f"waiting for the webhook {reason.names.get('webhook') or 'of ' + reason.names.get('kind', 'a kind')}"
+
+
+def gave_up_on_webhook(reason: Reason, patience: Patience) -> Reason:
+    """Return why the wait for a webhook ended; ``reason`` is why the last apply failed."""
+    cause = reason.what.partition(": ")[2]
+    return ended(patience, cause, reason.next_step, {**reason.names, "cause": cause})
+
+
+@dataclass
+class _Reader:
+    """Reads with ``kubectl get`` (a ``Cluster``). ``refused`` are the lists that are not asked for again."""
+
+    kubectl: Kubectl
+    patience: Patience
+    look: int = 0
+    replayed: bool = False
+    failing: bool = False
+    refused: dict[tuple[str, ...], Reason] = field(default_factory=dict)
+
+    def read(self, wanted: Sequence[LiveObject]) -> list[LiveObject] | Reason:
+        found = self._lists(wanted) if len(wanted) > FEW else None
+        if found is None or (isinstance(found, Reason) and is_refusal(found)):
+            self.kubectl.commands.write(NAMED, names_file(map(ObjectRef.of, wanted)))
+            found = self._run([self.kubectl.commands.get_status(NAMED)])
+        self.failing = isinstance(found, Reason)
+        return found
+
+    def listed(self, api_version: str, kind: str, namespaces: Collection[str | None]) -> list[LiveObject] | Reason:
+        return self._list({namespace: [_resource(api_version, kind)] for namespace in namespaces})
+
+    def _lists(self, wanted: Iterable[LiveObject]) -> list[LiveObject] | Reason:
+        kinds: dict[str | None, dict[str, None]] = {}
+        for live in wanted:
+            kinds.setdefault(live.namespace, {})[_resource(live.api_version, live.kind)] = None
+        return self._list({namespace: list(found) for namespace, found in kinds.items()})
+
+    def _list(self, kinds: dict[str | None, list[str]]) -> list[LiveObject] | Reason:
+        """List kinds by namespace. Where that would take many processes, one lists them in all namespaces."""
+        commands = self.kubectl.commands
+        if len(kinds.keys() - {None}) > FEW_NAMESPACES:
+            every = dict.fromkeys(kind for found in kinds.values() for kind in found)
+            found = self._run([commands.list_status(every, None)])
+            if not (isinstance(found, Reason) and is_refusal(found)):
+                return found
+        return self._run([commands.list_status(kinds[at], at) for at in sorted(kinds, key=lambda at: at or "")])
+
+    def _run(self, commands: Iterable[Command]) -> list[LiveObject] | Reason:
+        objects: list[LiveObject] = []
+        for command in commands:
+            if command.argv in self.refused:
+                return self.refused[command.argv]
+            # The same error would else stand in the job log after each pause.
+            once = replace(command, look=self.look, tried=self.failing, seconds=self.patience.seconds_left)
+            outcome = self.kubectl.run(once)
+            self.replayed = outcome.replayed
+            found = read_objects(outcome.stdout, "the status") if succeeded(outcome) else failed(outcome, "kubectl get")
+            if isinstance(found, Reason):
+                if is_refusal(found):
+                    self.refused[command.argv] = found
+                return found
+            objects += found
+        return objects
+
+
+def _resource(api_version: str, kind: str) -> str:
+    group = group_of(api_version)
+    return f"{kind}.{api_version.removeprefix(f'{group}/')}.{group}"

@@ -1,0 +1,1 @@
+"""Waiting until what was applied runs, for every tool that deploys to a cluster."""

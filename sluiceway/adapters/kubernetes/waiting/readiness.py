@@ -1,0 +1,322 @@
+"""Tells from an object's status whether it runs. The rules follow ``kubectl rollout status`` and kstatus.
+
+Of a status only counts and ``reason`` words are passed on: its messages can quote any value.
+"""
+
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass
+from typing import Any, Literal
+
+from sluiceway.adapters.kubernetes.objects import (
+    LiveObject,
+    Tree,
+    address_of,
+    group_of,
+    is_built_in,
+    items,
+    mapping,
+    text,
+)
+from sluiceway.model.text import number
+
+DECIDING = ("Ready", "Available", "Succeeded", "Complete", "Healthy", "Established", "Programmed", "Accepted", "Synced")
+"""The conditions that say whether a custom resource is ready. The first one that it has counts."""
+
+_SELECTED_NODE = "volume.kubernetes.io/selected-node"
+"""What the scheduler writes on a claim whose volume is made when a pod needs it."""
+
+
+@dataclass(frozen=True, slots=True)
+class Standing:
+    """How far an object is. ``words`` are ours; ``reason`` is the cluster's word, not yet checked.
+
+    ``exempt`` is not waited for, and ``words`` say why. ``unbound`` is a claim that is waited for if a pod uses it,
+    ``silent`` a custom resource without a condition that tells. ``since`` dates a failure that can pass again.
+    """
+
+    state: Literal["ready", "waiting", "failed", "exempt", "unbound", "silent"]
+    words: str = ""
+    reason: str = ""
+    since: str = ""
+
+
+READY = Standing("ready")
+_UNSEEN = Standing("waiting", "its controller has not seen this version yet")
+_AT_ZERO = Standing("exempt", "scaled to 0")
+_PAUSED = Standing("exempt", "paused")
+_SUSPENDED = Standing("exempt", "suspended")
+
+
+def has_readiness(live: LiveObject) -> bool:
+    """Tell whether an object can be other than ready."""
+    if (live.group, live.kind) == ("", "Service"):
+        return _spec(live).get("type") == "LoadBalancer"
+    return (live.group, live.kind) in _RULES or not is_built_in(live.group)
+
+
+def standing_of(live: LiveObject) -> Standing:
+    """Return how far an object is that :func:`has_readiness`."""
+    found = _RULES.get((live.group, live.kind), _custom)(live)
+    has_ended = live.kind == "Job" and found.state in ("ready", "failed")  # its time to live may be over
+    return Standing("failed", "it is being deleted") if live.deletion_time and not has_ended else found
+
+
+def replaces_pods(live: LiveObject) -> bool:
+    """Tell whether none of a workload's old pods is left once it is ready."""
+    if live.group != "apps" or live.kind not in ("Deployment", "StatefulSet", "DaemonSet"):
+        return False
+    return not (_spec(live).get("paused") or _is_on_delete(live) or _partition(live) or _replicas(live) == 0)
+
+
+def tells_its_version(live: LiveObject) -> bool:
+    """Tell whether a status says which version of the object it is about."""
+    parts = (status_of(live), *_conditions(live).values())
+    return any("observedGeneration" in part for part in parts)
+
+
+def status_of(live: LiveObject) -> Tree:
+    """Return an object's status, empty where it has none."""
+    return mapping(live.tree.get("status"))
+
+
+def pod_trouble(pod: LiveObject) -> str:
+    """Return the cluster's word for why a pod is not ready; empty where it is, or has none."""
+    status, scheduled = status_of(pod), _conditions(pod).get("PodScheduled", {})
+    if _pod_is_up(pod):
+        return ""
+    if reason := text(status.get("reason")):  # it was evicted, or its node is lost
+        return reason
+    for container in map(
+        mapping, (*items(status.get("initContainerStatuses")), *items(status.get("containerStatuses")))
+    ):
+        state = mapping(container.get("state"))
+        reason = text(mapping(state.get("waiting") or state.get("terminated")).get("reason"))
+        if reason not in ("", "Completed", "PodInitializing"):
+            return reason
+    if scheduled.get("status") == "False" and status.get("phase") == "Pending":
+        return text(scheduled.get("reason"))
+    return "NotReady" if status.get("phase") == "Running" else text(status.get("phase"))
+
+
+def owners_of(pod: LiveObject) -> Iterator[str]:
+    """Yield the addresses of the workloads that a pod belongs to. A Deployment's ReplicaSet is named after it."""
+    suffix = "-" + text(mapping(pod.metadata.get("labels")).get("pod-template-hash"))
+    for owner in map(mapping, items(pod.metadata.get("ownerReferences"))):
+        group, kind, name = group_of(text(owner.get("apiVersion"))), text(owner.get("kind")), text(owner.get("name"))
+        yield address_of(group, kind, pod.namespace, name)
+        if kind == "ReplicaSet" and name.endswith(suffix):
+            yield address_of(group, "Deployment", pod.namespace, name.removesuffix(suffix))
+
+
+def _deployment(live: LiveObject) -> Standing:
+    wanted, conditions = _replicas(live), _conditions(live)
+    if _spec(live).get("paused"):
+        return _PAUSED
+    if early := _before_counting(live):
+        return early
+    there, new, up = _counts(live, "replicas", "updatedReplicas", "availableReplicas")
+    if there == new == wanted <= up:
+        return READY
+    words = _pods(wanted, up=up, new=new, old=there - new)
+    progress = conditions.get("Progressing", {})
+    if progress.get("reason") == "ProgressDeadlineExceeded":
+        return Standing("failed", words, "ProgressDeadlineExceeded", text(progress.get("lastUpdateTime")))
+    return Standing("waiting", words, text(conditions.get("ReplicaFailure", {}).get("reason")))
+
+
+def _stateful_set(live: LiveObject) -> Standing:
+    if early := _before_counting(live):
+        return early
+    wanted = _replicas(live)
+    there, new, up = _counts(live, "replicas", "updatedReplicas", "availableReplicas")
+    staying = wanted if _is_on_delete(live) else _partition(live)
+    old = max(0, min(there, wanted) - new - staying)
+    if there == wanted <= up and not old:
+        return _with_old_pods(wanted - new)
+    return Standing("waiting", _pods(wanted, up=up, new=there - old, old=old))
+
+
+def _daemon_set(live: LiveObject) -> Standing:
+    if not _is_observed(live):
+        return _UNSEEN
+    names = ("desiredNumberScheduled", "currentNumberScheduled", "updatedNumberScheduled", "numberAvailable")
+    wanted, there, new, up = _counts(live, *names)
+    if not wanted:
+        return Standing("exempt", "no node is to run it")
+    if up >= wanted and (new >= wanted or _is_on_delete(live)):
+        return _with_old_pods(wanted - new)
+    old = 0 if _is_on_delete(live) else max(0, there - new)
+    return Standing("waiting", _pods(wanted, up=up, new=there - old, old=old))
+
+
+def _replica_set(live: LiveObject) -> Standing:
+    if early := _before_counting(live):
+        return early
+    wanted, (there, up) = _replicas(live), _counts(live, "replicas", "availableReplicas")
+    if there == wanted <= up:
+        return READY
+    failure = _conditions(live).get("ReplicaFailure", {})
+    return Standing("waiting", _pods(wanted, up=up, new=there, old=0), text(failure.get("reason")))
+
+
+def _before_counting(live: LiveObject) -> Standing | None:
+    if _replicas(live) == 0:
+        return _AT_ZERO
+    return None if _is_observed(live) else _UNSEEN
+
+
+def _pods(wanted: int, *, up: int, new: int, old: int) -> str:
+    """Word a rollout. A status counts old pods among the ready ones, so they are taken off."""
+    ready = max(0, min(up - old, new, wanted))
+    rest = f", {old} old" if old > 0 else f", {new - wanted} too many" if new > wanted else ""
+    return f"{ready} of {number(wanted, 'pod')} ready{rest}"
+
+
+def _with_old_pods(old: int) -> Standing:
+    return Standing("exempt", "its update strategy leaves old pods running") if old > 0 else READY
+
+
+def _job(live: LiveObject) -> Standing:
+    conditions, spec = _conditions(live), _spec(live)
+    if _is_true(conditions, "Complete"):
+        return READY
+    for name in ("Failed", "FailureTarget"):  # the second comes first, while its last pods end
+        if _is_true(conditions, name):
+            return Standing("failed", "it failed", text(conditions[name].get("reason")))
+    if spec.get("suspend") or spec.get("parallelism") == 0:
+        return _SUSPENDED
+    done, failed = _counts(live, "succeeded", "failed")
+    words = f"{done} of {number(_whole(spec.get('completions'), 1), 'pod')} completed"
+    return Standing("waiting", f"{words}, {failed} failed" if failed else words)
+
+
+def _pod(live: LiveObject) -> Standing:
+    if status_of(live).get("phase") == "Failed":
+        return Standing("failed", "it failed", pod_trouble(live))
+    if _is_behind(live, status_of(live)) and status_of(live).get("phase") != "Succeeded":
+        return _UNSEEN
+    return READY if _pod_is_up(live) else Standing("waiting", "not ready", pod_trouble(live))
+
+
+def _pod_is_up(pod: LiveObject) -> bool:
+    return status_of(pod).get("phase") == "Succeeded" or _is_true(_conditions(pod), "Ready")
+
+
+def _claim(live: LiveObject) -> Standing:
+    phase = status_of(live).get("phase")
+    if phase == "Bound":
+        return READY
+    if phase == "Lost":
+        return Standing("failed", "it has lost its volume")
+    is_needed = _SELECTED_NODE in mapping(live.metadata.get("annotations"))
+    return Standing("waiting" if is_needed else "unbound", "not bound to a volume")
+
+
+def _service(live: LiveObject) -> Standing:
+    if _spec(live).get("type") != "LoadBalancer" or mapping(status_of(live).get("loadBalancer")).get("ingress"):
+        return READY
+    return Standing("waiting", "its load balancer has no address")
+
+
+def _definition(live: LiveObject) -> Standing:
+    conditions = _conditions(live)
+    names = conditions.get("NamesAccepted", {})
+    if names.get("status") == "False":
+        words = "its names are taken, so it is not served"
+        return Standing("failed", words, text(names.get("reason")), text(names.get("lastTransitionTime")))
+    return READY if _is_true(conditions, "Established") else Standing("waiting", "not served yet")
+
+
+def _custom(live: LiveObject) -> Standing:
+    spec, conditions = _spec(live), _conditions(live)
+    if spec.get("suspend") is True or spec.get("suspended") is True:
+        return _SUSPENDED
+    if spec.get("paused") is True:
+        return _PAUSED
+    if _replicas(live) == 0:
+        return _AT_ZERO
+    # A condition may be left from an earlier version, so one that says so counts for nothing.
+    current = {name: found for name, found in conditions.items() if not _is_behind(live, found)}
+    deciding = next((name for name in DECIDING if name in conditions), None)
+    if _is_behind(live, status_of(live)) or (deciding and deciding not in current):
+        return _UNSEEN
+    return _by_conditions(current, deciding)
+
+
+def _by_conditions(conditions: Mapping[str, Tree], deciding: str | None) -> Standing:
+    def by(name: str, state: Literal["waiting", "failed"]) -> Standing:
+        found = conditions[name]
+        words = f"{name} is {found['status'] if found.get('status') in ('True', 'False') else 'Unknown'}"
+        return Standing(state, words, text(found.get("reason")), text(found.get("lastTransitionTime")))
+
+    if _is_true(conditions, "Stalled"):
+        return by("Stalled", "failed")
+    if _is_true(conditions, "Reconciling"):
+        return by("Reconciling", "waiting")
+    if deciding and _is_true(conditions, deciding):
+        return READY
+    if _is_true(conditions, "Failed"):
+        return by("Failed", "failed")
+    if deciding is None:
+        return Standing("silent", "no condition says that it is ready")
+    has_ended = deciding == "Succeeded" and conditions[deciding].get("status") == "False"
+    return by(deciding, "failed" if has_ended else "waiting")
+
+
+_RULES: Mapping[tuple[str, str], Callable[[LiveObject], Standing]] = {
+    ("", "PersistentVolumeClaim"): _claim,
+    ("", "Pod"): _pod,
+    ("", "ReplicationController"): _replica_set,
+    ("", "Service"): _service,
+    ("apiextensions.k8s.io", "CustomResourceDefinition"): _definition,
+    ("apiregistration.k8s.io", "APIService"): _custom,
+    ("apps", "DaemonSet"): _daemon_set,
+    ("apps", "Deployment"): _deployment,
+    ("apps", "ReplicaSet"): _replica_set,
+    ("apps", "StatefulSet"): _stateful_set,
+    ("batch", "Job"): _job,
+}
+
+
+def _is_observed(live: LiveObject) -> bool:
+    return "observedGeneration" in status_of(live) and not _is_behind(live, status_of(live))
+
+
+def _is_behind(live: LiveObject, part: Tree) -> bool:
+    """Tell whether a status or a condition is about an earlier version. Some controllers write the number as text."""
+    seen = part.get("observedGeneration")
+    if isinstance(seen, str) and seen.isascii() and seen.isdigit() and len(seen) < 19:  # noqa: PLR2004 - an int64
+        seen = int(seen)
+    return type(seen) is int and seen < _whole(live.metadata.get("generation"), 0)
+
+
+def _is_on_delete(live: LiveObject) -> bool:
+    return mapping(_spec(live).get("updateStrategy")).get("type") == "OnDelete"
+
+
+def _partition(live: LiveObject) -> int:
+    return _whole(mapping(mapping(_spec(live).get("updateStrategy")).get("rollingUpdate")).get("partition"), 0)
+
+
+def _replicas(live: LiveObject) -> int:
+    return _whole(_spec(live).get("replicas"), 1)
+
+
+def _counts(live: LiveObject, *names: str) -> list[int]:
+    return [_whole(status_of(live).get(name), 0) for name in names]
+
+
+def _whole(node: Any, default: int) -> int:
+    return node if type(node) is int else default
+
+
+def _spec(live: LiveObject) -> Tree:
+    return mapping(live.tree.get("spec"))
+
+
+def _conditions(live: LiveObject) -> dict[str, Tree]:
+    return {text(found.get("type")): found for found in map(mapping, items(status_of(live).get("conditions")))}
+
+
+def _is_true(conditions: Mapping[str, Tree], name: str) -> bool:
+    return conditions.get(name, {}).get("status") in ("True", True)

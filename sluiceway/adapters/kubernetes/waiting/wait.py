@@ -1,0 +1,96 @@
+"""The wait itself: looks until everything runs, tells the person meanwhile, and words how it ended."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+
+from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.waiting.patience import Patience
+from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness, standing_of
+from sluiceway.adapters.kubernetes.waiting.watch import UNTOLD_END, Finding, Watch, cause_of, is_refusal
+from sluiceway.adapters.kubernetes.wording import listed
+from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Deployed, Failure
+from sluiceway.model.text import number
+from sluiceway.processes import interrupted_by
+
+_MOST = 3
+"""How many objects a sentence gives the cause of."""
+_MOST_NAMED = 100
+_DESCRIBE = "`kubectl describe` tells more."
+_RUN_AGAIN = "It does not run again by itself: mend the cause, delete it, and deploy anew."
+
+
+def until_running(place: Workplace, watch: Watch, patience: Patience) -> Deployed | Failure:
+    """Wait until all objects run at once. The notes of the result name what was not waited for."""
+    patience.begin()
+    late: list[Finding] = []
+    while True:
+        found = watch.look()
+        trouble = found if isinstance(found, Reason) else None
+        if not isinstance(found, Reason):
+            late = [each for each in found if each.state == "waiting"]
+            if failed := [each for each in found if each.state == "failed"]:
+                return Failure(_failed(failed))
+            if not late:
+                return Deployed(notes=tuple(_exemptions(found)))
+            place.tell([f"waiting for {each.live.kind} {each.live.name}: {each.cause}" for each in late])
+        elif is_refusal(found):
+            return Failure(replace(found, what=f"Whether the workloads run can't be told: {found.what}"))
+        elif found.kind == "timed-out" or interrupted_by():  # that is the end of the wait, and no news
+            trouble = None
+        else:
+            place.tell([f"waiting for the cluster: {found.what}"])
+        if not patience.pause():
+            return Failure(_gave_up(late, trouble, patience))
+
+
+def not_running(place: Workplace, objects: Iterable[LiveObject]) -> str:
+    """Say which of the objects that a preview has read don't run, as far as they tell it themselves; else nothing."""
+    judged = ((live, standing_of(live)) for live in objects if has_readiness(live))
+    late = [(live, standing) for live, standing in judged if standing.state in ("waiting", "failed")]
+    return _causes([Finding(live, standing.state, cause_of(standing, place.holds_secret)) for live, standing in late])
+
+
+def ended(patience: Patience, cause: str, step: str, names: Mapping[str, str]) -> Reason:
+    """Return the reason of a wait that a signal or the time limit has ended."""
+    if interrupted_by():
+        what = f"The wait was ended because Sluiceway was asked to end: {cause}"
+        return Reason("tool-error", what, "Deploy again to wait for the rest.", detail="not-ready", names=names)
+    minutes = f"{patience.minutes:g}"
+    what = f"Not ready after {minutes} minute{'' if patience.minutes == 1 else 's'}: {cause}"
+    step = f"{step} If it only needs longer, raise deployTimeout."
+    return Reason("timed-out", what, step, detail="not-ready", names={**names, "minutes": minutes})
+
+
+def _failed(failed: Sequence[Finding]) -> Reason:
+    first, step = failed[0], _DESCRIBE
+    if first.cause == UNTOLD_END:
+        step = "Give it a ttlSecondsAfterFinished of 60 or more, or the account the right to list events."
+    elif first.live.kind in ("Job", "Pod") and first.cause.startswith("it failed"):
+        step = "Mend the cause, and deploy anew." if first.live.deletes_itself else f"Its logs say why. {_RUN_AGAIN}"
+    return Reason("tool-error", _causes(failed), step, detail="workload-failed", names=_names(failed))
+
+
+def _gave_up(late: Sequence[Finding], trouble: Reason | None, patience: Patience) -> Reason:
+    """``late`` is of the last look that was answered; ``trouble`` why the very last one was not."""
+    unread = f"the cluster can't be read ({trouble.what})" if trouble else ""
+    cause = "; ".join(filter(None, (_causes(late), unread))) or "the cluster has not answered yet"
+    return ended(patience, cause, trouble.next_step if trouble else _DESCRIBE, _names(late))
+
+
+def _names(findings: Sequence[Finding]) -> dict[str, str]:
+    objects = listed([each.live.address for each in findings], _MOST_NAMED)
+    return {"object": findings[0].live.address, "cause": findings[0].cause, "objects": objects} if findings else {}
+
+
+def _causes(findings: Sequence[Finding]) -> str:
+    more = [f"and {number(len(findings) - _MOST, 'more object')}"] if findings[_MOST:] else []
+    return "; ".join([*(f"{each.live.address}: {each.cause}" for each in findings[:_MOST]), *more])
+
+
+def _exemptions(findings: Iterable[Finding]) -> Iterable[str]:
+    by_cause: dict[str, list[str]] = {}
+    for each in findings:
+        by_cause.setdefault(each.cause, []).append(each.live.address)
+    return (f"not waited for: {listed(addresses)} ({cause})" for cause, addresses in by_cause.items())

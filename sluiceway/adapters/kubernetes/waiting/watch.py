@@ -1,0 +1,263 @@
+"""Follows the objects of a deploy from one look at the cluster to the next, and says which of them don't run.
+
+An object's own status is judged in ``readiness.py``. Here is what takes more: its past, its pods, its kind, its events.
+"""
+
+import re
+import time
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Protocol
+
+from sluiceway.adapters.kubernetes import crd
+from sluiceway.adapters.kubernetes.objects import (
+    LiveObject,
+    Tree,
+    address_of,
+    is_built_in,
+    items,
+    mapping,
+    text,
+)
+from sluiceway.adapters.kubernetes.waiting.readiness import (
+    DECIDING,
+    READY,
+    Standing,
+    owners_of,
+    pod_trouble,
+    standing_of,
+    status_of,
+    tells_its_version,
+)
+from sluiceway.model.reasons import Reason
+from sluiceway.model.trees import at_path, leaves
+
+GRACE_SECONDS = 15
+"""How long a controller gets to react, where nothing says that it will; and how long an event may be late."""
+
+UNTOLD_END = "it was removed before its result could be read, and no event tells it"
+
+_WORD = re.compile(r"[A-Z][A-Za-z]{1,63}")
+"""The form of a ``reason`` that is shown. A custom resource can have any text there."""
+_COLUMN = re.compile(rf"""\.status\.conditions\[\?\(@\.type ?== ?["'](?:{"|".join(DECIDING)})["']\)\]""")
+_JOB_ENDS = (
+    "Completed",
+    *("BackoffLimitExceeded", "DeadlineExceeded", "PodFailurePolicy", "FailedIndexes", "MaxFailedIndexesExceeded"),
+)
+_POD_OWNERS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController", "Job")
+_TEMPLATE = ("spec", "template")
+_MOST_NAMESPACES = 3
+"""In how many namespaces pods are read only to say why they are not ready."""
+
+
+class Cluster(Protocol):
+    """How a tool reads the cluster for a wait. ``look`` counts the looks from 1, and is 0 for what is read only once.
+
+    ``replayed`` tells that a recording answers. It holds only the last look, so no grace is waited out.
+    """
+
+    look: int
+    replayed: bool
+
+    def read(self, wanted: Sequence[LiveObject]) -> list[LiveObject] | Reason:
+        """Return those of ``wanted`` that are there, with their status; other objects may be among them."""
+        ...
+
+    def listed(self, api_version: str, kind: str, namespaces: Collection[str | None]) -> list[LiveObject] | Reason:
+        """Return all objects of a kind in some namespaces; it may well be denied."""
+        ...
+
+
+@dataclass(frozen=True, slots=True)
+class Awaited:
+    """An object as the preview saw it, or as it would be made if it is ``new``.
+
+    ``changed``: this deploy wrote something to it. ``stated`` is its manifest, where all of that was applied.
+    """
+
+    seen: LiveObject
+    new: bool = False
+    changed: bool = False
+    stated: Tree = field(default_factory=dict, repr=False)
+
+    @property
+    def deletes_itself(self) -> bool:
+        """Whether it is a Job that goes some time after it is done."""
+        return self.seen.deletes_itself or LiveObject(self.stated).deletes_itself
+
+
+@dataclass(frozen=True, slots=True)
+class Finding:
+    """An object that is not simply ready, and the ``cause`` in words that hold no value."""
+
+    live: LiveObject
+    state: str
+    cause: str
+
+
+class Watch:
+    """The memory of one wait. ``is_secret`` tells whether a word holds a known secret.
+
+    Where the deploy ``acts``, a failure from before it is not final: it may have brought what the pods lacked.
+    """
+
+    def __init__(
+        self, awaited: Sequence[Awaited], cluster: Cluster, is_secret: Callable[[str], bool], *, acts: bool
+    ) -> None:
+        self._awaited, self._cluster, self._is_secret, self._acts = awaited, cluster, is_secret, acts
+        self._first: dict[str, LiveObject] = {}
+        self._ended: dict[str, Standing] = {}
+        self._since: dict[str, float] = {}
+        for each in awaited:
+            self._remember_end(each, each.seen)
+        self._definitions = self._read_definitions()
+
+    def look(self) -> list[Finding] | Reason:
+        """Read the cluster, and return the objects that are not simply ready, in their order."""
+        self._cluster.look += 1
+        found = self._cluster.read([each.seen for each in self._awaited])
+        if isinstance(found, Reason):
+            return found
+        there = {live.address: live for live in found}
+        gone = [each for each in self._awaited if each.deletes_itself and each.seen.address not in there]
+        if trouble := self._find_ends([each for each in gone if each.seen.address not in self._ended]):
+            return trouble
+        judged = [(each.seen, self._judge(each, there.get(each.seen.address))) for each in self._awaited]
+        return self._with_pods([(seen, standing) for seen, standing in judged if standing.state != "ready"])
+
+    def _judge(self, each: Awaited, live: LiveObject | None) -> Standing:
+        address = each.seen.address
+        if live is None and each.deletes_itself:
+            return self._ended.get(address) or Standing("waiting", "it is gone, and how it ended is not known yet")
+        if live is None:
+            return Standing("failed", "it is not in the cluster any more")
+        first = self._first.setdefault(address, live)
+        if live.uid != (first.uid if each.new else each.seen.uid or first.uid):
+            return Standing("failed", "someone deleted it and made it anew")
+        if _is_overwritten(each.stated, first, live):
+            return Standing("failed", "someone changed its pod template meanwhile")
+        self._remember_end(each, live)
+        standing = standing_of(live)
+        if standing.state == "failed" and self._acts and standing.since == standing_of(each.seen).since != "":
+            return replace(standing, state="waiting")
+        return standing if is_built_in(live.group) else self._of_custom(each, live, standing)
+
+    def _remember_end(self, each: Awaited, live: LiveObject) -> None:
+        if each.deletes_itself and (standing := standing_of(live)).state in ("ready", "failed"):
+            self._ended[live.address] = standing
+
+    def _of_custom(self, each: Awaited, live: LiveObject, standing: Standing) -> Standing:
+        """Judge a status that may be missing, or left from the version before, without saying so."""
+        definition = self._definitions.get((live.group, live.kind))
+        versions = list(crd.versions(definition).values()) if definition else []
+        columns = (mapping(column) for version in versions for column in items(version.get("additionalPrinterColumns")))
+        if standing.state == "silent" and any(_COLUMN.match(text(column.get("jsonPath"))) for column in columns):
+            return replace(standing, state="waiting")
+        may_come = not definition or any("status" in mapping(version.get("subresources")) for version in versions)
+        is_new = each.new or live.metadata.get("generation") != each.seen.metadata.get("generation")
+        is_untouched = not tells_its_version(live) and status_of(live) == status_of(each.seen)
+        in_doubt = standing.state == "silent" or (standing.state == "ready" and is_untouched)
+        if in_doubt and each.changed and is_new and may_come and self._has_grace(live.address):
+            return Standing("waiting", "its controller has not said anything of this version yet")
+        if standing.state == "silent":
+            return replace(standing, state="exempt") if may_come else READY
+        return standing
+
+    def _has_grace(self, address: str) -> bool:
+        now = time.monotonic()
+        return not self._cluster.replayed and now - self._since.setdefault(address, now) < GRACE_SECONDS
+
+    def _read_definitions(self) -> dict[tuple[str, str], LiveObject]:
+        """Read what the cluster says of its custom kinds, where an object's conditions may not tell enough."""
+        custom = (each for each in self._awaited if not is_built_in(each.seen.group))
+        if not any(each.new or standing_of(each.seen).state == "silent" for each in custom):
+            return {}
+        found = self._cluster.listed("apiextensions.k8s.io/v1", "CustomResourceDefinition", [None])
+        return {} if isinstance(found, Reason) else {crd.defined(live): live for live in found}
+
+    def _find_ends(self, jobs: Sequence[Awaited]) -> Reason | None:
+        """Learn from their events how Jobs ended that removed themselves between two looks."""
+        events = self._if_allowed("Event", {each.seen.namespace for each in jobs})
+        if isinstance(events, Reason):
+            return events
+        about: dict[str, list[LiveObject]] = {}
+        for event in events:
+            job = mapping(event.tree.get("involvedObject"))
+            address = address_of("batch", text(job.get("kind")), event.namespace, text(job.get("name")))
+            about.setdefault(address, []).append(event)
+        for each in jobs:
+            address = each.seen.address
+            known = self._first.get(address) or (None if each.new else each.seen)
+            if end := _end_of(each.seen, known, about.get(address, [])):
+                self._ended[address] = READY if end == "Completed" else Standing("failed", "it failed", end)
+            elif not self._has_grace(address):
+                self._ended[address] = Standing("failed", UNTOLD_END)
+        return None
+
+    def _if_allowed(self, kind: str, namespaces: Collection[str | None]) -> list[LiveObject] | Reason:
+        """List a core kind, the oldest first. The wait does without what it may not read."""
+        found = self._cluster.listed("v1", kind, namespaces) if namespaces else []
+        if isinstance(found, Reason):
+            return [] if is_refusal(found) else found
+        return sorted(found, key=_age)
+
+    def _with_pods(self, judged: Sequence[tuple[LiveObject, Standing]]) -> list[Finding] | Reason:
+        """Add what pods tell: why a workload is not ready, and whether a claim is used."""
+        needed = {seen.namespace for seen, standing in judged if standing.state == "unbound"}
+        troubled = (seen for seen, it in judged if seen.kind in _POD_OWNERS and it.state in ("waiting", "failed"))
+        wanted = needed | set(list(dict.fromkeys(seen.namespace for seen in troubled))[:_MOST_NAMESPACES])
+        found = self._if_allowed("Pod", wanted)
+        if isinstance(found, Reason):
+            return found
+        pods = [pod for pod in found if not pod.deletion_time]
+        used = {claim for pod in pods if status_of(pod).get("phase") == "Pending" for claim in _claims(pod)}
+        troubles = {owner: trouble for pod in pods if (trouble := pod_trouble(pod)) for owner in owners_of(pod)}
+        findings = []
+        for seen, standing in judged:
+            if standing.state == "unbound" and seen.address not in used:
+                findings.append(Finding(seen, "exempt", "no pod uses it yet"))
+            else:
+                newest = "" if standing.state == "exempt" else troubles.get(seen.address, "")
+                state = "waiting" if standing.state == "unbound" else standing.state
+                findings.append(Finding(seen, state, cause_of(standing, self._is_secret, newest)))
+        return findings
+
+
+def is_refusal(reason: Reason) -> bool:
+    """Tell whether a read is sure to fail again."""
+    return reason.detail == "denied" or reason.kind in ("output-too-large", "tool-missing")
+
+
+def cause_of(standing: Standing, is_secret: Callable[[str], bool], newest: str = "") -> str:
+    """Word a standing, with the trouble of the ``newest`` pod. Of the cluster's words only plain ones are shown."""
+    reason, newest = (
+        word if _WORD.fullmatch(word) and not is_secret(word) else "" for word in (standing.reason, newest)
+    )
+    return standing.words + (f" ({reason})" if reason else "") + (f", newest: {newest}" if newest else "")
+
+
+def _claims(pod: LiveObject) -> Iterator[str]:
+    for volume in items(at_path(pod.tree, ("spec", "volumes"))):
+        name = text(at_path(volume, ("persistentVolumeClaim", "claimName")))
+        yield address_of("", "PersistentVolumeClaim", pod.namespace, name)
+
+
+def _is_overwritten(stated: Tree, first: LiveObject, live: LiveObject) -> bool:
+    """Tell whether other pods are rolled out by now than those of the deploy, as after ``kubectl rollout undo``."""
+    if live.group != "apps" or at_path(first.tree, _TEMPLATE) == at_path(live.tree, _TEMPLATE):
+        return False
+    paths = leaves(at_path(stated, _TEMPLATE), _TEMPLATE)
+    return any(at_path(stated, path) == at_path(first.tree, path) != at_path(live.tree, path) for path in paths)
+
+
+def _end_of(seen: LiveObject, known: LiveObject | None, events: Iterable[LiveObject]) -> str:
+    """Return the reason of the event with which a Job ended. Earlier Jobs of its name have left events too."""
+    began = "" if known else _age(seen)[0]  # the dry run of the preview dated it, by the server's clock
+    runs = [(text(at_path(it.tree, ("involvedObject", "uid"))), it) for it in events if _age(it)[0] >= began]
+    uid = known.uid if known else runs[-1][0] if runs else ""
+    reasons = (text(event.tree.get("reason")) for run, event in runs if run == uid)
+    return next((reason for reason in reasons if reason in _JOB_ENDS), "")
+
+
+def _age(live: LiveObject) -> tuple[str, str]:
+    return text(live.metadata.get("creationTimestamp")), live.resource_version.zfill(20)

@@ -1,0 +1,43 @@
+from pathlib import Path
+
+import yaml
+
+from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness, owners_of, replaces_pods, standing_of
+from sluiceway.adapters.kubernetes.waiting.watch import cause_of
+from tests.adapters.kubectl.made import live
+
+
+def test_each_status_of_the_table() -> None:
+    table = yaml.load(Path(__file__).with_name("readiness.yaml").read_text(encoding="utf-8"), yaml.CSafeLoader)
+    for name, cases in table.items():
+        version, kind = name.split()
+        for expected, tree in cases.items():
+            found = live(kind, version=version, metadata={"generation": 2, **tree.pop("metadata", {})}, **tree)
+            standing = standing_of(found)
+            said = f"{standing.state}: {cause_of(standing, lambda _word: False)}".removesuffix(": ")
+            assert (name, has_readiness(found), said) == (name, True, expected)
+
+
+def test_other_built_in_kinds_are_not_looked_at() -> None:
+    others = (
+        live(),
+        live("Service"),
+        live("CronJob", version="batch/v1"),
+        live("Ingress", version="networking.k8s.io/v1"),
+    )
+    assert not any(map(has_readiness, others))
+
+
+def test_which_workloads_leave_no_old_pod() -> None:
+    strategies = {"type": "OnDelete"}, {"rollingUpdate": {"partition": 1}}
+    keeping = [{"paused": True}, {"replicas": 0}, *({"updateStrategy": it} for it in strategies)]
+    assert [replaces_pods(live("StatefulSet", version="apps/v1", spec=it)) for it in ({}, *keeping)] == [True] + [
+        False
+    ] * 4
+    assert not replaces_pods(live("ReplicaSet", version="apps/v1"))
+
+
+def test_a_pod_belongs_to_the_deployment_of_its_replica_set() -> None:
+    owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-2-5d4f"}
+    pod = live("Pod", metadata={"labels": {"pod-template-hash": "5d4f"}, "ownerReferences": [owner]})
+    assert list(owners_of(pod)) == ["ReplicaSet.apps/t/web-2-5d4f", "Deployment.apps/t/web-2"]

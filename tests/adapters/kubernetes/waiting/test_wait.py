@@ -1,0 +1,164 @@
+"""The wait from look to look, on a scripted cluster and by a clock that only sleeping moves."""
+
+from dataclasses import dataclass, field
+from typing import Any
+
+import pytest
+
+from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.waiting import patience, watch
+from sluiceway.adapters.kubernetes.waiting.patience import Patience
+from sluiceway.adapters.kubernetes.waiting.wait import until_running
+from sluiceway.adapters.kubernetes.waiting.watch import GRACE_SECONDS, UNTOLD_END, Awaited, Watch
+from sluiceway.model.reasons import Reason, timed_out
+from sluiceway.model.results import Deployed, Failure
+from tests.adapters.kubectl.made import live, workplace
+
+DENIED = Reason("tool-error", "may not", detail="denied")
+AWAY = Reason("tool-error", "the server is away", "Look at it.")
+UP = {"observedGeneration": 1, "replicas": 1, "updatedReplicas": 1, "availableReplicas": 1}
+DOWN = {**UP, "availableReplicas": 0}
+
+
+@dataclass
+class Clock:
+    now: float = 0.0
+
+    def monotonic(self) -> float:
+        return self.now
+
+    def sleep(self, seconds: float) -> None:
+        self.now += max(seconds, 1e-6)
+
+
+@pytest.fixture(autouse=True)
+def clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
+    made = Clock()
+    monkeypatch.setattr(patience, "time", made)
+    monkeypatch.setattr(patience, "_NAP", 60)
+    monkeypatch.setattr(watch, "time", made)
+    return made
+
+
+@dataclass
+class Cluster:
+    """Gives one of ``looks`` after the other, and then the last for ever."""
+
+    looks: list[Any]
+    lists: dict[str, Any] = field(default_factory=dict)
+    look: int = 0
+    replayed: bool = False
+
+    def read(self, _wanted: Any) -> Any:
+        return self.looks[min(self.look, len(self.looks)) - 1]
+
+    def listed(self, _version: str, kind: str, _namespaces: Any) -> Any:
+        return self.lists.get(kind, DENIED)
+
+
+def waited(awaited: Awaited, *looks: Any, minutes: float | None = None, acts: bool = True, **lists: Any) -> Any:
+    cluster = Cluster([[it] if isinstance(it, LiveObject) else it for it in looks], lists)
+    return until_running(workplace(), Watch([awaited], cluster, lambda _word: False, acts=acts), Patience(minutes))
+
+
+def cause(result: Failure) -> str:
+    return result.reason.names["cause"]
+
+
+def web(status: Any = None, uid: str = "1", **spec: Any) -> LiveObject:
+    metadata = {"uid": uid, "generation": 1}
+    return live("Deployment", "web", version="apps/v1", metadata=metadata, spec=spec, status=status or DOWN)
+
+
+@pytest.mark.parametrize(("minutes", "seconds"), [(None, 600), (25, 1500), (0.5, 30)])
+def test_it_ends_with_the_time_limit_or_after_ten_minutes(clock: Clock, minutes: float | None, seconds: int) -> None:
+    reason = waited(Awaited(web()), web(), minutes=minutes).reason
+    assert clock.now == pytest.approx(seconds)
+    assert (reason.kind, reason.detail, reason.names["object"]) == ("timed-out", "not-ready", "Deployment.apps/t/web")
+
+
+def test_a_server_that_is_away_is_asked_again_and_one_that_refuses_is_not() -> None:
+    assert waited(Awaited(web()), AWAY, web(), AWAY, web(UP)) == Deployed()
+    assert waited(Awaited(web()), DENIED, web(UP)).reason.detail == "denied"
+
+
+def test_the_reason_has_the_last_look_that_was_answered() -> None:
+    said = "Not ready after 1 minute: Deployment.apps/t/web: 0 of 1 pod ready"
+    assert waited(Awaited(web()), web(), timed_out(1, "get"), minutes=1).reason.what == said
+    away = waited(Awaited(web()), web(), AWAY, minutes=1).reason.what
+    assert away == f"{said}; the cluster can't be read (the server is away)"
+
+
+def test_what_someone_replaces_or_rolls_back_is_not_the_deploys() -> None:
+    assert cause(waited(Awaited(web()), web(UP, uid="2"))) == "someone deleted it and made it anew"
+    assert waited(Awaited(web(uid="dry run"), new=True), web(UP)) == Deployed()
+    ours = Awaited(web(), stated={"spec": {"template": {"image": "new"}}})
+    first = web(template={"image": "new"})
+    assert (
+        cause(waited(ours, first, web(UP, template={"image": "old"}))) == "someone changed its pod template meanwhile"
+    )
+    assert waited(ours, first, web(UP, template={"image": "new", "restartedAt": "now"})) == Deployed()
+
+
+def test_a_deadline_that_passed_before_the_deploy_is_final_only_if_that_changes_nothing() -> None:
+    def late(at: str) -> LiveObject:
+        condition = {"type": "Progressing", "reason": "ProgressDeadlineExceeded", "lastUpdateTime": at}
+        return web({**DOWN, "conditions": [condition]})
+
+    assert waited(Awaited(late("1")), late("1"), web(UP)) == Deployed()
+    assert waited(Awaited(late("1")), late("1"), web(UP), acts=False).reason.detail == "workload-failed"
+    assert waited(Awaited(late("1")), late("2"), web(UP)).reason.detail == "workload-failed"
+
+
+def test_a_claim_is_waited_for_once_a_pod_uses_it() -> None:
+    claim = live("PersistentVolumeClaim")
+    pod = live("Pod", spec={"volumes": [{"persistentVolumeClaim": {"claimName": "a"}}]}, status={"phase": "Pending"})
+    unused = Deployed(notes=("not waited for: PersistentVolumeClaim/t/a (no pod uses it yet)",))
+    assert waited(Awaited(claim), claim, Pod=[]) == unused
+    assert cause(waited(Awaited(claim), claim, Pod=[pod], minutes=0.1)) == "not bound to a volume"
+    assert isinstance(waited(Awaited(claim), claim, Pod=AWAY, minutes=0.1), Failure)
+
+
+def test_a_job_that_removed_itself_is_judged_by_the_events_of_this_run_alone() -> None:
+    def job(**more: Any) -> LiveObject:
+        metadata = {"uid": "new", "creationTimestamp": "5"}
+        return live("Job", version="batch/v1", metadata=metadata, spec={"ttlSecondsAfterFinished": 0}, **more)
+
+    def event(reason: str, uid: str, at: str) -> LiveObject:
+        about = {"kind": "Job", "name": "a", "uid": uid}
+        return live("Event", metadata={"creationTimestamp": at}, reason=reason, involvedObject=about)
+
+    new, earlier = Awaited(job(), new=True), event("Completed", "old", "4")
+    assert cause(waited(new, [], Event=[earlier])) == UNTOLD_END
+    assert cause(waited(new, [])) == UNTOLD_END
+    failed = [event("DeadlineExceeded", "new", "6"), earlier]
+    assert cause(waited(new, job(), [], Event=failed)) == "it failed (DeadlineExceeded)"
+    assert waited(new, [], Event=[event("Completed", "new", "6")]) == Deployed()
+    assert waited(Awaited(job(status={"conditions": [{"type": "Complete", "status": "True"}]})), []) == Deployed()
+
+
+def gear(generation: int = 1, ready: str = "") -> LiveObject:
+    status = {"conditions": [{"type": "Ready", "status": ready}]} if ready else {}
+    return live("Gear", version="example.com/v1", metadata={"generation": generation}, status=status)
+
+
+def definition(**version: Any) -> list[LiveObject]:
+    spec = {"group": "example.com", "names": {"kind": "Gear"}, "versions": [{"name": "v1", **version}]}
+    return [live("CustomResourceDefinition", spec=spec)]
+
+
+def test_a_custom_resource_without_conditions_gets_the_time_that_its_definition_calls_for(clock: Clock) -> None:
+    new = Awaited(gear(), new=True, changed=True)
+    assert (waited(new, gear(), CustomResourceDefinition=definition()), clock.now) == (Deployed(), 0)
+    (note,) = waited(new, gear(), CustomResourceDefinition=definition(subresources={"status": {}})).notes
+    assert note == "not waited for: Gear.example.com/t/a (no condition says that it is ready)"
+    assert GRACE_SECONDS <= clock.now <= GRACE_SECONDS + 5
+    shown = definition(additionalPrinterColumns=[{"jsonPath": ".status.conditions[?(@.type=='Ready')].status"}])
+    assert waited(new, gear(), CustomResourceDefinition=shown, minutes=1).reason.detail == "not-ready"
+
+
+def test_a_ready_that_may_be_left_from_the_version_before_is_not_believed_at_once(clock: Clock) -> None:
+    assert (waited(Awaited(gear(1, "True")), gear(1, "True")), clock.now) == (Deployed(), 0)
+    changed = Awaited(gear(1, "True"), changed=True)
+    assert cause(waited(changed, gear(2, "True"), gear(2, "False"), minutes=1)) == "Ready is False"
+    assert waited(changed, gear(2, "True")) == Deployed()
