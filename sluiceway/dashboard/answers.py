@@ -4,7 +4,8 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 
 from sluiceway.commands.github_run import WorkflowRun
-from sluiceway.dashboard.body import Board, Tick
+from sluiceway.dashboard.body import Board, Tick, parse
+from sluiceway.dashboard.body.building import RESCAN
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.events import edited_dashboard
 from sluiceway.dashboard.github import GitHub
@@ -13,7 +14,7 @@ from sluiceway.dashboard.step import Step
 from sluiceway.dashboard.writing import comment_on_stacks, stack_line, stacks_comment
 
 WAITING = "Ticked, and not deployed yet"
-STUCK = "Ticked, and not deployed"
+STUCK = "Ticked, and nothing was done"
 
 
 def tell_waiting(step: Step, number: int, waiting: Mapping[Tick, str]) -> None:
@@ -29,16 +30,17 @@ def tell_waiting(step: Step, number: int, waiting: Mapping[Tick, str]) -> None:
         comment_on_stacks(step, number, WAITING, new)
 
 
-def tell_stuck(github: GitHub, run: WorkflowRun, why: str, now: Board | None = None) -> None:
+def tell_stuck(github: GitHub, run: WorkflowRun, why: str, *, scan_too: bool = False) -> None:
     """Say on the issue whose edit began this run ``why`` none of its ticks is taken up, if GitHub lets us.
 
-    ``now`` is its board, where that is newer than the event's. It needs no project, which may be what is broken.
+    With ``scan_too`` that holds of the box for a scan as well. It needs no project, which may be what is broken.
     """
-    if (edited := edited_dashboard(run)) is None:
+    if (number := edited_dashboard(run)) is None:
         return
-    number, board = edited[0], now or edited[1]
-    if notes := {row.stack: why for row in board.rows.values() if row.deployable and row.ticked}:
-        with suppress(DashboardError):
+    with suppress(DashboardError):
+        board = parse(github.issue(number).body)  # not the event's: other runs may have taken those ticks since
+        ticked = [row.stack for row in board.rows.values() if row.deployable and row.ticked]
+        if notes := dict.fromkeys([*ticked, *([RESCAN] if scan_too and board.rescan else [])], why):
             text = stacks_comment(run, STUCK, notes)
             if text not in github.last_comments(number).values():
                 github.comment(number, text)

@@ -7,6 +7,7 @@ from secrets import token_hex
 from sluiceway.commands.arguments import Exit
 from sluiceway.commands.reporting import add_summary, report
 from sluiceway.dashboard.body import Board, FailedDeploy, Recent, cleared, draw, failed_why, replaced, with_recent
+from sluiceway.dashboard.body.formatting import AFTER_A_DEPLOY, for_the_dashboard
 from sluiceway.dashboard.errors import DashboardError, GitHubError
 from sluiceway.dashboard.github import State
 from sluiceway.dashboard.issue import board_of, find_dashboard
@@ -127,7 +128,7 @@ def _deploy(step: Step, record: Record) -> _Deploy:
     is_stuck = outcome == "failed" or (outcome == "moved" and row.reason is not None)
     again = is_stuck or (row.upkeep and row.state == "in-sync")
     shown = preview_stack(step.job, stack, drift=approval.drift) if again and not step.job.interrupted() else row
-    report(step.context, [row], "deploy")
+    report(step.context, [_for_who_ticked(step, row)], "deploy")
     if step.job.interrupted() and (is_stuck or shown.reason or shown.drift_reason):
         shown = unknown_row(stack.id, stack.tool, CANCELLED, TICK_AGAIN)
     elif shown is not row:  # the dashboard links to this run for the whole of its row
@@ -137,6 +138,14 @@ def _deploy(step: Step, record: Record) -> _Deploy:
     reason = row.reason or row.drift_reason
     why_failed = failed_why(reason, step.settings) if outcome == "failed" and reason else ""
     return _Deploy(record, outcome, shown, _why_moved(step, row, approval.hash), why_failed)
+
+
+def _for_who_ticked(step: Step, row: Row) -> Row:
+    """Return the row of a deploy for the run's log, which must not advise to run the job again: that does nothing."""
+    if row.reason is None:
+        return row
+    advice = for_the_dashboard(row.reason.next_step, step.settings, again=AFTER_A_DEPLOY)
+    return replace(row, reason=replace(row.reason, next_step=advice))
 
 
 def _why_moved(step: Step, row: Row, approved: str) -> str:

@@ -143,7 +143,7 @@ class Invocation:
                 _require_config(context.project)
             except (Problems, DashboardError):
                 if self.command in ("auto", "resolve") and not run.fork:
-                    tell_stuck(github, run, NO_PROJECT)
+                    tell_stuck(github, run, NO_PROJECT, scan_too=True)
                 raise
             # No tool gets the token; should one learn it some other way, it must not print it.
             context.concealed.add(

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any, Literal
 
 from sluiceway.commands.github_run import WorkflowRun
-from sluiceway.dashboard.body import Board, is_dashboard, parse
+from sluiceway.dashboard.body import is_dashboard
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.model.text import visible
 
@@ -78,12 +78,11 @@ def _other_branch(run: WorkflowRun) -> str | None:
     return f"The dashboard shows the branch {visible(run.default_branch)}, not {here}."
 
 
-def edited_dashboard(run: WorkflowRun) -> tuple[int, Board] | None:
-    """Return the number of the dashboard whose edit by a person began this run, and what it showed after that."""
-    if run.event != "issues" or _work_for_edit(run.payload) != "ticks":
-        return None
-    issue = run.payload["issue"]
-    return (issue["number"], parse(str(issue.get("body") or ""))) if isinstance(issue.get("number"), int) else None
+def edited_dashboard(run: WorkflowRun) -> int | None:
+    """Return the number of the dashboard whose edit by a person began this run; None for any other event."""
+    number = _mapping(run.payload.get("issue")).get("number")
+    is_ours = run.event == "issues" and _work_for_edit(run.payload) == "ticks"
+    return number if is_ours and isinstance(number, int) else None
 
 
 def _work_for_edit(payload: Mapping[str, Any]) -> Work | Skip:

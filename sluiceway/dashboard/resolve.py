@@ -97,15 +97,15 @@ def _dashboard(step: Step) -> Issue | None:
     issue, edited, why = find_dashboard(step), edited_dashboard(step.run), ""
     if issue is not None:
         step.result.url = issue.url
-        if edited and edited[0] != issue.number:  # as one that an earlier token opened
-            why = f"The issue #{edited[0]} is not the dashboard: {issue.url} is. What is ticked there deploys nothing."
+        if edited not in (None, issue.number):  # as one that an earlier token opened
+            why = f"The issue #{edited} is not the dashboard: {issue.url} is. What is ticked there deploys nothing."
     elif closed := closed_dashboard(step):
         why = f"The dashboard {closed.url} is closed: nothing is deployed from it. A scan opens it again."
     else:
         why = "There is no dashboard yet: the first scan makes it."
     if why:
         step.notice(why)
-        tell_stuck(step.github, step.run, why)
+        tell_stuck(step.github, step.run, why, scan_too=issue is None)
     return issue
 
 
@@ -173,7 +173,9 @@ class _Batch:
         behind = {other: self.under_way[other].id for other in before if other in self.under_way}
         stuck = [one for one in before if one not in behind and (one not in rows or not rows[one].done)]
         if stuck:
-            self._leave(stack, f"It depends on {', '.join(stuck)}, which must be deployed first: tick that too.")
+            has_boxes = all(one in rows and rows[one].deployable for one in stuck)
+            advice = "tick that too" if has_boxes else "a row without a box says what it lacks"
+            self._leave(stack, f"It depends on {', '.join(stuck)}, which must be deployed first: {advice}.")
         elif record := self._open(replace(approval, behind=behind)):
             # A record that waits links to no run: whichever starts it will own it.
             words = f"Waits for {', '.join(behind)}." if behind else "Its deploy follows."

@@ -94,7 +94,7 @@ def merge(step: Step, files: Sequence[str]) -> Scanned:
 
     reported = report(step.context, list(rows.values()), "scan")
     written = publish(step, Previews(reported, before, done, full=True, ended=ended, instead=instead))
-    tell_stuck(step.github, step.run, STILL_TICKED, written.board)
+    tell_stuck(step.github, step.run, STILL_TICKED)
     return Scanned(reported, written.board)
 
 

@@ -60,10 +60,10 @@ def test_a_cancelled_deploy_says_to_tick_again_and_gets_its_box_from_any_run(
     world.cluster.adapter.deploys = {**world.cluster.adapter.deploys, "db": cancelled}
     ada.tick(1, "**`db`**")
     ada.tick(1, "**`web`**")
-    assert world.after_edit().code != 0
+    outcome = world.after_edit()
     text = world.row("db").text()
     assert ("The run was cancelled" in text, "asked to end. Tick it again." in text) == (True, True)
-    assert "un it again" not in text
+    assert (outcome.code, "un it again" in text + outcome.log + outcome.out) == (1, False)
     assert (world.row("web").ticked, world.records("web")) == (True, [])
 
     monkeypatch.undo()
@@ -101,8 +101,16 @@ def test_a_tick_that_waits_for_another_stack_is_told_so_once(world: World, ada: 
 def test_who_ticks_is_told_of_a_broken_config(world: World, ada: Person) -> None:
     world.declare("nonsense: 1\n")
     ada.tick(1, "**`web`**")
-    assert world.after_edit().code == 2
-    assert ["`web`: sluiceway.yaml is missing or has problems" in one for one in said(world)] == [True]
+    ada.tick(1, "Scan all stacks now")
+    event = world.edited()
+    assert world.job("issues", event).code == 2
+    (comment,) = said(world)
+    assert [f"`{box}`: sluiceway.yaml is missing" in comment for box in ("web", "Scan all stacks now")] == [True] * 2
+
+    # A run that waited for its turn says nothing of ticks that are gone by then.
+    ada.untick(1, "**`web`**")
+    ada.untick(1, "Scan all stacks now")
+    assert (world.job("issues", event).code, len(said(world))) == (2, 1)
 
 
 def test_who_ticks_is_told_of_a_closed_dashboard(world: World, ada: Person) -> None:

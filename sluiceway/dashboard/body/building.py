@@ -18,6 +18,7 @@ ROOM = 61_000
 LAST_RESORT = LIMIT - 500
 """From here on rows lose what the deployment records tell too. What is left is for the head and the headings, which
 grow with the number of states."""
+RESCAN = "Scan all stacks now"
 
 _SECTIONS = (
     ("Deploying", ("deploying", "queued")),
@@ -78,8 +79,10 @@ class _Draft:
             run = settings.run(root.scan_run, "run of the scan") if is_whole else "run of a scan of all stacks"
             verb = "is" if short == 1 else "are"
             parts.append(f"{number(short, 'row')} {verb} shortened to fit here; the {run} shows all.")
+        if any(row.deployable for row in rows):
+            parts.append("A tick starts a run, which takes a while to begin: until then its row stays as it is.")
         if not settings.read_only:
-            parts.append(f"{TICKED if self._board.rescan else UNTICKED}Scan all stacks now {Marker('rescan')}")
+            parts.append(f"{TICKED if self._board.rescan else UNTICKED}{RESCAN} {Marker('rescan')}")
         parts += _sections(rows, settings, self._texts)
         if self._recent:
             parts += ["## Recently deployed", "\n".join(self._recent)]

@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from sluiceway.dashboard.body.formatting import BodySettings, code_span, cut, for_the_dashboard, link
+from sluiceway.dashboard.body.formatting import AFTER_A_DEPLOY, BodySettings, code_span, cut, for_the_dashboard, link
 from sluiceway.dashboard.body.markers import Marker, stamp
 from sluiceway.dashboard.body.rows import (
     AIM,
@@ -85,7 +85,7 @@ def queued(
 
 def failed_why(reason: Reason, settings: BodySettings) -> str:
     """Return why a deploy failed, for :class:`FailedDeploy`: without names on a redacted dashboard."""
-    return cut(for_the_dashboard(_sentence(reason, settings), settings, again="tick it again"))
+    return cut(for_the_dashboard(_sentence(reason, settings), settings, again=AFTER_A_DEPLOY))
 
 
 def _open_record(  # noqa: PLR0913, PLR0917 - those of its two callers

@@ -15,6 +15,7 @@ _LEFT_TO_RIGHT = "\u200e"
 _RIGHT_TO_LEFT = {"R", "AL", "AN"}
 _CUT = 300
 """Characters of a sentence that goes into a marker, or stands on a row that is shortened."""
+AFTER_A_DEPLOY = "tick it again"
 _TYPED = tuple(
     (re.compile(typed), words)
     for typed, words in (
@@ -94,7 +95,10 @@ def link(words: str, url: str) -> str:
 
 
 def for_the_dashboard(sentence: str, settings: BodySettings, *, again: str = "scan again") -> str:
-    """Return a reason or a note with what a person does here, in place of what they would type into a terminal."""
+    """Return a reason or a note with what a person does here, in place of what they would type into a terminal.
+
+    ``again`` is how they try once more what it is about.
+    """
     if not settings.boxes:  # then a terminal is how they deploy
         return sentence
     for typed, words in _TYPED:
