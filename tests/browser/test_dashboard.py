@@ -177,7 +177,7 @@ def test_boxes_links_and_folds_are_reached_by_keyboard_in_the_order_of_the_rows(
             break
         reached.append(name)
     assert reached == [
-        *("0123abc", "run 4711", "box of Scan all stacks now"),
+        *("sluiceway.yaml", "0123abc", "run 4711", "the workflow", "box of Scan all stacks now"),
         *("run 12",),
         *("box of api", "full preview", "1 change"),
         *("box of envs/prod", "full preview", "run 11", "1 change"),
@@ -306,7 +306,7 @@ def test_headings_make_an_outline_and_links_say_where_they_lead(page: Page, text
     leading: dict[str, set[str]] = {}
     for words, href in links:
         leading.setdefault(words, set()).add(href)
-    known = re.compile(r"full preview|log of the run|run of the scan|run \d+|[0-9a-f]{7}")
+    known = re.compile(r"sluiceway\.yaml|the workflow|full preview|log of the run|run of the scan|run \d+|[0-9a-f]{7}")
     assert [words for words in leading if not known.fullmatch(words)] == []
     assert {words: hrefs for words, hrefs in leading.items() if len(hrefs) != 1} == {}
 

@@ -53,3 +53,10 @@ def test_no_row_sends_a_person_to_a_terminal_unless_it_has_no_boxes(typed: str, 
     assert for_the_dashboard(typed, SETTINGS) == shown
     assert for_the_dashboard(typed, replace(SETTINGS, read_only=True)) == typed
     assert "sluiceway d" not in draw(replace(pending("a"), notes=(typed,)), SETTINGS).text()
+
+
+def test_shortened_rows_are_not_looked_for_in_the_run_of_a_scan_that_left_them_out() -> None:
+    rows = board(replace(draw(pending("a"), SETTINGS), short=True))
+    assert "the [run of the scan](" in body(rows)
+    narrowed = replace(rows, root=replace(ROOT, full_scan_at=AT - timedelta(hours=1)))
+    assert "the run of a scan of all stacks shows all." in body(narrowed)
