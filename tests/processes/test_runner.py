@@ -336,6 +336,23 @@ class TestTimeLimit:
 
 
 class TestLeftBehind:
+    @pytest.mark.parametrize("by_us", [True, False], ids=["ended by us", "killed by another"])
+    def test_a_plugin_in_a_group_of_its_own_ends_with_a_tool_that_is_killed(self, bench: Bench, *, by_us: bool) -> None:
+        program = (
+            "import os, time\n"
+            "if not os.fork():\n"
+            "    os.setpgid(0, 0); os.close(1); os.close(2)\n"
+            "    with open('pids', 'w') as file: file.write(f'{os.getppid()} {os.getpid()}')\n"
+            "time.sleep(60)"
+        )
+        with bench.runner() as runner:
+            running = runner.start(bench.command(program))
+            tool, plugin = map(int, wait_for(bench.directory / "pids").split())
+            if not by_us:
+                os.kill(tool, signal.SIGKILL)
+                assert running.wait().exit_code == -signal.SIGKILL
+        assert is_gone(plugin)
+
     def test_what_a_tool_leaves_running_is_left_alone_and_not_waited_for(
         self, bench: Bench, monkeypatch: pytest.MonkeyPatch
     ) -> None:

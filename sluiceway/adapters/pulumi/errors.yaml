@@ -18,7 +18,7 @@
   next: Run `pulumi login`, or set PULUMI_ACCESS_TOKEN for Pulumi Cloud or PULUMI_BACKEND_URL for a backend of your own.
 
 - id: token-refused
-  pattern: 'stderr: .*?(?:invalid access token|SAML SSO authentication is required|\[40[13]\]|error: forbidden)'
+  pattern: 'stderr: .*?(?:Unauthorized: No credentials|invalid access token|SAML SSO authentication is required|\[40[13]\]|error: forbidden)'
   detail: denied
   what: Pulumi's backend does not accept the login, or does not let it use the stack {stack}
   next: Run `pulumi login` again, or renew PULUMI_ACCESS_TOKEN, and check what it may do.
@@ -56,7 +56,7 @@
   next: Wait for it. If that run is gone, free the stack with `pulumi cancel {stack}` in {path}.
 
 - id: backend-unreachable
-  pattern: "stderr: .*?(?:unable to open (?:state directory|bucket)|error performing HTTP request|dial tcp)"
+  pattern: "stderr: .*?(?:unable to open (?:state directory|bucket)|performing HTTP request|dial tcp)"
   detail: state-unreadable
   what: Pulumi can't reach its backend
   next: Check PULUMI_BACKEND_URL or the project's backend.url, and the credentials for it. The job log has its words.

@@ -1,0 +1,151 @@
+"""A stand-in for Pulumi that prints the steps which a test gives it, in the form of the recorded ones."""
+
+import json
+from collections import Counter
+from contextlib import nullcontext
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from types import SimpleNamespace
+
+from sluiceway.adapters.pulumi import adapter
+from sluiceway.adapters.pulumi.events import SECRET
+from sluiceway.adapters.pulumi.properties import SIGNATURE
+from sluiceway.job_log.masking import Concealed
+from sluiceway.model.stacks import Stack
+from sluiceway.processes import Command, Outcome
+from sluiceway.runs.deploy import Approved, deploy_stack
+from sluiceway.runs.preview import diff_stack, preview_stack
+from tests.fakes import World
+
+MARKED = {SIGNATURE: SECRET, "ciphertext": "[secret]"}
+ROOT = "urn:pulumi:dev::app::pulumi:pulumi:Stack::app-dev"
+PROVIDER = "urn:pulumi:dev::app::pulumi:providers:shelf::default"
+KEY = "0b0e7a52-55b3-4c4b-9c0c-8d1f6f1f3a11"
+
+
+def urn(name):
+    return f"urn:pulumi:dev::app::shelf:index:Item::{name}"
+
+
+def state(name="db", inputs=None, **more):
+    inputs = inputs or {}
+    own = {"urn": urn(name), "custom": True, "id": f"{name}-1", "parent": ROOT, "provider": f"{PROVIDER}::{KEY}"}
+    return {**own, "inputs": inputs, "outputs": inputs, **more}
+
+
+def step(op, old=None, new=None, paths=None, **more):
+    detailed = paths and {path: {"diffKind": kind} for path, kind in paths.items()}
+    return {"op": op, "urn": (new or old)["urn"], "old": old, "new": new, "detailedDiff": detailed, **more}
+
+
+def create(name="db", /, **inputs):
+    return step("create", None, state(name, inputs, id=""))
+
+
+def update(old, new, *paths, name="db"):
+    return step("update", state(name, old), state(name, new), dict.fromkeys(paths or new, "update"))
+
+
+def replacement(name="db", *, old=None, delete_first=False, inputs=None):
+    old = {**(old or state(name)), "delete": not delete_first}
+    sides = old, state(name, inputs, id=""), {"shelf": "update-replace"}
+    steps = [step("create-replacement", *sides), step("replace", *sides), step("delete-replaced", old)]
+    return steps[::-1] if delete_first else steps
+
+
+def outputs(old, new, op="same"):
+    return step(op, None if op == "create" else {"urn": ROOT, "outputs": old}, {"urn": ROOT, "outputs": new})
+
+
+def said(message, severity="error", about=None):
+    return {"diagnosticEvent": {"message": message, "severity": severity, "urn": about}}
+
+
+def printed(*events, **summary):
+    """Return the stream of steps, each of which begins and ends, and of other events, with the summary that fits."""
+    steps = [it for it in events if "op" in it]
+    counts = Counter(op for op, *_ in {(it["op"], it["urn"], (it["old"] or {}).get("id")) for it in steps})
+    lines = [{"preludeEvent": {}}]
+    for it in events:
+        lines += [{kind: {"metadata": it}} for kind in ("resourcePreEvent", "resOutputsEvent")] if "op" in it else [it]
+    lines.append({"summaryEvent": {"resourceChanges": counts, "result": "succeeded", **summary}})
+    return "".join(f"{json.dumps(line)}\n" for line in lines)
+
+
+def export(*resources, **more):
+    return json.dumps({"deployment": {"resources": [{"urn": PROVIDER, "id": KEY}, *resources], **more}})
+
+
+@dataclass
+class Pulumi:
+    """``answers`` are by the words of a command that tell it from the others: a stdout, or a whole outcome."""
+
+    world: World
+    answers: dict = field(default_factory=dict)
+    stack: Stack = field(default=Stack("app:dev", "app", "pulumi", name="dev"))
+    plan: dict = field(default_factory=dict)
+    asked: dict[str, Command] = field(default_factory=dict)
+    log: list[str] = field(default_factory=list)
+
+    @classmethod
+    def at(cls, root):
+        (root / "app").mkdir(parents=True)
+        (root / "app/Pulumi.yaml").write_text("name: app\nruntime: python\n")
+        (root / "app/Pulumi.dev.yaml").write_text("config:\n  app:password: {secure: x}\n")
+        return cls(World(root), {"version": "v3.274.1\n", "config": "{}", "stack": export()})
+
+    def start(self, command):
+        flags = {"--refresh", "--diff", *(["--show-secrets"] if command.argv[1] == "stack" else [])}
+        does = " ".join((command.argv[1], *(word for word in command.argv if word in flags)))
+        self.asked[does] = command
+        answer = self.answers[does]
+        answer = answer.pop(0) if isinstance(answer, list) else answer
+        outcome = Outcome("exited", 0, answer.encode()) if isinstance(answer, str) else answer
+        for word in command.argv:
+            if word.startswith("--save-plan="):
+                Path(word.partition("=")[2]).write_text(json.dumps(self.plan))
+            if word.startswith("--plan="):
+                self.plan = json.loads(Path(word.partition("=")[2]).read_text())
+        for line in outcome.stdout.decode().splitlines() if command.watch else ():
+            command.watch(line)
+        return SimpleNamespace(wait=lambda: outcome)
+
+    def run(self, command):
+        return self.start(command).wait()
+
+    def relay(self, _stack, text):
+        concealed = Concealed()
+        concealed.add(self.world.concealed)
+        self.log.append(concealed.clean(text))
+
+    def job(self, **more):
+        job = self.world.job(adapter, [self.stack], relay=self.relay)
+        return replace(job, open_runner=lambda *_given: nullcontext(self), **more)
+
+    def row(self, *events, drift=False, **more):
+        self.answers |= {"preview": printed(*events)} if events else {}
+        return self._without_bugs(preview_stack(self.job(**more), self.stack, drift=drift))
+
+    def deploy(self, approved=None, *, repair=False):
+        def approve(row):
+            return Approved(approved or row.hash)
+
+        return self._without_bugs(deploy_stack(self.job(), self.stack, approve=approve, repair_drift=repair))
+
+    def diff(self):
+        return self._without_bugs(diff_stack(self.job(), self.stack))
+
+    def _without_bugs(self, result):
+        for _, error in self.world.bugs:
+            raise error
+        return result
+
+
+def failing(*events, exit_code=1, stderr=""):
+    return Outcome("exited", exit_code, printed(*events, result="failed").encode() if events else b"", stderr)
+
+
+def lines(changes):
+    return {
+        it.name: (it.op, it.tracking, *it.changed_keys) if it.tracking else (it.op, *it.changed_keys) for it in changes
+    }

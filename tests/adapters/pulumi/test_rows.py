@@ -1,0 +1,223 @@
+"""From the steps of a preview to a row: what the recorded scenarios don't reach."""
+
+import json
+
+import pytest
+
+from sluiceway.adapters.pulumi.changes import planned, with_values
+from sluiceway.adapters.pulumi.events import Stream
+from sluiceway.adapters.pulumi.properties import EXPORTED, UNKNOWN, Secrets
+from sluiceway.adapters.unreadable import Unreadable
+from sluiceway.model.paths import write_path
+from tests.adapters.pulumi.stand_in import (
+    MARKED,
+    PROVIDER,
+    ROOT,
+    create,
+    export,
+    lines,
+    outputs,
+    printed,
+    replacement,
+    state,
+    step,
+    update,
+    urn,
+)
+from tests.strategies import HOSTILE, dice_itself, for_all, for_each
+
+OLD = state(id="db-0", delete=True)
+
+
+def read(text):
+    stream = Stream.of(text.encode(), "stdout")
+    stream.check_whole()
+    secrets = Secrets((*stream.begun, *stream.closed), ["CANARY-config"])
+    found = planned(stream.closed, secrets)
+    return [with_values(it, secrets, lambda _path: True, lambda _value: False) for it in found]
+
+
+def changes(*steps):
+    return read(printed(*steps))
+
+
+def same(old=None, **new):
+    return step("same", state(**(old or {})), state(**new))
+
+
+@for_each(
+    [
+        (replacement(), {"db": ("replace", "shelf")}),
+        ([*replacement(), step("delete-replaced", OLD)], {"db": ("replace", "shelf"), "db#db-0": ("delete",)}),
+        ([same(), *[step("delete-replaced", OLD)] * 2], {"db#db-0": ("delete",), "db#db-0#2": ("delete",)}),
+        ([*replacement(old=OLD), step("delete-replaced", OLD)], {"db": ("replace", "shelf"), "db#db-0": ("delete",)}),
+        ([step("delete-replaced", OLD | {"retainOnDelete": True})], {"db#db-0": ("none", "forget")}),
+        ([step("delete-replaced", state())], {"db": ("delete",)}),
+        (replacement("new", old=state("old")), {"new": ("replace", "move", "shelf")}),
+        ([step("import-replacement", state(), state()), *replacement()[1:]], {"db": ("replace", "import", "shelf")}),
+        ([step("read", None, state()), step("discard", state("gone")), step("refresh", state("a"), state("a"))], {}),
+        ([create("a::b$c")], {"a::b$c": ("create",)}),
+        ([same(provider=f"{PROVIDER}_2_0_0::other")], {}),
+        ([same(provider=f"{PROVIDER.replace('default', 'mine')}::id")], {"db": ("update", "provider")}),
+        ([same({"protect": True}, parent=urn("desk"))], {"db": ("update", "parent", "protect")}),
+        ([step("update", state(protect=True), state(), diffs=["text"])], {"db": ("update", "protect", "text")}),
+        ([same({"inputs": {"text": "x"}}, inputs={"text": MARKED})], {"db": ("update", "text")}),
+        ([same({"inputs": {"map": MARKED}}, inputs={"map": {"CANARY": MARKED}})], {}),
+        ([update({}, {}, "__defaults[0]", "text")], {"db": ("update", "text")}),
+        ([update({}, {}, "__meta")], {"db": ("update", "__meta")}),
+        ([step("update", state(inputs={"a": {"b": 1}}), state(inputs={"a": {"b": 2}}))], {"db": ("update", "a")}),
+        ([outputs({}, {"a": 1}, "create"), create()], {"db": ("create",)}),
+        ([outputs({"a": 1, "b": [1]}, {"a": UNKNOWN, "b": [UNKNOWN], "c": None})], {}),
+        ([outputs({"a": {"id": "x"}}, {"a": {"id": "x", EXPORTED: True}})], {}),
+        (
+            [outputs({"a": 1, "b": "x", "c": 1}, {"a": "1", "b": MARKED, "d.e": UNKNOWN})],
+            {"app-dev": ("update", "outputs.a", "outputs.b", "outputs.c", 'outputs["d.e"]')},
+        ),
+    ]
+)
+def test_the_steps_of_a_resource_are_one_change(steps, expected):
+    assert lines(changes(*steps)) == expected
+
+
+def test_a_mark_that_only_the_refresh_dropped_is_no_change():
+    marked, plain = state(inputs={"text": MARKED}), state(inputs={"text": "CANARY"})
+
+    assert changes(step("refresh", marked, plain), step("same", plain, marked)) == []
+
+
+def test_an_output_that_becomes_secret_is_told_from_the_state_before_the_step():
+    plain, marked = state(outputs={"length": 1}), state(outputs={"length": MARKED})
+    begins = {"resourcePreEvent": {"metadata": step("same", plain, plain)}}
+    ends = {"resOutputsEvent": {"metadata": step("same", marked, marked)}}
+
+    assert lines(changes(begins, ends)) == {"db": ("update", "length")}
+
+
+def test_keys_force_a_replacement_where_the_provider_gives_no_kinds():
+    sides = state(), state()
+    made = step("create-replacement", *sides, diffs=["shelf", "text"], keys=["shelf"])
+
+    (change,) = changes(step("delete-replaced", sides[0]), step("replace", *sides), made)
+
+    assert (change.changed_keys, change.replace_keys) == (("shelf", "text"), ("shelf",))
+
+
+@for_each(
+    [
+        ('options.["a.b"]', {"options": {"a.b": 1}}, 'options["a.b"]'),
+        ('labels["a.[b"].c', {}, 'labels["a.[b"].c'),
+        ("labels.a.b", {"labels": {"a.b": 1}, "token": MARKED}, "labels.a.b"),
+        ("labels.CANARY", {"labels": MARKED}, "labels"),
+        ('["labels"]["CANARY"]', {"labels": MARKED}, '["labels"]'),
+        ("list[0].CANARY[1]", {"list": [MARKED]}, "list[0]"),
+        ("labels.a.b.CANARY", {"labels": {"a.b": MARKED}}, "labels"),
+        ("labels[CANARY]", {"labels": MARKED}, "labels"),
+        ('labels["of-CANARY-config"]', {"labels": {"of-CANARY-config": 1}}, "labels"),
+    ]
+)
+def test_a_path_is_the_providers_and_ends_at_a_secret(written, tree, expected):
+    for sides in ((tree, {}), ({}, tree)):
+        assert changes(update(*sides, written))[0].changed_keys == (expected,)
+
+
+def test_a_value_is_shown_only_if_it_is_known_and_no_copy_of_a_secret():
+    unmarked = step("refresh", state("other", {"token": MARKED}), state("other", {"token": "CANARY-read-back"}))
+    new = {
+        "open": 2,
+        "unknown": UNKNOWN,
+        "filtered": "user:[secret]@host",
+        "marked": MARKED,
+        "copy": "is CANARY-read-back",
+        "config": "CANARY-config",
+    }
+
+    (change,) = changes(unmarked, update(dict.fromkeys(new, "old"), new))
+
+    assert [(it.path, it.old, it.new) for it in change.values] == [("open", "old", "2")]
+
+
+@for_all(dice_itself)
+def test_nothing_below_a_mark_is_on_a_row(dice):
+    path = tuple(dice.choice([0, "a", "b.c", 'd"e', "f[0]", *HOSTILE[:8]]) for _ in range(dice.randint(0, 3)))
+    plain, marked = {"CANARY-key": "CANARY"}, MARKED
+    for key in reversed(("top", *path)):
+        plain, marked = ([it] if key == 0 else {key: it} for it in (plain, marked))
+    below = ("top", *path, "CANARY-key")
+    written = dice.choice([write_path(below), write_path(below).replace("[", ".["), ".".join(map(str, below))])
+    sides = [state(inputs=plain), state(inputs=plain)]
+    dice.choice(sides)[dice.choice(["inputs", "outputs"])] = marked
+
+    (change,) = changes(step("update", *sides, {written: "update"}))
+
+    assert (len(change.changed_keys), "CANARY" in repr(change)) == (1, False)
+
+
+GOOD = printed(create())
+
+
+@for_each(
+    [
+        ("", "a summary"),
+        (json.dumps({"steps": [], "changeSummary": {"same": 1}}, indent=1), "a summary"),
+        (GOOD.rpartition('{"summaryEvent"')[0], "a summary"),
+        (f"{GOOD}CANARY\n", "line 5 of stdout: expected one JSON object"),
+        (printed(create(), result="canceled"), "succeeded"),
+        (printed(create(), maybeCorrupt=True), "maybeCorrupt"),
+        (printed(create(), resourceChanges={"create": 1, "delete": 1}), "as many steps to delete"),
+        (printed({"resOutputsEvent": {"metadata": {"op": "delete", "urn": "CANARY"}}}), "a URN"),
+        (printed({"progressEvent": json.loads("[" * 300 + "]" * 300)}), "200 levels"),
+        (printed(create(), step("delete", state())), "one change"),
+        (printed(step("diff", state(), state())), "does not know: diff"),
+        (printed(step("discard-replaced", state())), "does not know: discard-replaced"),
+        (printed(step("delete", {"urn": ROOT})), "does not know: delete"),
+    ]
+)
+def test_what_is_not_a_whole_preview_is_never_in_sync(text, expected):
+    with pytest.raises(Unreadable) as caught:
+        read(text)
+    assert (expected in caught.value.reason.text, "CANARY" in caught.value.reason.text) == (True, False)
+
+
+@for_all(dice_itself, examples=60)
+def test_an_event_with_anything_in_any_place_is_read_or_refused(dice):
+    events = [
+        json.loads(it) for it in printed(*replacement(), update({"a": MARKED}, {"a": [1]}, name="b")).splitlines()
+    ]
+    node = dice.choice(events)
+    while isinstance(node[key := dice.choice(list(node))], dict) and node[key] and dice.random() < 0.85:
+        node = node[key]
+    node[key] = dice.choice([None, 1, True, "", "x", [], [[]], {}, {"": None}, MARKED])
+    try:
+        found = read("\n".join(map(json.dumps, events)))
+    except Unreadable:
+        return
+    assert {"replace", "update"} <= {it.op for it in found}
+
+
+def test_text_before_the_first_event_goes_to_the_job_log(pulumi):
+    pulumi.answers["preview"] = f"Installing policy pack\n{GOOD}"
+
+    assert (pulumi.row().state, pulumi.log) == ("pending", ["Installing policy pack"])
+
+
+def test_a_secret_output_that_changes_behind_its_mark_is_told_from_the_plan(pulumi):
+    both = {"changed": MARKED, "same": MARKED, "whole": {"token": MARKED}}
+    planned_outputs = {"changed": MARKED, "whole": {"token": MARKED, EXPORTED: True}}
+    pulumi.plan = {"resourcePlans": {ROOT: {"goal": {"outputDiff": {"updates": planned_outputs}}}}}
+
+    row = pulumi.row(outputs(both, both | planned_outputs))
+
+    assert lines(row.changes) == {"app-dev": ("update", "outputs.changed")}
+
+
+def test_steps_that_did_not_end_are_on_a_row_that_is_in_sync(pulumi):
+    pending = [{"type": kind, "resource": {"urn": urn(kind)}} for kind in ("creating", "deleting")]
+    pulumi.answers["stack"] = export(pending_operations=pending)
+
+    row = pulumi.row(same())
+
+    assert (row.state, [note.partition(": ")[0] for note in row.notes]) == (
+        "in-sync",
+        [urn("creating"), urn("deleting")],
+    )
+    assert "--clear-pending-creates" in row.notes[0]

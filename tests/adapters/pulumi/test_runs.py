@@ -1,0 +1,204 @@
+"""Drift checks, deploys and what the job log gets of them."""
+
+import json
+from dataclasses import replace
+
+import pytest
+
+from sluiceway.adapters.pulumi.errors import WITHHELD
+from sluiceway.adapters.pulumi.properties import EXPORTED, UNKNOWN
+from sluiceway.processes import Outcome
+from sluiceway.processes.environment import command_environment
+from tests.adapters.pulumi.stand_in import (
+    MARKED,
+    ROOT,
+    create,
+    export,
+    failing,
+    lines,
+    outputs,
+    printed,
+    replacement,
+    said,
+    state,
+    step,
+    update,
+    urn,
+)
+
+DB = update({"text": "1"}, {"text": "2"})
+APP = update({"text": "1"}, {"text": "2"}, name="app")
+
+
+def begins(it):
+    return {"resourcePreEvent": {"metadata": it}}
+
+
+def deployed(pulumi, planned, answer):
+    pulumi.answers |= {"preview": printed(*planned), "up": answer}
+    return pulumi.deploy()
+
+
+def test_no_command_takes_a_flag_from_the_environment_and_no_plan_stays(pulumi, tmp_path):
+    assert deployed(pulumi, [DB], printed(DB)).done == (f"applied {urn('db')}",)
+
+    job = {"PULUMI_OPTION_TARGET": "x", "PULUMI_ENABLE_STREAMING_JSON_PREVIEW": "false", "PULUMI_RUN_PROGRAM": "true"}
+    for command in pulumi.asked.values():
+        given = command_environment(job, command)
+        assert [given.get(name) for name in job] == [None, "true", "true"]
+    assert (list(pulumi.asked), list(tmp_path.rglob("plan*"))) == (["version", "preview", "config", "stack", "up"], [])
+
+
+def test_the_version_is_asked_once_in_a_job(pulumi):
+    shared = {}
+    pulumi.answers["version"] = ["v3.229.0\n"]
+
+    assert [pulumi.row(DB, shared=lambda _stack: shared).state for _ in range(2)] == ["pending"] * 2
+
+
+@pytest.mark.parametrize(
+    ("answer", "kind"),
+    [("v3.228.9\n", "tool-too-old"), ("CANARY", "unreadable-output"), (Outcome("not-started"), "tool-missing")],
+)
+def test_a_pulumi_that_is_unfit_has_no_row(pulumi, answer, kind):
+    pulumi.answers["version"] = answer
+
+    row = pulumi.row(DB)
+
+    assert (row.state, row.reason.kind, "CANARY" in row.reason.text) == ("preview-failed", kind, False)
+
+
+@pytest.mark.parametrize(("command", "answer"), [("config", "[]"), ("config", '{"a": 1}'), ("stack", "{}")])
+def test_a_config_or_a_state_that_cant_be_read_fails_the_preview(pulumi, command, answer):
+    pulumi.answers[command] = answer
+
+    assert pulumi.row(DB).reason.kind == "unreadable-output"
+
+
+def test_a_repair_shows_what_it_does_besides_putting_drift_back(pulumi):
+    waiting, read = state("old", delete=True), state("read", external=True)
+    pulumi.answers["refresh"] = printed(step("delete", state()), APP, step("delete", waiting), step("delete", read))
+    pulumi.answers["preview --refresh"] = pulumi.answers["up --refresh"] = printed(create(), APP, *replacement("user"))
+
+    row = pulumi.row(outputs({}, {}), drift=True)
+
+    assert (row.state, lines(row.changes)) == ("drift", {"user": ("replace", "shelf")})
+    assert lines(row.drift) == {"db": ("delete",), "app": ("update", "text")}
+    assert pulumi.deploy(row.hash, repair=True).outcome == "deployed"
+    assert pulumi.asked["up --refresh"].argv[-1].endswith("/plan-drift")
+
+    pulumi.answers["preview --refresh"] = printed(create(text="another"), APP, *replacement("user"))
+    assert pulumi.deploy(row.hash, repair=True).outcome == "moved"
+
+
+@pytest.mark.parametrize(("op", "kind"), [("refresh", "unreadable-output"), ("create", "unknown-step")])
+def test_a_refresh_that_does_not_say_what_it_found_is_not_clean(pulumi, op, kind):
+    pulumi.answers["refresh"] = printed(step(op, state(), state()))
+
+    assert pulumi.row(DB, drift=True).drift_reason.kind == kind
+
+
+def test_an_object_that_was_made_anew_after_the_preview_is_not_deleted(pulumi):
+    pulumi.answers["stack"] = [export(state()), export(state(id="db-2"))]
+
+    row = deployed(pulumi, [step("delete", state())], "")
+
+    assert (row.outcome, row.reason.detail, "up" in pulumi.asked) == ("moved", "set-changed", False)
+
+
+def test_a_rename_that_the_plan_would_stop_half_way_is_refused_before(pulumi):
+    steps = replacement("new", old=state("old"), delete_first=True)
+
+    assert (deployed(pulumi, steps, printed(*steps)).outcome, "up" in pulumi.asked) == ("refused", False)
+
+    pulumi.stack = replace(pulumi.stack, options={"exactPlan": False})
+    row = pulumi.deploy()
+    assert (row.done, pulumi.asked["up"].argv[-1]) == ((f"applied {urn('new')}",), "--stack=dev")
+    assert "more or less" in row.notes[-1]
+
+
+def test_a_resource_that_is_exported_as_a_whole_is_left_open_in_the_plan(pulumi):
+    planned = {"whole": {"id": "x", EXPORTED: True}, "number": 1.5}
+    pulumi.plan = {"resourcePlans": {ROOT: {"goal": {"outputDiff": {"adds": planned}}}}}
+
+    assert deployed(pulumi, [outputs({}, planned)], printed(outputs({}, planned))).outcome == "deployed"
+    assert pulumi.plan["resourcePlans"][ROOT]["goal"]["outputDiff"] == {"adds": {"whole": UNKNOWN, "number": 1.5}}
+
+
+VIOLATED = said(f"resource {urn('app')} violates plan: properties changed: ~~text[{{CANARY, ~~CANARY[}}!={{b}}]")
+PROTECTS = step("same", state(), state(protect=True))
+STAYS = step("same", state(), state())
+MISSED = said(f"expected resource operations for {urn('db')} but none were seen\n", about=urn("db"))
+COMPONENT = step("create", None, state("desk", custom=False))
+FIRST = replacement(delete_first=True)
+END = outputs({}, {})
+
+
+@pytest.mark.parametrize(
+    ("planned", "events", "outcome", "done", "words"),
+    [
+        ([APP], [VIOLATED], "moved", [], f"stopped at {urn('app')}"),
+        ([DB, APP], [DB, VIOLATED], "failed", ["applied db"], "exactPlan"),
+        ([DB, APP], [begins(DB), VIOLATED], "failed", [], "begun and not finished"),
+        ([PROTECTS, APP], [PROTECTS, VIOLATED], "failed", [], "the change of the state went out"),
+        ([COMPONENT, APP], [begins(COMPONENT), VIOLATED], "failed", ["applied desk"], "exactPlan"),
+        (FIRST, [*FIRST[:2], begins(FIRST[2]), said("no", about=urn("db"))], "failed", ["deleted db"], "failed at"),
+        ([APP, *replacement()], [APP, STAYS, END, MISSED], "deployed", ["applied app"], "needed no replacement"),
+        ([APP, *replacement()], [APP, STAYS, END, MISSED, said("no")], "failed", ["applied app"], "stopped at"),
+        ([APP, create()], [APP, END, MISSED], "failed", ["applied app"], "stopped at"),
+        ([APP, END], [begins(END), APP], "failed", ["applied app"], "outputs were not written"),
+        ([APP, END], [begins(END), said("Error: no", "info#err")], "failed", [], "program in app failed"),
+    ],
+)
+def test_a_deploy_that_pulumi_stops_says_what_was_done(pulumi, planned, events, outcome, done, words):  # noqa: PLR0913, PLR0917
+    row = deployed(pulumi, planned, failing(*events))
+
+    assert (row.outcome, [it.replace(urn(""), "") for it in row.done]) == (outcome, done)
+    assert words in f"{row.reason and row.reason.text} {row.notes}"
+
+
+def test_of_a_violated_plan_the_log_gets_the_names_alone(pulumi):
+    deployed(pulumi, [APP], failing(said("CANARY, as the program echoes it", "info#err"), VIOLATED))
+
+    assert pulumi.log == [f"error: {urn('app')} violates the plan: properties changed: text"]
+
+
+def test_a_deploy_that_was_killed_names_its_lock(pulumi):
+    row = deployed(pulumi, [DB, APP], Outcome("timed-out", -9, printed(DB, begins(APP)).encode(), limit=1))
+
+    assert (row.reason.kind, row.done) == ("timed-out", (f"applied {urn('db')}",))
+    assert [urn("app") in row.notes[0], "pulumi cancel dev" in row.notes[1]] == [True, True]
+
+
+SECRET_DB = step("refresh", state(inputs={"token": MARKED}), state(inputs={"token": "CANARY-read-back"}))
+QUOTES = said("CANARY-config CANARY-part CANARY-state CANARY-inner CANARY-read-back", "warning")
+
+
+def decrypted(value):
+    return {**MARKED, "plaintext": json.dumps(value)}
+
+
+def test_diagnostics_are_relayed_without_any_secret_that_can_be_known(pulumi):
+    entries = {"a:b": {"value": "CANARY-config"}, "a:c": {"value": "{…}", "objectValue": {"d": ["CANARY-part"]}}}
+    pulumi.answers["config"] = json.dumps({key: {**it, "secret": True} for key, it in entries.items()})
+    secret = decrypted({"a": "CANARY-state", "b": decrypted("CANARY-inner")})
+    pulumi.answers["stack --show-secrets"] = export(state(outputs={"made": secret}))
+
+    pulumi.row(SECRET_DB, QUOTES, said("CANARY", "debug"))
+
+    assert pulumi.log == ["warning: *** *** *** *** ***"]
+
+
+@pytest.mark.parametrize("command", ["config", "stack --show-secrets"])
+def test_they_are_left_out_where_the_secrets_cant_be_read(pulumi, command):
+    pulumi.answers[command] = failing(stderr="error: no key")
+
+    pulumi.row(SECRET_DB, QUOTES)
+
+    assert (WITHHELD in pulumi.log, "CANARY" in str(pulumi.log)) == (True, False)
+
+
+def test_so_is_the_diff(pulumi):
+    pulumi.answers |= {"preview": printed(SECRET_DB, DB), "stack --show-secrets": failing()}
+
+    assert ("not shown" in pulumi.diff().reason.what, "preview --diff" in pulumi.asked) == (True, False)
