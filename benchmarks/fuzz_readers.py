@@ -32,7 +32,12 @@ from sluiceway.adapters.kubernetes import goyaml, managed_fields, object_changes
 from sluiceway.adapters.kubernetes.ignore_differences import PathGlob
 from sluiceway.adapters.kubernetes.managed_fields import Counterparts
 from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.pulumi import changes as pulumi_changes
 from sluiceway.adapters.pulumi import projects
+from sluiceway.adapters.pulumi.events import Stream
+from sluiceway.adapters.pulumi.properties import Secrets
+from sluiceway.adapters.pulumi.state import Config, State, secrets_of_state
+from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.config import git_ignore, reading
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
@@ -125,6 +130,26 @@ def _kubectl_diff(data: bytes) -> Iterator[str]:
         whole = {path for path in object_changes.differing(LiveObject(live), merged) if path[:1] != ("status",)}
         assert narrow == whole, "both sides read together differ elsewhere than read whole"  # noqa: S101 - a fuzz target
         object_changes.update(item.live, item.merged.tree, narrow, lambda _path: True)
+
+
+def _pulumi_events(data: bytes) -> Iterator[str]:
+    stream = Stream.of(data, "stdout")
+    try:
+        # First, since a seed that is cut has no summary.
+        secrets = Secrets((*stream.begun, *stream.closed))
+        for it in pulumi_changes.planned(stream.closed, secrets):
+            pulumi_changes.with_values(it, secrets, lambda _path: True, lambda _value: False)
+        stream.check_whole()
+    except Unreadable as error:
+        yield error.expected
+
+
+def _pulumi_state(data: bytes) -> Iterator[str]:
+    for read in (State.of, Config.of, lambda printed: list(secrets_of_state(printed))):
+        try:
+            read(data)
+        except Unreadable as error:
+            yield from _texts(error)
 
 
 def _kubectl_objects(data: bytes) -> Iterator[str]:
@@ -374,6 +399,8 @@ READERS = (
     Reader("helm-release", _release, _files(f"{_LOSSES}release.yaml", recorded=_printed("helm", "get", "history"))),
     Reader("helm-render", _render, _files(f"{_LOSSES}render.yaml", recorded=_printed("helm", "template"))),
     Reader("helm-stderr", _helm_stderr, _files("tests/adapters/helm/stderr/*", recorded=_printed("helm"))),
+    Reader("pulumi-events", _pulumi_events, _files(recorded=_printed("pulumi", "preview", "refresh", "up"))),
+    Reader("pulumi-state", _pulumi_state, _files(recorded=_printed("pulumi", "stack", "config"))),
     Reader("recording", _recording, _recording_seeds),
     Reader(
         "config", _config, _files("examples/*/sluiceway.yaml", recorded=_sources("*", "sluiceway.yaml")), quotes=True

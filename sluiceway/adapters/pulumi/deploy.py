@@ -187,8 +187,8 @@ def chance(place: Workplace, plan: Plan) -> Failure | None:
         Reason(
             "tool-error",
             f"Two previews in a row give {unlike[0]} other values, so no approval of it can hold",
-            "Take the random value or the time out of the program (a resource of the `random` provider keeps its "
-            "value), or name the property in ignoreChanges.",
+            "Take the random value or the time out of the program: a resource of the `random` provider keeps its "
+            "value. If it is a name that the provider makes up, give one.",
             detail="random-render",
             names={"object": unlike[0]},
         )
