@@ -193,7 +193,8 @@ def _marks_in(state: Tree) -> set[Path]:
 
 def _now_secret(step: Step, secrets: Secrets, was_marked: set[Path]) -> Iterator[Line]:
     """Yield what the state holds in the clear until a deploy encrypts it."""
-    if step.is_component or not step.has_marks:
+    is_same = all(step.old.get(part) == step.new.get(part) for part in ("inputs", "outputs"))
+    if is_same or step.is_component or not step.has_marks:
         return
     was_marked = was_marked | _marks_in(step.old)
     for path in _marks_in(step.new) - was_marked:

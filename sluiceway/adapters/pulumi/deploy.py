@@ -68,7 +68,8 @@ def _result(
     # A component has no closing event unless it registers outputs, and is in the state from its first one.
     ended = [*stream.closed, *(it for it in stream.begun if it.is_component and it.op in ("create", "update"))]
     done = _done(ended, reading)
-    if succeeded(outcome):
+    # One that was asked to end when it was all but done has done all.
+    if succeeded(outcome) or (outcome.exit_code == 0 and stream.has_summary):
         unread = ("some of what pulumi up printed could not be read, so more may have been done",)
         return Deployed(done, unread if stream.fault else ())
     is_by_plan = reading.file is not None and (outcome.ended, outcome.exit_code) == ("exited", 1)

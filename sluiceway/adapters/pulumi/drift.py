@@ -32,7 +32,8 @@ def drift(place: Workplace, first: Preview) -> DriftFound | CannotCheck | Failur
         return _ALWAYS
     command = commands.refresh(place)
     try:
-        answer = heard(place, command, place.runner.run(command), context.config)
+        # A refresh does not run the program, which may mark what the state has in the clear.
+        answer = heard(place, command, place.runner.run(command), context.config, first.reading.secrets.marked_steps)
         if isinstance(answer, Failure):
             return answer
         stream, secrets = answer

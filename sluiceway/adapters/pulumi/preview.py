@@ -1,6 +1,6 @@
 """Previews a stack. Its version, config and state are asked for beside the preview, and cost no time of their own."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -13,7 +13,7 @@ from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.approval import RandomNames, Sealer
 from sluiceway.adapters.pulumi.changes import Planned, notes, planned, with_values
 from sluiceway.adapters.pulumi.errors import WITHHELD, conceal_state, failure, tell
-from sluiceway.adapters.pulumi.events import Stream
+from sluiceway.adapters.pulumi.events import Step, Stream
 from sluiceway.adapters.pulumi.projects import Project, read_project
 from sluiceway.adapters.pulumi.properties import Secrets
 from sluiceway.adapters.pulumi.saved_plan import settle_outputs
@@ -143,10 +143,15 @@ def _with_context(place: Workplace, command: Command) -> tuple[Context, Outcome]
     return failure(place, command, outcome, stream.diagnostics)
 
 
-def heard(place: Workplace, command: Command, outcome: Outcome, config: Config) -> tuple[Stream, Secrets] | Failure:
-    """Return the whole stream of a command that ended well, and relay its diagnostics. Raises :class:`Unreadable`."""
+def heard(
+    place: Workplace, command: Command, outcome: Outcome, config: Config, earlier: Sequence[Step] = ()
+) -> tuple[Stream, Secrets] | Failure:
+    """Return the whole stream of a command that ended well, and relay its diagnostics. Raises :class:`Unreadable`.
+
+    What is marked in the ``earlier`` steps is secret here too.
+    """
     stream = Stream.of(outcome.stdout, f"stdout of pulumi {command.argv[1]}")
-    secrets = Secrets((*stream.begun, *stream.closed), config.secrets)
+    secrets = Secrets((*earlier, *stream.begun, *stream.closed), config.secrets)
     tell(place, stream, secrets)
     if not succeeded(outcome):
         return failure(place, command, outcome, stream.diagnostics)

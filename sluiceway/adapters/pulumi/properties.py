@@ -18,6 +18,9 @@ UNKNOWN = "04da6b54-80e4-46f7-96ec-b56ff0331ba9"
 EXPORTED = "@isPulumiResource"
 """A key that a whole resource among the stack's outputs has, in a preview only."""
 
+_NESTED = (dict, list)
+_STATES = 4
+"""The trees of a step: inputs and outputs, old and new."""
 _FILTERED = "[secret]"
 """What the engine puts in the place of a secret of the config, within any text."""
 _SEGMENT = re.compile(
@@ -40,8 +43,17 @@ def nodes(tree: Any, at: Path = ()) -> Iterator[tuple[Path, Any]]:
 
 
 def marks(tree: Any) -> set[Path]:
-    """Return the paths of a tree's secrets."""
-    return {path for path, node in nodes(tree) if is_marked(node)}
+    """Return the paths of a tree's secrets. Asked of every state of a large stack, so it visits no scalar."""
+    found: set[Path] = set()
+    todo: list[tuple[Path, Any]] = [((), tree)] if isinstance(tree, dict | list) else []
+    while todo:
+        path, node = todo.pop()
+        if type(node) is dict and node.get(SIGNATURE) == SECRET:
+            found.add(path)
+        else:
+            below = node.items() if type(node) is dict else enumerate(node)
+            todo += [((*path, key), it) for key, it in below if type(it) in _NESTED]
+    return found
 
 
 def texts(tree: Any) -> Iterator[str]:
@@ -78,13 +90,16 @@ class Key(NamedTuple):
 class Secrets:
     """What is secret in some steps. A provider may hand a secret back unmarked, so a mark in any state counts."""
 
-    def __init__(self, steps: Iterable[Step], of_the_config: Iterable[str] = ()) -> None:
+    def __init__(self, steps: Sequence[Step], of_the_config: Iterable[str] = ()) -> None:
         self._trees: dict[str, list[Any]] = defaultdict(list)
         self._marks: dict[str, set[Path]] = defaultdict(set)
+        self.marked_steps = [step for step in steps if step.has_marks]
         for step in steps:
-            trees = [side.get(part) for side in (step.old, step.new) for part in ("inputs", "outputs")]
-            self._trees[step.urn] += trees
-            self._marks[step.urn].update(*map(marks, trees if step.has_marks else ()))
+            trees = self._trees[step.urn]
+            for tree in (side.get(part) for side in (step.old, step.new) for part in ("inputs", "outputs")):
+                if tree not in trees[-_STATES:]:  # most states are the same, in both events of a step
+                    trees.append(tree)
+                    self._marks[step.urn].update(marks(tree) if step.has_marks else ())
         self._above = {
             (urn, path[:end]) for urn, own in self._marks.items() for path in own for end in range(len(path))
         }

@@ -91,6 +91,16 @@ def test_a_repair_shows_what_it_does_besides_putting_drift_back(pulumi):
     assert pulumi.deploy(row.hash, repair=True).outcome == "moved"
 
 
+def test_a_path_of_drift_ends_where_only_the_program_has_a_mark(pulumi):
+    old, new = ({"labels": {"CANARY": value}} for value in "12")
+    pulumi.answers["refresh"] = printed(update(old, new, "labels.CANARY"))
+    pulumi.answers["preview --refresh"] = printed(update(new, {"labels": MARKED}, "labels.CANARY"))
+
+    row = pulumi.row(step("same", state(inputs=old), state(inputs={"labels": MARKED})), drift=True)
+
+    assert (lines(row.drift), "CANARY" in repr(row)) == ({"db": ("update", "labels")}, False)
+
+
 @pytest.mark.parametrize(("op", "kind"), [("refresh", "unreadable-output"), ("create", "unknown-step")])
 def test_a_refresh_that_does_not_say_what_it_found_is_not_clean(pulumi, op, kind):
     pulumi.answers["refresh"] = printed(step(op, state(), state()))
