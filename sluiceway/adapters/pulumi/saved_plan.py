@@ -45,7 +45,9 @@ def _read(file: Path) -> Tree:
 def cannot_hold(changes: Iterable[Planned]) -> Reason | None:
     """Return why the plan would stop half-way: it has the delete of a renamed resource under the wrong name."""
     renamed = next((it.change for it in changes if it.change.previous_address and DELETED_FIRST in it.remarks), None)
-    return renamed and Reason(
+    if renamed is None:
+        return None
+    return Reason(
         "preparation-failed",
         f"Nothing was deployed: {renamed.address} is renamed, and deleted before it is made anew. Pulumi's saved plan "
         "can't hold both at once, and would stop half-way",
