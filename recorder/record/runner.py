@@ -17,7 +17,6 @@ class Taken:
     places: Places
     outcome: Outcome | None = None
     look: int = 0
-    private: Path | None = None
 
 
 @dataclass(slots=True)
@@ -28,12 +27,13 @@ class Tape:
     _running: list["_Recorded"] = field(default_factory=list)
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
-    def start(self, command: Command, places: Places, runner: Runner, private: Path) -> "_Recorded":
-        """Start ``command`` and keep its place in the order. ``private`` tells one stack from another."""
+    def start(self, command: Command, places: Places, runner: Runner) -> "_Recorded":
+        """Start ``command`` and keep its place in the order."""
         with self._lock:
-            taken = Taken(Asked.of(command, places), places, look=command.look, private=private)
+            taken = Taken(Asked.of(command, places), places, look=command.look)
             # How often a wait looks is chance, and only its last look decides.
-            self.commands[:] = (it for it in self.commands if not (0 < it.look < taken.look and it.private == private))
+            while self.commands and 0 < self.commands[-1].look < taken.look:
+                self.commands.pop()
             running = runner.start(command)
             self.commands.append(taken)
             recorded = _Recorded(running, taken)
@@ -65,8 +65,9 @@ class RecordingRunner:
         self.before(command)
         if self.tape is None:
             return self.inner.start(command)
-        places = Places(self.root, self.private, command.placeholders, command.originals)
-        return self.tape.start(command, places, self.inner, self.private)
+        return self.tape.start(
+            command, Places(self.root, self.private, command.placeholders, command.originals), self.inner
+        )
 
     def run(self, command: Command) -> Outcome:
         """Start ``command`` and wait for it."""

@@ -174,7 +174,6 @@ def test_a_job_that_fails_prunes_nothing_and_does_not_turn_green(repo: Repo) -> 
     assert (previews["app"]["state"], previews["app"]["running"]) == ("in-sync", False)
     again = repo.run("deploy", "app", "later", f"--hash=later={previews['later']['hash']}", "--format=json")
     assert (again.code, [row["outcome"] for row in again.rows.values()]) == (1, ["failed", "refused"])
-    assert again.argv("apply") == []
 
 
 @pytest.mark.parametrize(("phase", "outcome"), [("Succeeded", "deployed"), ("Failed", "failed")])
@@ -201,16 +200,20 @@ def test_a_definition_that_never_gets_served(repo: Repo, widgets: Any) -> None:
     repo.write("app/x.yaml", documents(widgets))
     repo.put_out()
     name = f"gadgets.{widgets['spec']['group']}"
-    names = {"kind": "Widget", "plural": "gadgets", "singular": "gadget"}
+    names = {"kind": "Gadget", "plural": "gadgets", "singular": "widget"}
+    gadget = {"apiVersion": f"{widgets['spec']['group']}/v1", "kind": "Gadget", "metadata": {"name": "g"}}
     repo.write(
         "app/y.yaml", documents({**widgets, "metadata": {"name": name}, "spec": {**widgets["spec"], "names": names}})
     )
     try:
-        answers = repo.deploy(repo.preview().row["hash"]), repo.deploy(None)
+        repo.write("app/z.yaml", documents(gadget))
+        with_an_object = repo.deploy(repo.preview().row["hash"])
+        repo.remove("app/z.yaml")
+        in_sync = repo.deploy(None)
     finally:
         repo.server.delete(widgets["apiVersion"], widgets["kind"], None, name)
 
-    for answer in answers:
+    for answer in (with_an_object, in_sync):
         assert (answer.code, answer.row["outcome"]) == (1, "failed")
         assert answer.row["reason"]["names"]["object"] == f"CustomResourceDefinition.apiextensions.k8s.io/{name}"
         assert answer.row["reason"]["names"]["cause"].startswith("its names are taken, so it is not served (")

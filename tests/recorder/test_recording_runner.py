@@ -93,10 +93,8 @@ def test_an_arranged_step_keeps_nothing(tool: Tool) -> None:
     assert recording(tool, None).run(command("diff")).exit_code == 1
 
 
-def test_of_a_wait_only_the_last_look_is_kept_for_each_stack(tool: Tool) -> None:
+def test_of_each_wait_only_the_last_look_is_kept(tool: Tool) -> None:
     tape = Tape()
-    other = RecordingRunner(tool, Path("/repo"), Path("/other"), tape, lambda _: None)
-    other.run(replace(command("other"), look=1))
-    for word, look in (("apply", 0), ("first", 1), ("pods", 1), ("second", 2), ("events", 2), ("delete", 0)):
+    for word, look in (("kinds", 1), ("apply", 0), ("first", 1), ("pods", 1), ("second", 2), ("events", 2)):
         recording(tool, tape).run(replace(command(word), look=look))
-    assert [taken.asked.argv[1] for taken in tape.commands] == ["other", "apply", "second", "events", "delete"]
+    assert [taken.asked.argv[1] for taken in tape.commands] == ["kinds", "apply", "second", "events"]

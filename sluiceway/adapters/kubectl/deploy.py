@@ -21,7 +21,13 @@ from sluiceway.adapters.kubectl.pruning.in_use import WAY_OUT, still_read
 from sluiceway.adapters.kubectl.pruning.planning import Pruning
 from sluiceway.adapters.kubectl.refusals import explain_apply
 from sluiceway.adapters.kubectl.stages.applies import stages_of
-from sluiceway.adapters.kubectl.waiting import gave_up_on_webhook, is_webhook_down, wait_for, webhook_words
+from sluiceway.adapters.kubectl.waiting import (
+    gave_up_on_webhook,
+    is_webhook_down,
+    wait_for,
+    webhook_words,
+    why_not_served,
+)
 from sluiceway.adapters.kubernetes.errors.table import NAME
 from sluiceway.adapters.kubernetes.waiting.patience import Patience
 from sluiceway.adapters.kubernetes.wording import listed
@@ -64,14 +70,18 @@ def deploy(place: Workplace, plan: KubectlPlan) -> Deployed | Failure:
 
 def _apply_and_prune(kubectl: Kubectl, plan: KubectlPlan, patience: Patience | None) -> Deployed | Failure:
     said, stderr = Counter[str](), ""
-    for stage in stages_of(kubectl, plan.split) if plan.split else [kubectl]:
+    early = len(plan.split.stages) - 1 if plan.split else 0
+    for number, stage in enumerate(stages_of(kubectl, plan.split) if plan.split else [kubectl]):
         if isinstance(stage, Reason):
             return _half_applied(stage, plan, said)
         taken, warnings, refusal = _apply(stage, plan, patience)
         said.update(taken)
         stderr += warnings
+        if patience and not refusal and number < early:  # its definitions, without which the next can't be checked
+            refusal = why_not_served(stage, plan, patience)
         if refusal:
-            return _half_applied(refusal, plan, said)
+            waited_in_vain = refusal.detail in ("not-ready", "workload-failed")
+            return _half_applied(_with_unpruned(refusal, plan) if waited_in_vain else refusal, plan, said)
     done, pruning = _done(plan, said), plan.saved.pruning
     if reason := _left_over(stderr) or _applied_after_all(plan, said):
         return _nothing_deleted(reason, done)
@@ -89,6 +99,8 @@ def _apply(kubectl: Kubectl, plan: KubectlPlan, patience: Patience | None) -> tu
     """
     outcome = kubectl.run(kubectl.commands.apply())
     taken, stderr = Counter(applied_words(outcome.stdout)), outcome.stderr
+    if patience:
+        patience.begin()
     while not succeeded(outcome):
         reason = explain_apply(kubectl, outcome)
         if patience is None or not _only_webhooks_are_down(outcome):
@@ -114,6 +126,7 @@ def _only_webhooks_are_down(outcome: Outcome) -> bool:
 
 
 def _with_unpruned(reason: Reason, plan: KubectlPlan) -> Reason:
+    """Add to the reason of a failed wait what it keeps from being deleted, and the way out."""
     addresses = [live.address for live in plan.saved.deletes]
     if not addresses:
         return reason

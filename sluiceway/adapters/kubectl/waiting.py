@@ -51,6 +51,14 @@ def wait_for(kubectl: Kubectl, plan: KubectlPlan, patience: Patience) -> Deploye
     return until_running(kubectl.place, watch, patience)
 
 
+def why_not_served(stage: Kubectl, plan: KubectlPlan, patience: Patience) -> Reason | None:
+    """Wait for what an early stage has applied for later ones; return why that failed."""
+    applied = {manifest.identity for manifest in stage.manifests}
+    pairs = tuple(each for each in plan.pairs if each.manifest.identity in applied)
+    waited = wait_for(stage, replace(plan, pairs=pairs), patience)
+    return waited.reason if isinstance(waited, Failure) else None
+
+
 def is_webhook_down(reason: Reason) -> bool:
     """Tell whether the API server could not ask an admission or conversion webhook."""
     return reason.next_step == ERRORS["webhook-down"].next

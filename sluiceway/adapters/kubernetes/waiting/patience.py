@@ -8,6 +8,7 @@ DEFAULT_MINUTES = 10
 """How long a deploy without a time limit of its own waits."""
 
 _FIRST_PAUSE, _LONGEST_PAUSE = 0.25, 5.0
+_LONGEST_REST = 15.0
 _GROWTH = 1.5
 _NAP = 0.05
 """Seconds between two looks at whether a signal came."""
@@ -36,10 +37,10 @@ class Patience:
     def pause(self) -> bool:
         """Sleep until the next try is due; return False where there is none, since time is up or a signal came.
 
-        A pause is at least as long as the try before it took, so that a large stack does not keep the server busy.
+        After a slow try it rests about as long as that took, so that a large stack does not keep the server busy.
         """
         now = time.monotonic()
-        due = now + min(max(self._pause, now - self._woke), self.seconds_left)
+        due = now + min(max(self._pause, min(now - self._woke, _LONGEST_REST)), self.seconds_left)
         while interrupted_by() is None and (left := due - time.monotonic()) > 0:
             time.sleep(min(left, _NAP))
         self._pause, self._woke = min(self._pause * _GROWTH, _LONGEST_PAUSE), time.monotonic()
