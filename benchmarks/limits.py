@@ -1,21 +1,26 @@
-"""What large stacks cost, and how what is too large is refused: outcome, wall time and peak memory of each command.
+"""What large stacks cost, and how what is too large is refused: outcome, time and peak memory of each command.
 
     python benchmarks/limits.py [--minor 1.34] [case ...]
 
-It makes its own cluster. The memory is the resident peak of the Python process, then that of the largest kubectl.
-A case: ``objects`` (5,000 in one stack), ``object`` (one of 1 MB), ``inventory`` (more than a ConfigMap holds) or
-``stacks`` (300 of them).
+It makes its own cluster. Processor time and resident peak are given for the Python process, then for kubectl.
+A case: ``objects`` (5,000 in one stack), ``growth`` (1,250 to 5,000 Deployments), ``object`` (one of 1 MB),
+``inventory`` (more than a ConfigMap holds) or ``stacks`` (300 of them).
 """
 
 import argparse
 import json
 import os
+import signal
 import subprocess
 import sys
 import tempfile
 import time
 from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from itertools import pairwise
 from pathlib import Path
+
+from sets import deployments
 
 from recorder import tools
 from recorder.clusters.local import LocalCluster
@@ -26,8 +31,9 @@ LIMIT = 900
 _MEASURED = (
     "import atexit, resource, runpy, sys\n"
     "def peak():\n"
-    "    mine, theirs = (resource.getrusage(who).ru_maxrss >> 10 for who in (0, -1))\n"
-    "    open(sys.argv.pop(1), 'w').write(f'{mine} {theirs}')\n"
+    "    used = [f'{it.ru_utime + it.ru_stime:.1f} s in {it.ru_maxrss >> 10} MiB'\n"
+    "            for it in map(resource.getrusage, (0, -1))]\n"
+    "    open(sys.argv.pop(1), 'w').write('Python {}, kubectl {}'.format(*used))\n"
     "file = sys.argv.pop(1)\n"
     "atexit.register(lambda: (sys.argv.insert(1, file), peak()))\n"
     "runpy.run_module('sluiceway', run_name='__main__', alter_sys=True)\n"
@@ -41,6 +47,7 @@ class Repo:
         kubectl = tools.need("kubectl", cluster.minor).path
         path = f"{kubectl.parent}{os.pathsep}{os.environ['PATH']}"
         home = {"HOME": str(root), "PATH": path, "PYTHONPATH": str(Path(__file__).resolve().parents[1])}
+        self.cluster = cluster
         self.root = root
         self.environment = {**os.environ, **cluster.environment(), **home, "GITHUB_REPOSITORY": "acme/shop"}
 
@@ -63,9 +70,9 @@ class Repo:
             argv, cwd=self.root, env=self.environment, capture_output=True, check=False, timeout=LIMIT
         )
         seconds = time.perf_counter() - begun
-        mine, theirs = (self.root / "peak").read_text().split()
+        used = (self.root / "peak").read_text()
         rows: list[dict[str, object]] = json.loads(done.stdout)["stacks"] if done.stdout[:1] == b"{" else []
-        print(f"{title}: {_outcome(rows, done)}, {seconds:.1f} s, {mine} MiB (kubectl {theirs} MiB)", flush=True)
+        print(f"{title}: {_outcome(rows, done)}, {seconds:.1f} s ({used})", flush=True)
         return rows
 
 
@@ -97,6 +104,30 @@ def objects(repo: Repo) -> None:
     for value in ("1", "2"):
         repo.write(0, (config_map(f"c-{number}", value) for number in range(5000)))
         round_of(repo, f"5,000 objects, {'created' if value == '1' else 'changed'}")
+
+
+@contextmanager
+def _without_controllers(cluster: LocalCluster) -> Iterator[None]:
+    """Pause the cluster's controllers: their writes to thousands of new objects would make previews repeat."""
+    pid = cluster.processes["kube-controller-manager"].pid
+    os.kill(pid, signal.SIGSTOP)
+    try:
+        yield
+    finally:
+        os.kill(pid, signal.SIGCONT)
+
+
+def growth(repo: Repo) -> None:
+    """Have more and more Deployments, all changed."""
+    repo.configure()
+    (repo.root / "s0").mkdir()
+    apply = ["kubectl", "apply", "--server-side", "--namespace=limits", "-f", "-"]
+    with _without_controllers(repo.cluster):
+        for before, count in pairwise((0, 1250, 2500, 5000)):
+            new = "---\n".join(deployments(count, "1").split("---\n")[before:]).encode()
+            subprocess.run(apply, input=new, env=repo.environment, stdout=subprocess.DEVNULL, check=True, timeout=LIMIT)
+            (repo.root / "s0" / "all.yaml").write_text(deployments(count, "2"), encoding="utf-8")
+            repo.run(f"{count:,} changed Deployments, preview", "preview", "--format=json")
 
 
 def one_object(repo: Repo) -> None:
@@ -133,6 +164,7 @@ CASES: dict[str, Callable[[Repo], None]] = {
     "object": one_object,
     "inventory": inventory,
     "stacks": stacks,
+    "growth": growth,  # last: the controllers then have minutes of work
 }
 
 

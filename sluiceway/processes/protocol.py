@@ -41,7 +41,7 @@ class Command:
     tried: bool = False
     """Whether another command stands in where this one fails: none of its stderr is relayed."""
     tried_above: int | None = None
-    """The exit code above which it counts as ``tried``. Its stderr is then held back until it has ended."""
+    """The exit code above which it counts as ``tried``, if stdout is empty. Its stderr waits until it ends."""
     newer: tuple[str, ...] = ()
     """The last words of ``argv`` that older recordings lack. If all, their replay succeeds with no output."""
     sieve: Callable[[], Sieve] | None = None
@@ -64,8 +64,8 @@ class Command:
     """Of a command that polls, which round it belongs to, from 1. A recording keeps only the last round."""
 
     def is_given_up(self, outcome: "Outcome") -> bool:
-        """Tell whether the command ended with an exit code above ``tried_above``."""
-        code = outcome.exit_code if outcome.ended == "exited" else None
+        """Tell whether the command ended with an exit code above ``tried_above``, and nothing on stdout."""
+        code = outcome.exit_code if outcome.ended == "exited" and not outcome.stdout else None
         return self.tried_above is not None and code is not None and code > self.tried_above
 
 

@@ -145,9 +145,10 @@ def test_a_conflict_is_taken_again_only_for_a_caller_that_reports_it(tmp_path: P
     assert diffing.diff(of(20, runner, tmp_path), Commands.diff).stdout == b"differs"
 
 
-def test_a_diff_that_ran_out_of_time_is_not_taken_again(tmp_path: Path) -> None:
-    runner = Diffs(crowded=Outcome("timed-out", 130))
-    assert diffing.diff(of(20, runner, tmp_path), Commands.diff).ended == "timed-out"
+@pytest.mark.parametrize("outcome", [Outcome("timed-out", 130), Outcome("exited", 2, b"shown by a diff program")])
+def test_a_diff_that_ran_out_of_time_or_has_printed_is_not_taken_again(tmp_path: Path, outcome: Outcome) -> None:
+    runner = Diffs(crowded=outcome)
+    assert diffing.diff(of(20, runner, tmp_path), Commands.diff) == outcome
     assert len(runner.asked) == 1
 
 
