@@ -17,7 +17,7 @@ from sluiceway.commands.output import Output
 from sluiceway.dashboard import events
 from sluiceway.dashboard.body import LIMIT
 from sluiceway.dashboard.edit_history import MOST
-from sluiceway.dashboard.errors import DashboardError, Unreachable
+from sluiceway.dashboard.errors import DashboardError, NoHistory, Unreachable
 from sluiceway.dashboard.github import Actor, GitHub, History, Issue, Kind, Role, State
 from sluiceway.dashboard.github.client import REVISIONS_A_PAGE, REVISIONS_KEPT
 from sluiceway.dashboard.records import ENVIRONMENT
@@ -164,6 +164,8 @@ class Probe:
             except (_Unasked, Unreachable) as error:
                 self.lost |= isinstance(error, Unreachable)
                 yield Answer(_UNASKED, claim, str(error))
+            except NoHistory as error:  # it says what follows
+                yield Answer(_FAILS, claim, str(error))
             except DashboardError as error:
                 yield Answer(_FAILS, claim, f"{error} {otherwise}")
 

@@ -92,13 +92,15 @@ def test_a_pull_request_is_previewed_by_that_account(shop: HelmRepo, account: Pa
         shop.write("net/all.yaml", documents(config_map("kept"), *net))
         shop.chart(config_map("site", data={"level": CANARY + level}), secret("s", p=SECRET + word), path="site")
 
-    def configure(*shown: str) -> None:
+    def configure(*more: object, shown: str = "spec.replicas") -> None:
         net = {"path": "net", "tool": "kubectl", "options": {"namespace": shop.namespace, "prune": True}}
-        shop.configure(net, shop.stack("site"), dashboard={"showValues": ["spec.replicas", *shown]})
+        shop.configure(net, shop.stack("site"), *more, dashboard={"showValues": [shown]})
 
     def change() -> None:
         write(deployment(replicas=2), ROLE, level="three", word="two")
-        configure("data.*")  # which must show nothing
+        shop.write("far/all.yaml", documents(config_map("far")))
+        far = {"path": "far", "tool": "kubectl", "options": {"namespace": "not-the-accounts"}}
+        configure(far, shown="data.*")  # which must show nothing
 
     write(config_map("theirs"), config_map("ours"), deployment(replicas=0), level="one", word="one")
     configure()
@@ -117,7 +119,7 @@ def test_a_pull_request_is_previewed_by_that_account(shop: HelmRepo, account: Pa
         state.token(TOKEN, state.bot, {"contents": "read", "pull-requests": "write"})
         words = ("pr-preview", "--tool=kubectl", "--tool=helm", f"--rows={rows}")
         first = runner.job("pull_request", *words, payload=event, KUBECONFIG=str(account))
-        assert (first.code, runner.server.exchanges) == (0, []), first.out + first.err
+        assert (first.code, runner.server.exchanges) == (1, []), first.out + first.err
         second = runner.job("pull_request", "pr-comment", f"--rows={rows}", payload=event, PATH="")
         assert second.code == 0, second.err
         (comment,) = state.issues[0].comments
@@ -131,5 +133,6 @@ def test_a_pull_request_is_previewed_by_that_account(shop: HelmRepo, account: Pa
     assert f"**Will be deleted:** `ConfigMap/{here}/theirs`" in anyway
     assert f"update `Secret/{here}/s`" in anyway
     assert "theirs" not in own
+    assert "### Preview failed\n\n- **`far`** (new stack)" in own
     assert CANARY not in comment.body + rows.read_text(encoding="utf-8")
     assert shop.objects(*kinds) == before

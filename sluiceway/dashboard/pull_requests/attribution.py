@@ -1,23 +1,25 @@
 """Tells what a pull request changes from what is merged already and waits for a tick."""
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
 
 from sluiceway.model.changes import Change
 from sluiceway.model.rows import Footprint, Row
+from sluiceway.model.sealing import Seals
 from sluiceway.model.text import number
 
 _MOST_NAMED = 3
+NO_SEALS = Seals(None)
 UNTOLD = "the default branch can't be previewed, so some of this may be its own, and not this pull request's"
 FAILS_TOO = "the preview of the default branch fails too"
 
 
 @dataclass(frozen=True, slots=True)
 class Seen:
-    """The preview of one side. ``digests`` stand for the values of its objects; None where the adapter gives none."""
+    """The preview of one side. ``seals`` stand for the values of its objects, and say where they go."""
 
     row: Row
-    digests: Mapping[str, str] | None = field(default=None, repr=False)
+    seals: Seals = NO_SEALS
 
 
 def attribute(merged: Seen, base: Seen | None) -> tuple[Row | None, Row | None]:
@@ -52,9 +54,9 @@ def attribute(merged: Seen, base: Seen | None) -> tuple[Row | None, Row | None]:
 
 def _same_values(change: Change, merged: Seen, base: Seen) -> bool:
     """Tell whether two changes that read alike are alike: both sides may set one field, each to another value."""
-    if merged.digests is None or base.digests is None:
-        return change.op == "delete"
-    return merged.digests.get(change.address) == base.digests.get(change.address)
+    ours, theirs = ((it.seals.digests or {}).get(change.address) for it in (merged, base))
+    has_values = change.op not in ("delete", "none")
+    return merged.seals.target == base.seals.target and ours == theirs and (ours is not None or not has_values)
 
 
 def _overlap(changes: Sequence[Change]) -> list[str]:

@@ -2,7 +2,7 @@
 
 import os
 import secrets
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from pathlib import Path
@@ -18,7 +18,7 @@ from sluiceway.commands.reporting import report
 from sluiceway.config import Config
 from sluiceway.config.file import NAMES
 from sluiceway.dashboard.errors import DashboardError
-from sluiceway.dashboard.pull_requests.attribution import Seen, attribute
+from sluiceway.dashboard.pull_requests.attribution import NO_SEALS, Seen, attribute
 from sluiceway.dashboard.pull_requests.base_checkout import Base, base_of
 from sluiceway.dashboard.pull_requests.handover import Forecast, Pull, Unseen
 from sluiceway.dashboard.scope import touched_stacks
@@ -26,6 +26,7 @@ from sluiceway.dashboard.sharding import write_part
 from sluiceway.model.globs import glob_matches
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import Row
+from sluiceway.model.sealing import Seals
 from sluiceway.model.show_values import ShowValues
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import number, visible
@@ -142,10 +143,11 @@ class _Sides:
 
     def preview(self, project: Project, stacks: Sequence[Stack]) -> dict[str, Seen]:
         """Preview ``stacks`` of ``project``. Raises :class:`DashboardError` where the job is cancelled meanwhile."""
-        digests: dict[str, Mapping[str, str] | None] = {}
+        seals: dict[str, Seals] = {}
 
         def observe(stack: Stack, found: Preview | Failure) -> None:
-            digests[stack.id] = found.seals.digests if isinstance(found, Preview) and found.seals else None
+            if isinstance(found, Preview) and found.seals:
+                seals[stack.id] = found.seals
 
         if stacks and project is not self._context.project:
             self._context.log.say("Without the pull request:")
@@ -155,4 +157,4 @@ class _Sides:
             rows = list(preview_stacks(job, stacks, progress=self._context.progress))
         if job.interrupted():
             raise DashboardError("The preview was interrupted: there is no result.")
-        return {row.stack: Seen(row, digests.get(row.stack)) for row in rows}
+        return {row.stack: Seen(row, seals.get(row.stack, NO_SEALS)) for row in rows}

@@ -19,7 +19,7 @@ from tests.fakes import CONFLICT, CREATE, DELETE, UPDATE
 
 def from_files(place):
     """Preview a stack whose files are its objects: each holds a value to be set, or `delete`, or `fail`."""
-    held = {file.name: file.read_text() for file in sorted(place.directory.iterdir()) if file.name != ".keep"}
+    held = {file.name: file.read_text() for file in sorted(place.directory.iterdir()) if file.name[0] != "."}
     if "fail" in held.values():
         return CONFLICT
 
@@ -120,6 +120,19 @@ def test_a_default_branch_with_problems_takes_no_change_off_the_pull_request(rep
     assert [(row.stack, row.notes, row.changes[0].values) for row in found.rows] == [("web", (UNTOLD,), ())]
 
 
+def test_a_submodule_is_the_default_branchs_too_and_a_branch_that_is_up_to_date_needs_no_merge(repo):
+    write(repo, web__theirs="one", db__theirs="one")
+    git(repo.root / "web", "init", "--quiet", "--template=", f"--separate-git-dir={repo.root.parent / 'module'}")
+    git(repo.root / "web", "commit", "--quiet", "--allow-empty", "--message=module")
+    event = pushed(repo.server, merge_of(repo.root, lambda: write(repo, db__ours="one", Makefile="")))
+    event["pull_request"]["base"]["sha"] = git(repo.root, "rev-parse", "HEAD^1")
+    git(repo.root, "update-ref", "HEAD", "HEAD^2")
+
+    _, found = previewed(repo, event)
+
+    assert (addresses(found.rows), addresses(found.anyway)) == ({"db": ["ours"]}, {"db": ["theirs"], "web": ["theirs"]})
+
+
 def test_a_checkout_without_the_base_says_what_to_do(repo):
     event = pushed(repo.server, merge_of(repo.root, lambda: write(repo, web__a="one")))
     (repo.root / ".git" / "shallow").write_text(git(repo.root, "rev-parse", "HEAD") + "\n")
@@ -158,10 +171,9 @@ def test_a_pull_request_into_another_branch_deploys_nothing_and_a_misspelt_tool_
     assert (outcome.code, found.rows, repo.previewed()) == (0, (), set())
 
 
-def seen(*changes, notes=(), digests=None):
-    return Seen(
-        Row("web", "fake", "pending" if changes else "in-sync", "0" * 16, changes=changes, notes=notes), digests
-    )
+def seen(*changes, notes=(), digest=None, target=""):
+    row = Row("web", "fake", "pending" if changes else "in-sync", "0" * 16, changes=changes, notes=notes)
+    return Seen(row, Seals({UPDATE.address: digest} if digest else {}, target=target))
 
 
 FAILED = Seen(Row("web", "fake", "preview-failed", reason=CONFLICT.reason))
@@ -176,7 +188,8 @@ BOTH = "the default branch has a change of ConfigMap/shop/settings waiting too: 
         (seen(notes=("old",)), seen(notes=("old",)), None, None),
         (seen(notes=("old", "kept")), seen(notes=("old",)), ((), ("kept",)), None),
         (seen(), seen(DELETE), ((), (TAKEN_BACK,)), None),
-        (seen(UPDATE, digests={}), seen(UPDATE, digests={}), None, (UPDATE,)),
+        (seen(UPDATE, digest="a"), seen(UPDATE, digest="a"), None, (UPDATE,)),
+        (seen(UPDATE, digest="a"), seen(UPDATE, digest="a", target="another cluster"), ((UPDATE,), (BOTH,)), None),
         (seen(DELETE, UPDATE), seen(DELETE, UPDATE), ((UPDATE,), (BOTH,)), (DELETE,)),
         (seen(CREATE, notes=("old",)), seen(notes=("old",)), ((CREATE,), ("old",)), None),
         (seen(CREATE), FAILED, ((CREATE,), (UNTOLD,)), None),
