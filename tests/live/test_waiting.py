@@ -94,7 +94,9 @@ def test_a_rollout_is_waited_for_and_prunes_come_after_it(repo: Repo) -> None:
 
     repo.only(prune=True, wait=True)
     repo.write("app/x.yaml", version("settings-2456789bcd"))
-    with deploying(repo) as deploy:
+    row = repo.preview().row
+    assert row["running"] is False
+    with deploying(repo, digest=row["hash"]) as deploy:
         first, second = pods(repo, 2)
         set_status(repo, first, READY)
         set_status(repo, second, stuck("ImagePullBackOff"))

@@ -25,6 +25,7 @@ from sluiceway.adapters.kubectl.pruning.planning import settle_deletes
 from sluiceway.adapters.kubectl.saved_set import SavedSet, save_set
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.digests import Stated, cluster_of, seal
+from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change, Diff, repeated_address
 from sluiceway.model.reasons import Reason, unreadable
@@ -96,8 +97,10 @@ def _running(saved: SavedSet, pairing: Pairing, *, keep: bool) -> tuple[bool, li
     from sluiceway.adapters.kubernetes.waiting.wait import not_running  # noqa: PLC0415 - most stacks don't wait
 
     causes = not_running(saved.kubectl.place, pairing.live)
+    is_missing = any(each.created and has_readiness(each.created) for each in pairing.pairs)
     way_out = [f"the deletes come after the wait. {WAY_OUT}"] if saved.deletes else []
-    return not causes, [f"not running: {causes}", *way_out] if causes and not keep else []  # a deploy's wait says it
+    notes = [f"not running: {causes}", *way_out] if causes and not keep else []  # a deploy's wait says it
+    return not (causes or is_missing), notes
 
 
 def _home(saved: SavedSet, readings: Readings) -> str | None:

@@ -34,7 +34,7 @@ def until_running(place: Workplace, watch: Watch, patience: Patience) -> Deploye
                 return Failure(_failed(failed))
             if not late:
                 return Deployed(notes=tuple(_exemptions(found)))
-            place.tell([f"waiting for {each.live.kind} {each.live.name}: {each.cause}" for each in late])
+            place.tell([f"waiting for {watch.name_of(each.live)}: {each.cause}" for each in late])
         elif is_refusal(found):
             return Failure(replace(found, what=f"Whether the workloads run can't be told: {found.what}"))
         elif found.kind == "timed-out" or interrupted_by():  # that is the end of the wait, and no news
@@ -69,6 +69,8 @@ def _failed(failed: Sequence[Finding]) -> Reason:
         step = "Give it a ttlSecondsAfterFinished of 60 or more, or the account the right to list events."
     elif first.live.kind in ("Job", "Pod") and first.cause.startswith("it failed"):
         step = "Mend the cause, and deploy anew." if first.live.deletes_itself else f"Its logs say why. {_RUN_AGAIN}"
+    elif "(ProgressDeadlineExceeded)" in first.cause:
+        step += " If it only needs longer, raise its progressDeadlineSeconds."
     return Reason("tool-error", _causes(failed), step, detail="workload-failed", names=_names(failed))
 
 

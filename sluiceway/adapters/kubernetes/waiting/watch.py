@@ -105,12 +105,17 @@ class Watch:
         self, awaited: Sequence[Awaited], cluster: Cluster, is_secret: Callable[[str], bool], *, acts: bool
     ) -> None:
         self._awaited, self._cluster, self._is_secret, self._acts = awaited, cluster, is_secret, acts
+        self._is_spread = len({each.seen.namespace for each in awaited} - {None}) > 1
         self._first: dict[str, LiveObject] = {}
         self._ended: dict[str, Standing] = {}
         self._since: dict[str, float] = {}
         for each in awaited:
             self._remember_end(each, each.seen)
         self._definitions = self._read_definitions()
+
+    def name_of(self, live: LiveObject) -> str:
+        """Name an object briefly: with its namespace only where the wait is about several."""
+        return f"{live.kind} {live.place if self._is_spread else live.name}"
 
     def look(self) -> list[Finding] | Reason:
         """Read the cluster, and return the objects that are not simply ready, in their order."""

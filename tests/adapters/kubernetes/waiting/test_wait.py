@@ -77,6 +77,12 @@ def test_it_ends_with_the_time_limit_or_after_ten_minutes(clock: Clock, minutes:
     assert (reason.kind, reason.detail, reason.names["object"]) == ("timed-out", "not-ready", "Deployment.apps/t/web")
 
 
+def test_the_progress_names_a_namespace_only_where_there_are_several() -> None:
+    other = Awaited(live("Pod", namespace="u"))
+    watches = (Watch(it, Cluster([]), bool, acts=True) for it in ([Awaited(web())], [Awaited(web()), other]))
+    assert [it.name_of(web()) for it in watches] == ["Deployment web", "Deployment t/web"]
+
+
 def test_a_server_that_is_away_is_asked_again_and_one_that_refuses_is_not() -> None:
     assert waited(Awaited(web()), AWAY, web(), AWAY, web(UP)) == Deployed()
     assert waited(Awaited(web()), DENIED, web(UP)).reason.detail == "denied"
