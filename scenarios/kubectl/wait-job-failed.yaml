@@ -19,6 +19,7 @@ steps:
         template:
           spec:
             restartPolicy: Never
+            serviceAccountName: none # so it has no pod, whose end the last look would race
             containers: [{name: migrate, image: docker.io/library/busybox:1.37.0, args: [CANARY-migrate]}]
   - deploy: recorded
   - preview: recorded

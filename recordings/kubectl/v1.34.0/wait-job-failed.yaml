@@ -4,7 +4,7 @@ description: A Job fails while the deploy waits. Nothing is pruned, and the next
 repository: octo-org/shop
 cluster: local
 versions: {kubectl: v1.34.0, server: v1.34.4}
-digest: sha256:44f9781ee1d17f8295556e5178f6d7b6e5ca725b39c36750fd7d19f6e924ef83
+digest: sha256:d64192696150ce625c4fcc3971e427ce924ba8b60422c205c01ee1e5c9300cc2
 steps:
 - deploy: deploy
   files:
@@ -27,6 +27,7 @@ steps:
         template:
           spec:
             restartPolicy: Never
+            serviceAccountName: none # so it has no pod, whose end the last look would race
             containers: [{name: migrate, image: docker.io/library/busybox:1.37.0, args: [CANARY-migrate]}]
     app/settings.yaml: |
       apiVersion: v1
@@ -258,7 +259,7 @@ steps:
       diff -N -U1000000 <tmp>/LIVE-1/batch.v1.Job.shop.migrate <tmp>/MERGED-2/batch.v1.Job.shop.migrate
       --- <tmp>/LIVE-1/batch.v1.Job.shop.migrate
       +++ <tmp>/MERGED-2/batch.v1.Job.shop.migrate
-      @@ -0,0 +1,48 @@
+      @@ -0,0 +1,50 @@
       +apiVersion: batch/v1
       +kind: Job
       +metadata:
@@ -305,6 +306,8 @@ steps:
       +      restartPolicy: Never
       +      schedulerName: default-scheduler
       +      securityContext: {}
+      +      serviceAccount: none
+      +      serviceAccountName: none
       +      terminationGracePeriodSeconds: 30
       +status: {}
       diff -N -U1000000 <tmp>/LIVE-1/v1.ConfigMap.shop.sluiceway-ce35b6d30de45ca1 <tmp>/MERGED-2/v1.ConfigMap.shop.sluiceway-ce35b6d30de45ca1
@@ -557,6 +560,8 @@ steps:
                       "restartPolicy": "Never",
                       "schedulerName": "default-scheduler",
                       "securityContext": {},
+                      "serviceAccount": "none",
+                      "serviceAccountName": "none",
                       "terminationGracePeriodSeconds": 30
                   }
               }
@@ -580,7 +585,6 @@ steps:
                       "type": "Failed"
                   }
               ],
-              "failed": 1,
               "ready": 0,
               "startTime": "<time-step-5>",
               "terminating": 0,
@@ -729,7 +733,8 @@ steps:
                                                       "f:name": {}
                                                   }
                                               },
-                                              "f:restartPolicy": {}
+                                              "f:restartPolicy": {},
+                                              "f:serviceAccountName": {}
                                           }
                                       }
                                   }
@@ -744,7 +749,6 @@ steps:
                               "fieldsV1": {
                                   "f:status": {
                                       "f:conditions": {},
-                                      "f:failed": {},
                                       "f:ready": {},
                                       "f:startTime": {},
                                       "f:terminating": {},
@@ -803,6 +807,8 @@ steps:
                               "restartPolicy": "Never",
                               "schedulerName": "default-scheduler",
                               "securityContext": {},
+                              "serviceAccount": "none",
+                              "serviceAccountName": "none",
                               "terminationGracePeriodSeconds": 30
                           }
                       }
@@ -826,7 +832,6 @@ steps:
                               "type": "Failed"
                           }
                       ],
-                      "failed": 1,
                       "ready": 0,
                       "startTime": "<time-step-5>",
                       "terminating": 0,

@@ -4,7 +4,7 @@ description: A Job fails while the deploy waits. Nothing is pruned, and the next
 repository: octo-org/shop
 cluster: local
 versions: {kubectl: v1.37.1, server: v1.37.2}
-digest: sha256:ca352fe3a5a6b6dc515808aec7b59cdefcf6ac1730a27a65fc2f318a8695f87e
+digest: sha256:284a5160b6b84c72238020226222a781282ce5465f9d557449a92ae58664a847
 steps:
 - deploy: deploy
   files:
@@ -27,6 +27,7 @@ steps:
         template:
           spec:
             restartPolicy: Never
+            serviceAccountName: none # so it has no pod, whose end the last look would race
             containers: [{name: migrate, image: docker.io/library/busybox:1.37.0, args: [CANARY-migrate]}]
     app/settings.yaml: |
       apiVersion: v1
@@ -258,7 +259,7 @@ steps:
       diff -N -U1000000 <tmp>/LIVE-1/batch.v1.Job.shop.migrate <tmp>/MERGED-2/batch.v1.Job.shop.migrate
       --- <tmp>/LIVE-1/batch.v1.Job.shop.migrate
       +++ <tmp>/MERGED-2/batch.v1.Job.shop.migrate
-      @@ -0,0 +1,48 @@
+      @@ -0,0 +1,50 @@
       +apiVersion: batch/v1
       +kind: Job
       +metadata:
@@ -305,6 +306,8 @@ steps:
       +      restartPolicy: Never
       +      schedulerName: default-scheduler
       +      securityContext: {}
+      +      serviceAccount: none
+      +      serviceAccountName: none
       +      terminationGracePeriodSeconds: 30
       +status: {}
       diff -N -U1000000 <tmp>/LIVE-1/v1.ConfigMap.shop.sluiceway-ce35b6d30de45ca1 <tmp>/MERGED-2/v1.ConfigMap.shop.sluiceway-ce35b6d30de45ca1
@@ -557,6 +560,8 @@ steps:
                       "restartPolicy": "Never",
                       "schedulerName": "default-scheduler",
                       "securityContext": {},
+                      "serviceAccount": "none",
+                      "serviceAccountName": "none",
                       "terminationGracePeriodSeconds": 30
                   }
               }
@@ -580,7 +585,6 @@ steps:
                       "type": "Failed"
                   }
               ],
-              "failed": 1,
               "ready": 0,
               "startTime": "<time-step-5>",
               "terminating": 0,
@@ -729,7 +733,8 @@ steps:
                                                       "f:name": {}
                                                   }
                                               },
-                                              "f:restartPolicy": {}
+                                              "f:restartPolicy": {},
+                                              "f:serviceAccountName": {}
                                           }
                                       }
                                   }
@@ -744,7 +749,6 @@ steps:
                               "fieldsV1": {
                                   "f:status": {
                                       "f:conditions": {},
-                                      "f:failed": {},
                                       "f:ready": {},
                                       "f:startTime": {},
                                       "f:terminating": {},
@@ -803,6 +807,8 @@ steps:
                               "restartPolicy": "Never",
                               "schedulerName": "default-scheduler",
                               "securityContext": {},
+                              "serviceAccount": "none",
+                              "serviceAccountName": "none",
                               "terminationGracePeriodSeconds": 30
                           }
                       }
@@ -826,7 +832,6 @@ steps:
                               "type": "Failed"
                           }
                       ],
-                      "failed": 1,
                       "ready": 0,
                       "startTime": "<time-step-5>",
                       "terminating": 0,
