@@ -84,6 +84,11 @@ jobs:
         with:
           terraform_version: ${{ matrix.terraform }}
           terraform_wrapper: false
+      # Without a command it only installs.
+      - uses: pulumi/actions@8582a9e8cc630786854029b4e09281acd6794b58 # v6.6.1
+        if: matrix.pulumi
+        with:
+          pulumi-version: ${{ matrix.pulumi }}
       # Go builds the providers.
       - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
         if: matrix.opentofu || matrix.terraform

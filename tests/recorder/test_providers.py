@@ -1,12 +1,13 @@
-"""The mirror that OpenTofu and Terraform are given, and changes by hand to the items of the provider shelf."""
+"""What OpenTofu, Terraform and Pulumi are given in place of a registry, and changes by hand to the shelf's items."""
 
 import json
+import subprocess
 from pathlib import Path
 
 import pytest
 
-from recorder import required_tools
-from recorder.providers import mirror, shelf
+from recorder import required_tools, tools
+from recorder.providers import mirror, pulumi_home, shelf
 from recorder.scenarios.model import Scenario, ScenarioError
 
 SCENARIOS = Path(__file__).parents[2] / "scenarios"
@@ -30,6 +31,20 @@ def test_the_tools_get_a_mirror_and_no_registry(tmp_path: Path, installed: bool)
     config = "".join(Path(variables["TF_CLI_CONFIG_FILE"]).read_text().split())
     assert config == f'provider_installation{{filesystem_mirror{{path="{tmp_path}/mirror"}}}}'
     assert [path.name for path in (tmp_path / "mirror").iterdir()] == ["example.test"] * installed
+
+
+def test_pulumi_needs_the_sdk_that_its_lock_file_holds() -> None:
+    needed = required_tools.to_record(Scenario.load(SCENARIOS / "pulumi" / "update.yaml"), "v1.0.0", "kind")
+    assert [tool for tool, _ in needed] == ["pulumi", "pulumi-sdk"]
+    assert f"\npulumi=={tools.FLOORS['pulumi-sdk']} " in (pulumi_home.SOURCE / "requirements.lock").read_text()
+
+
+def test_pulumi_gets_a_backend_of_files_and_its_plugins(tmp_path: Path) -> None:
+    variables = pulumi_home.variables(tmp_path, Path("/bin/echo"))
+    assert variables["PULUMI_BACKEND_URL"] == f"file://{tmp_path}/backend"
+    plugins = sorted(Path(variables["PULUMI_HOME"]).glob("plugins/*/pulumi-*"))
+    started = [subprocess.check_output([plugin, "engine"], text=True).split()[-2:] for plugin in plugins]
+    assert started == [[str(pulumi_home.SOURCE / name), "engine"] for name in ("python_host.py", "provider.py")]
 
 
 def test_an_item_is_made_changed_and_removed_by_hand(tmp_path: Path) -> None:

@@ -13,6 +13,7 @@ import pytest
 from recorder import tools
 from recorder.record import volatile
 from recorder.replay import Replayed, Replays
+from recorder.rules.loading import rules_of
 from recorder.scenarios.model import Scenario
 from recorder.versions import server_minor, versions
 from sluiceway.model.rows import Row
@@ -78,6 +79,15 @@ BASIC = {
     },
     "opentofu": {*OF_BOTH, "encryption"},
     "terraform": {*OF_BOTH, "actions"},
+    "pulumi": {
+        "version", "new-stack", "first-deploy-empty", "no-changes", "update", "odd-keys", "replace",
+        "replace-delete-first", "delete", "import", "read", "retained", "protect-only", "protected-delete",
+        "renamed-alias", "renamed", "component", "own-provider", "changed-secret", "unknown-value", "outputs-only",
+        "stack-missing", "wrong-passphrase", "program-error", "plugin-missing", "lock-held", "interrupted-create",
+        "deploy", "deploy-failed", "plan-violated", "same-plan-twice", "refresh-always", "drift-changed",
+        "drift-deleted", "drift-clean", "drift-repaired", "drift-and-change", "log-diff", "waiting-delete",
+        "drift-replaces", "import-and-update", "options-in-environment",
+    },
 }  # fmt: skip
 
 
@@ -104,12 +114,13 @@ def test_a_recording_says_which_cluster_and_versions_made_it(played) -> None:
 def test_nothing_in_a_recording_is_of_one_run_or_one_machine(played) -> None:
     here = [str(Path.home()), socket.gethostname(), str(HOME)]
     texts = {}
-    for _, _, replayed in played:
+    constants = {tool.name: "\n".join(rules_of(tool.name).constants) for tool in TOOLS}
+    for scenario, _, replayed in played:
         recording = replayed.recording
         files = b"\n".join(data for step in recording.steps for data in step.files.values()).decode("utf-8", "replace")
         asked = repr([command.asked for step in recording.steps for command in step.commands])
         for place, text in [("commands", asked), *((place, data.decode()) for place, data in recording.printed())]:
-            texts.setdefault(text, []).append((recording.path, place, files))
+            texts.setdefault(text, []).append((recording.path, place, files + constants[scenario.tool]))
     lines = {line for text in texts for line in text.split("\n")}  # most are in many texts
     suspects = [line for line in lines if any(volatile.find(line))]
     for text, places in texts.items():
@@ -155,6 +166,10 @@ PRINTED = {
         "CANARY-credentials-new-key", "CANARY-credentials-by-hand", "CANARY-credentials-printed",
         "CANARY-mail-password", "CANARY-output-token", "CANARY-check-message", "CANARY-mode-bad", "CANARY-bucket",
     ] for tool in ("opentofu", "terraform")},
+    "pulumi": [
+        "CANARY-app-banner", "CANARY-by-hand", "CANARY-lamp-text", "CANARY-deployed", "CANARY-credentials-password",
+        "CANARY-credentials-rotated", "CANARY-credentials-by-hand",
+    ],
 }  # fmt: skip
 
 

@@ -163,4 +163,5 @@ class Shelf(sdk.Provider):
 if __name__ == "__main__":
     # The engine ends its plugins with SIGINT. The SDK's way of ending prints a traceback in some runs only.
     signal.signal(signal.SIGINT, signal.SIG_DFL)
+    sys.tracebacklimit = 0  # the SDK adds the traceback to each error, with this machine's paths
     main(sys.argv[1:], VERSION, Shelf())

@@ -2,13 +2,16 @@
 
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from sluiceway.adapters.base import FileProblem, JobSteps, Plan, Preview, Sighting, Workplace
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Runner
+
+if TYPE_CHECKING:
+    from sluiceway.adapters.recording import RecordingRules
 
 # Each step loads what it needs when it is called: start-up is part of every preview.
 # ruff: noqa: PLC0415
@@ -102,3 +105,9 @@ class PulumiAdapter:
         from sluiceway.adapters.pulumi.deploy import chance
 
         return chance(place, plan)
+
+    def recording_rules(self) -> "RecordingRules":
+        """Return how the tool is recorded."""
+        from sluiceway.adapters.pulumi.recording import RULES
+
+        return RULES

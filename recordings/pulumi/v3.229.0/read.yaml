@@ -1,0 +1,194 @@
+format: 2
+scenario: read
+description: The program reads an item that it does not manage, which is no change.
+repository: octo-org/shop
+cluster: none
+versions: {pulumi: v3.229.0}
+digest: sha256:50f25b051fe68147f2bce03576b7ca136b420a1f7760470f67283ecf35137f77
+steps:
+- preview: preview
+  files:
+    shop/Pulumi.dev.yaml: |
+      encryptionsalt: v1:gN2bQmUqe0Q=:v1:lyFXFZjaNey5fCta:6Z9u3/BWvMfIKJ7zYTcajPg1xZPYNQ==
+      config:
+        shop:password:
+          secure: v1:MoUQNJKpIK96bT1v:kk7ulLIt9dnMegqKdEolE+NIVrmN1/ddTGdlNufPazkiXoCIr15IQi+vHg==
+    shop/Pulumi.yaml: |
+      name: shop
+      runtime: yaml
+      config:
+        password:
+          type: string
+          secret: true
+      resources:
+        db:
+          type: shelf:Item
+          properties:
+            shelf: north
+            token: ${password}
+        app:
+          type: shelf:Item
+          properties:
+            text: CANARY-app-banner
+            labels:
+              tier: web
+          options:
+            dependsOn: ['${db}']
+        found:
+          type: shelf:Item
+          get:
+            id: found-1
+          options:
+            dependsOn: ['${app}']
+      outputs:
+        region: ${db.shelf}
+  commands:
+  - run: pulumi version
+    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: |
+      v3.229.0
+  - run: pulumi preview --json --non-interactive --color=never --stack=dev --save-plan=<plan>
+    in: <root>/shop
+    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: |
+      {"sequence":0,"timestamp":0,"preludeEvent":{"config":{"shop:password":"[secret]"}}}
+      {"sequence":0,"timestamp":0,"diagnosticEvent":{"prefix":"debug: ","message":"Registering config [password]\n","color":"never","severity":"debug"}}
+      {"sequence":0,"timestamp":0,"diagnosticEvent":{"prefix":"debug: ","message":"Registering resource [app]\n","color":"never","severity":"debug"}}
+      {"sequence":0,"timestamp":0,"diagnosticEvent":{"prefix":"debug: ","message":"Registering resource [db]\n","color":"never","severity":"debug"}}
+      {"sequence":0,"timestamp":0,"diagnosticEvent":{"prefix":"debug: ","message":"Registering resource [found]\n","color":"never","severity":"debug"}}
+      {"sequence":0,"timestamp":0,"diagnosticEvent":{"prefix":"debug: ","message":"config already registered password\n\n","color":"never","severity":"debug"}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"read","urn":"urn:pulumi:dev::shop::shelf:index:Item::found","type":"shelf:index:Item","old":null,"new":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::shop::shelf:index:Item::found","custom":true,"id":"found-1","parent":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","external":true,"inputs":{},"outputs":{},"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"detailedDiff":null,"logical":true,"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"read","urn":"urn:pulumi:dev::shop::shelf:index:Item::found","type":"shelf:index:Item","old":null,"new":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::shop::shelf:index:Item::found","custom":true,"id":"found-1","parent":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","external":true,"inputs":{},"outputs":{"revision":1,"text":"CANARY-by-hand"},"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"detailedDiff":null,"logical":true,"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"planning":true}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","type":"pulumi:pulumi:Stack","old":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","id":"","parent":"","inputs":{},"outputs":{"region":"north"},"provider":""},"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","type":"pulumi:pulumi:Stack","old":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","id":"","parent":"","inputs":{},"outputs":{"region":"north"},"provider":""},"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","id":"","parent":"","inputs":{},"outputs":{"region":"north"},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","type":"pulumi:pulumi:Stack","old":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","id":"","parent":"","inputs":{},"outputs":{"region":"north"},"provider":""},"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","id":"","parent":"","inputs":{},"outputs":{"region":"north"},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::shop::shelf:index:Item::app","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::shop::shelf:index:Item::app","custom":true,"id":"app-1","parent":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","inputs":{"labels":{"tier":"web"},"text":"CANARY-app-banner"},"outputs":{"labels":{"tier":"web"},"length":17,"revision":1,"text":"CANARY-app-banner"},"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::shop::shelf:index:Item::app","custom":true,"id":"","parent":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","inputs":{"labels":{"tier":"web"},"text":"CANARY-app-banner"},"outputs":{},"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"detailedDiff":null,"logical":true,"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::shop::shelf:index:Item::app","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::shop::shelf:index:Item::app","custom":true,"id":"app-1","parent":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","inputs":{"labels":{"tier":"web"},"text":"CANARY-app-banner"},"outputs":{"labels":{"tier":"web"},"length":17,"revision":1,"text":"CANARY-app-banner"},"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::shop::shelf:index:Item::app","custom":true,"id":"app-1","parent":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","inputs":{"labels":{"tier":"web"},"text":"CANARY-app-banner"},"outputs":{"labels":{"tier":"web"},"length":17,"revision":1,"text":"CANARY-app-banner"},"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"detailedDiff":null,"logical":true,"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"planning":true}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::shop::shelf:index:Item::db","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::shop::shelf:index:Item::db","custom":true,"id":"db-1","parent":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","inputs":{"shelf":"north","token":{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"}},"outputs":{"length":0,"revision":1,"shelf":"north","token":{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"}},"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::shop::shelf:index:Item::db","custom":true,"id":"","parent":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","inputs":{"shelf":"north","token":{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"}},"outputs":{},"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"detailedDiff":null,"logical":true,"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::shop::shelf:index:Item::db","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::shop::shelf:index:Item::db","custom":true,"id":"db-1","parent":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","inputs":{"shelf":"north","token":{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"}},"outputs":{"length":0,"revision":1,"shelf":"north","token":{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"}},"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::shop::shelf:index:Item::db","custom":true,"id":"db-1","parent":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","inputs":{"shelf":"north","token":{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"}},"outputs":{"length":0,"revision":1,"shelf":"north","token":{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"}},"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"detailedDiff":null,"logical":true,"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"planning":true}}
+      {"sequence":0,"timestamp":0,"summaryEvent":{"maybeCorrupt":false,"durationSeconds":0,"resourceChanges":{"same":3},"PolicyPacks":{},"isPreview":true}}
+      {"sequence":0,"timestamp":0,"cancelEvent":{}}
+  - run: pulumi config --json --show-secrets --non-interactive --color=never --stack=dev
+    in: <root>/shop
+    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: |
+      {
+        "shop:password": {
+          "value": "CANARY-credentials-password",
+          "secret": true
+        }
+      }
+  - run: pulumi stack export --non-interactive --color=never --stack=dev
+    in: <root>/shop
+    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: |
+      {
+          "version": 3,
+          "deployment": {
+              "manifest": {
+                  "time": "<time>",
+                  "magic": "88d0da18f668d21177091127bf6af43a4706b834600c4edf2e942a3f566ca00e",
+                  "version": "v3.229.0"
+              },
+              "secrets_providers": {
+                  "type": "passphrase",
+                  "state": {
+                      "salt": "v1:gN2bQmUqe0Q=:v1:lyFXFZjaNey5fCta:6Z9u3/BWvMfIKJ7zYTcajPg1xZPYNQ=="
+                  }
+              },
+              "resources": [
+                  {
+                      "urn": "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev",
+                      "custom": false,
+                      "type": "pulumi:pulumi:Stack",
+                      "outputs": {
+                          "region": "north"
+                      },
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  },
+                  {
+                      "urn": "urn:pulumi:dev::shop::pulumi:providers:shelf::default",
+                      "custom": true,
+                      "id": "<id-1>",
+                      "type": "pulumi:providers:shelf",
+                      "created": "<time>",
+                      "modified": "<time>"
+                  },
+                  {
+                      "urn": "urn:pulumi:dev::shop::shelf:index:Item::db",
+                      "custom": true,
+                      "id": "db-1",
+                      "type": "shelf:index:Item",
+                      "inputs": {
+                          "shelf": "north",
+                          "token": {
+                              "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270",
+                              "ciphertext": "<ciphertext>"
+                          }
+                      },
+                      "outputs": {
+                          "length": 0,
+                          "revision": 1,
+                          "shelf": "north",
+                          "token": {
+                              "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270",
+                              "ciphertext": "<ciphertext>"
+                          }
+                      },
+                      "parent": "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev",
+                      "provider": "urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>",
+                      "propertyDependencies": {
+                          "shelf": [],
+                          "token": []
+                      },
+                      "additionalSecretOutputs": [
+                          "token"
+                      ],
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  },
+                  {
+                      "urn": "urn:pulumi:dev::shop::shelf:index:Item::app",
+                      "custom": true,
+                      "id": "app-1",
+                      "type": "shelf:index:Item",
+                      "inputs": {
+                          "labels": {
+                              "tier": "web"
+                          },
+                          "text": "CANARY-app-banner"
+                      },
+                      "outputs": {
+                          "labels": {
+                              "tier": "web"
+                          },
+                          "length": 17,
+                          "revision": 1,
+                          "text": "CANARY-app-banner"
+                      },
+                      "parent": "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev",
+                      "dependencies": [
+                          "urn:pulumi:dev::shop::shelf:index:Item::db"
+                      ],
+                      "provider": "urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>",
+                      "propertyDependencies": {
+                          "labels": [],
+                          "text": []
+                      },
+                      "additionalSecretOutputs": [
+                          "token"
+                      ],
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  }
+              ],
+              "metadata": {}
+          }
+      }

@@ -1,0 +1,294 @@
+format: 2
+scenario: protected-delete
+description: A protected item is taken out of the program.
+repository: octo-org/shop
+cluster: none
+versions: {pulumi: v3.274.1}
+digest: sha256:3f785b7a2b1cff8a4ba63203c6ea7c593986d08cbf4a4b09a01aff49e497c59d
+steps:
+- preview: preview
+  files:
+    shop/Pulumi.dev.yaml: |
+      encryptionsalt: v1:gN2bQmUqe0Q=:v1:lyFXFZjaNey5fCta:6Z9u3/BWvMfIKJ7zYTcajPg1xZPYNQ==
+      config:
+        shop:password:
+          secure: v1:MoUQNJKpIK96bT1v:kk7ulLIt9dnMegqKdEolE+NIVrmN1/ddTGdlNufPazkiXoCIr15IQi+vHg==
+    shop/Pulumi.yaml: |
+      name: shop
+      runtime: yaml
+      config:
+        password:
+          type: string
+          secret: true
+      resources:
+        db:
+          type: shelf:Item
+          properties:
+            shelf: north
+            token: ${password}
+      outputs:
+        region: ${db.shelf}
+  commands:
+  - run: pulumi version
+    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: |
+      v3.274.1
+  - run: pulumi preview --json --non-interactive --color=never --stack=dev --save-plan=<plan>
+    in: <root>/shop
+    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    exit: 1
+    stdout: |
+      {"sequence":0,"timestamp":0,"preludeEvent":{"config":{"shop:password":"[secret]"}}}
+      {"sequence":0,"timestamp":0,"diagnosticEvent":{"prefix":"debug: ","message":"Registering config [password]\n","color":"never","severity":"debug"}}
+      {"sequence":0,"timestamp":0,"diagnosticEvent":{"prefix":"debug: ","message":"Registering resource [db]\n","color":"never","severity":"debug"}}
+      {"sequence":0,"timestamp":0,"diagnosticEvent":{"prefix":"debug: ","message":"config already registered password\n\n","color":"never","severity":"debug"}}
+      {"sequence":0,"timestamp":0,"diagnosticEvent":{"prefix":"error: ","message":"preview failed\n","color":"never","severity":"error"}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"delete","urn":"urn:pulumi:dev::shop::shelf:index:Item::app","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::shop::shelf:index:Item::app","custom":true,"id":"app-1","parent":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","protect":true,"inputs":{"labels":{"tier":"web"},"text":"CANARY-app-banner"},"outputs":{"labels":{"tier":"web"},"length":17,"revision":1,"text":"CANARY-app-banner"},"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"new":null,"detailedDiff":null,"logical":true,"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"planning":true}}
+      {"sequence":0,"timestamp":0,"diagnosticEvent":{"urn":"urn:pulumi:dev::shop::shelf:index:Item::app","prefix":"error: ","message":"Preview failed: resource \"urn:pulumi:dev::shop::shelf:index:Item::app\" cannot be deleted\nbecause it is protected. To unprotect the resource, either remove the `protect` flag from the resource in your Pulumi program and run `pulumi up`, or use the command:\n`pulumi state unprotect 'urn:pulumi:dev::shop::shelf:index:Item::app'`\n","color":"never","severity":"error"}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","type":"pulumi:pulumi:Stack","old":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","id":"","parent":"","inputs":{},"outputs":{"region":"north"},"provider":""},"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","type":"pulumi:pulumi:Stack","old":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","id":"","parent":"","inputs":{},"outputs":{"region":"north"},"provider":""},"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","id":"","parent":"","inputs":{},"outputs":{"region":"north"},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","type":"pulumi:pulumi:Stack","old":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","id":"","parent":"","inputs":{},"outputs":{"region":"north"},"provider":""},"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","id":"","parent":"","inputs":{},"outputs":{"region":"north"},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::shop::shelf:index:Item::db","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::shop::shelf:index:Item::db","custom":true,"id":"db-1","parent":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","inputs":{"shelf":"north","token":{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"}},"outputs":{"length":0,"revision":1,"shelf":"north","token":{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"}},"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::shop::shelf:index:Item::db","custom":true,"id":"","parent":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","inputs":{"shelf":"north","token":{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"}},"outputs":{},"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"detailedDiff":null,"logical":true,"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::shop::shelf:index:Item::db","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::shop::shelf:index:Item::db","custom":true,"id":"db-1","parent":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","inputs":{"shelf":"north","token":{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"}},"outputs":{"length":0,"revision":1,"shelf":"north","token":{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"}},"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::shop::shelf:index:Item::db","custom":true,"id":"db-1","parent":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","inputs":{"shelf":"north","token":{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"}},"outputs":{"length":0,"revision":1,"shelf":"north","token":{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"}},"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"detailedDiff":null,"logical":true,"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"planning":true}}
+      {"sequence":0,"timestamp":0,"summaryEvent":{"maybeCorrupt":false,"durationSeconds":0,"resourceChanges":{"same":2},"PolicyPacks":{},"isPreview":true,"result":"failed"}}
+      {"sequence":0,"timestamp":0,"cancelEvent":{}}
+  - run: pulumi config --json --show-secrets --non-interactive --color=never --stack=dev
+    in: <root>/shop
+    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: |
+      {
+        "shop:password": {
+          "value": "CANARY-credentials-password",
+          "secret": true
+        }
+      }
+  - run: pulumi stack export --non-interactive --color=never --stack=dev
+    in: <root>/shop
+    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: |
+      {
+          "version": 3,
+          "deployment": {
+              "manifest": {
+                  "time": "<time>",
+                  "magic": "294a449188e3da4517a05ae33e5c1307bbafa419a82735db7986e01d5ec6b1c0",
+                  "version": "v3.274.1"
+              },
+              "secrets_providers": {
+                  "type": "passphrase",
+                  "state": {
+                      "salt": "v1:gN2bQmUqe0Q=:v1:lyFXFZjaNey5fCta:6Z9u3/BWvMfIKJ7zYTcajPg1xZPYNQ=="
+                  }
+              },
+              "resources": [
+                  {
+                      "urn": "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev",
+                      "custom": false,
+                      "type": "pulumi:pulumi:Stack",
+                      "outputs": {
+                          "region": "north"
+                      },
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  },
+                  {
+                      "urn": "urn:pulumi:dev::shop::pulumi:providers:shelf::default",
+                      "custom": true,
+                      "id": "<id-1>",
+                      "type": "pulumi:providers:shelf",
+                      "created": "<time>",
+                      "modified": "<time>"
+                  },
+                  {
+                      "urn": "urn:pulumi:dev::shop::shelf:index:Item::db",
+                      "custom": true,
+                      "id": "db-1",
+                      "type": "shelf:index:Item",
+                      "inputs": {
+                          "shelf": "north",
+                          "token": {
+                              "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270",
+                              "ciphertext": "<ciphertext>"
+                          }
+                      },
+                      "outputs": {
+                          "length": 0,
+                          "revision": 1,
+                          "shelf": "north",
+                          "token": {
+                              "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270",
+                              "ciphertext": "<ciphertext>"
+                          }
+                      },
+                      "parent": "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev",
+                      "provider": "urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>",
+                      "propertyDependencies": {
+                          "shelf": [],
+                          "token": []
+                      },
+                      "additionalSecretOutputs": [
+                          "token"
+                      ],
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  },
+                  {
+                      "urn": "urn:pulumi:dev::shop::shelf:index:Item::app",
+                      "custom": true,
+                      "id": "app-1",
+                      "type": "shelf:index:Item",
+                      "inputs": {
+                          "labels": {
+                              "tier": "web"
+                          },
+                          "text": "CANARY-app-banner"
+                      },
+                      "outputs": {
+                          "labels": {
+                              "tier": "web"
+                          },
+                          "length": 17,
+                          "revision": 1,
+                          "text": "CANARY-app-banner"
+                      },
+                      "parent": "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev",
+                      "protect": true,
+                      "dependencies": [
+                          "urn:pulumi:dev::shop::shelf:index:Item::db"
+                      ],
+                      "provider": "urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>",
+                      "propertyDependencies": {
+                          "labels": [],
+                          "text": []
+                      },
+                      "additionalSecretOutputs": [
+                          "token"
+                      ],
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  }
+              ],
+              "metadata": {}
+          }
+      }
+  - run: pulumi stack export --show-secrets --non-interactive --color=never --stack=dev
+    in: <root>/shop
+    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: |
+      {
+          "version": 3,
+          "deployment": {
+              "manifest": {
+                  "time": "<time>",
+                  "magic": "294a449188e3da4517a05ae33e5c1307bbafa419a82735db7986e01d5ec6b1c0",
+                  "version": "v3.274.1"
+              },
+              "secrets_providers": {
+                  "type": "passphrase",
+                  "state": {
+                      "salt": "v1:gN2bQmUqe0Q=:v1:lyFXFZjaNey5fCta:6Z9u3/BWvMfIKJ7zYTcajPg1xZPYNQ=="
+                  }
+              },
+              "resources": [
+                  {
+                      "urn": "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev",
+                      "custom": false,
+                      "type": "pulumi:pulumi:Stack",
+                      "outputs": {
+                          "region": "north"
+                      },
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  },
+                  {
+                      "urn": "urn:pulumi:dev::shop::pulumi:providers:shelf::default",
+                      "custom": true,
+                      "id": "<id-1>",
+                      "type": "pulumi:providers:shelf",
+                      "created": "<time>",
+                      "modified": "<time>"
+                  },
+                  {
+                      "urn": "urn:pulumi:dev::shop::shelf:index:Item::db",
+                      "custom": true,
+                      "id": "db-1",
+                      "type": "shelf:index:Item",
+                      "inputs": {
+                          "shelf": "north",
+                          "token": {
+                              "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270",
+                              "plaintext": "\"CANARY-credentials-password\""
+                          }
+                      },
+                      "outputs": {
+                          "length": 0,
+                          "revision": 1,
+                          "shelf": "north",
+                          "token": {
+                              "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270",
+                              "plaintext": "\"CANARY-credentials-password\""
+                          }
+                      },
+                      "parent": "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev",
+                      "provider": "urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>",
+                      "propertyDependencies": {
+                          "shelf": [],
+                          "token": []
+                      },
+                      "additionalSecretOutputs": [
+                          "token"
+                      ],
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  },
+                  {
+                      "urn": "urn:pulumi:dev::shop::shelf:index:Item::app",
+                      "custom": true,
+                      "id": "app-1",
+                      "type": "shelf:index:Item",
+                      "inputs": {
+                          "labels": {
+                              "tier": "web"
+                          },
+                          "text": "CANARY-app-banner"
+                      },
+                      "outputs": {
+                          "labels": {
+                              "tier": "web"
+                          },
+                          "length": 17,
+                          "revision": 1,
+                          "text": "CANARY-app-banner"
+                      },
+                      "parent": "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev",
+                      "protect": true,
+                      "dependencies": [
+                          "urn:pulumi:dev::shop::shelf:index:Item::db"
+                      ],
+                      "provider": "urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>",
+                      "propertyDependencies": {
+                          "labels": [],
+                          "text": []
+                      },
+                      "additionalSecretOutputs": [
+                          "token"
+                      ],
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  }
+              ],
+              "metadata": {}
+          }
+      }

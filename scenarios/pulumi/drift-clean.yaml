@@ -1,0 +1,7 @@
+description: Nothing has drifted.
+example: pulumi-basic
+repository: octo-org/shop
+steps:
+  - outside: [pulumi, stack, init, dev, --cwd=shop]
+  - outside: [pulumi, up, --yes, --skip-preview, --stack=dev, --cwd=shop]
+  - drift: recorded

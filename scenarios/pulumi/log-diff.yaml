@@ -1,0 +1,13 @@
+description: Pulumi's own diff of a changed value and a changed secret.
+example: pulumi-basic
+repository: octo-org/shop
+steps:
+  - outside: [pulumi, stack, init, dev, --cwd=shop]
+  - outside: [pulumi, up, --yes, --skip-preview, --stack=dev, --cwd=shop]
+  - edit: shop/Pulumi.yaml
+    old: 'CANARY-app-banner'
+    new: 'CANARY-app-new-banner'
+  - edit: shop/Pulumi.dev.yaml
+    old: 'v1:MoUQNJKpIK96bT1v:kk7ulLIt9dnMegqKdEolE+NIVrmN1/ddTGdlNufPazkiXoCIr15IQi+vHg=='
+    new: 'v1:0sty91sfT8raE7pL:/rfJCIzv0ifZFYg7XDwLDDOt/lA2BNd6R3GcLMeG9jeG8BIpOvT6wWGs'
+  - diff: recorded

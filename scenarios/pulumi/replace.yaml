@@ -1,0 +1,10 @@
+description: An item is replaced, and the new one is made first.
+example: pulumi-basic
+repository: octo-org/shop
+steps:
+  - outside: [pulumi, stack, init, dev, --cwd=shop]
+  - outside: [pulumi, up, --yes, --skip-preview, --stack=dev, --cwd=shop]
+  - edit: shop/Pulumi.yaml
+    old: 'shelf: north'
+    new: 'shelf: south'
+  - deploy: recorded
