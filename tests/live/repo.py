@@ -215,11 +215,15 @@ class Repo:
             raise
         answer = Answer(process.returncode, out, err, self.calls()[before:])
         assert self.left() == []
-        assert "Traceback" not in err
+        assert "Traceback" not in self.own_lines(err)
         assert "internal-error" not in out + err
         assert shows or CANARY not in out
         assert shows or SECRET not in err
         return answer
+
+    def own_lines(self, err: str) -> str:
+        """Return the part of a job log in which a traceback would be the product's."""
+        return err
 
     def preview(self, *stacks: str, **environment: str) -> Answer:
         return self.run("preview", *stacks, "--format=json", **environment)

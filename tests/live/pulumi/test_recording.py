@@ -1,0 +1,23 @@
+"""What is kept is what the tool prints now, byte for byte."""
+
+import pytest
+
+from recorder import store
+from recorder.record.resources import Resources
+from recorder.record.take import finish
+from recorder.record.takes import Setup, take
+from recorder.scenarios.model import Scenario
+from tests.live.pulumi.repo import LIVE, need
+from tests.live.repo import ROOT
+
+pytestmark = pytest.mark.live
+
+
+@pytest.mark.parametrize("name", ["drift-replaces", "waiting-delete", "lock-held"])
+def test_a_scenario_recorded_again_is_the_one_that_is_kept(name: str) -> None:
+    need()
+    scenario, version = Scenario.load(ROOT / "scenarios" / "pulumi" / f"{name}.yaml"), f"v{LIVE}"
+    with Resources() as resources:
+        recording = finish(take(Setup(scenario, version, resources, "none"))).recording
+    assert dict(recording.printed()) == dict(store.kept(scenario, version).printed())
+    assert store.holds(recording)
