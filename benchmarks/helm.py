@@ -1,9 +1,8 @@
-"""What the second reading of a Helm upgrade costs, and what running the diffs of a drift check side by side saves.
+"""A Helm preview against the plugin's diff, and what running the diffs of a drift check side by side saves.
 
     python benchmarks/helm.py [--objects 100] [--rounds 5] [--minor 1.34]
 
-It makes its own cluster; the diff plugin is looked for in HELM_PLUGINS and the recorder's cache. Aim: the second
-reading takes at most 10 % of a preview's wall time.
+It makes its own cluster; the diff plugin is looked for in HELM_PLUGINS and the recorder's cache.
 """
 
 import argparse
@@ -76,18 +75,18 @@ def _compare(place: Workplace, objects: int, rounds: int) -> None:
     def diff_alone() -> None:
         read_structured(run(commands.diff()).stdout, NAMESPACE)
 
-    def both_readings() -> row.HelmPreview:
+    def preview() -> row.HelmPreview:
         found = row.preview(place)
         if not isinstance(found, row.HelmPreview):
             raise SystemExit(repr(found))
         return found
 
     def in_turn() -> None:
-        for command in (commands.three_way(), commands.three_way("diff")):
+        for command in (commands.diff(), commands.three_way(), commands.three_way("diff")):
             run(command)
 
-    found = both_readings()
-    print_ratio(f"{objects} objects, a preview against the plugin's diff alone", both_readings, diff_alone, rounds)
+    found = preview()
+    print_ratio(f"{objects} objects, a preview against the plugin's diff alone", preview, diff_alone, rounds)
     print_ratio(
         f"{objects} objects, drift side by side against in turn", lambda: drift.drift(place, found), in_turn, rounds
     )

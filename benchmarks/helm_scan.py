@@ -1,18 +1,21 @@
-"""One preview of many Helm releases, by this checkout and by another one, in turn.
+"""One preview of many Helm releases, against ``helmfile diff`` or another checkout, in turn.
 
-    python benchmarks/helm_scan.py --against DIR [--releases 20] [--rounds 5] [--minor 1.34]
+    python benchmarks/helm_scan.py [--against DIR] [--releases 20] [--rounds 5] [--minor 1.34]
 
-``DIR`` holds the package ``sluiceway`` of the other one. It makes its own cluster. Aim: a ratio of 1.
+``DIR`` holds the package ``sluiceway`` of the other checkout; without it, helmfile is taken from PATH. It makes its own
+cluster. Aim: at most 0.8 of helmfile's time.
 """
 
 import argparse
 import json
+import shutil
 import subprocess
 import sys
 import tempfile
 from functools import partial
 from pathlib import Path
 
+import yaml
 from helm import HELMS, environment_of, print_ratio, write_chart
 
 from recorder.clusters.start import open_cluster
@@ -23,7 +26,7 @@ OBJECTS = 5
 def main() -> None:
     """Install the releases, and compare previews with none of them changed, a quarter, and all."""
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--against", type=Path, required=True)
+    parser.add_argument("--against", type=Path)
     parser.add_argument("--releases", type=int, default=20)
     parser.add_argument("--rounds", type=int, default=5)
     parser.add_argument("--minor", choices=HELMS, default="1.34")
@@ -42,10 +45,14 @@ def main() -> None:
             for it in names
         ]
         (root / "sluiceway.yaml").write_text(json.dumps({"stacks": stacks}))
-        ours, theirs = (
-            partial(run, [sys.executable, "-m", "sluiceway", "preview"], env={**environment, "PYTHONPATH": str(code)})
-            for code in (Path(__file__).resolve().parents[1], asked.against.resolve())
-        )
+        releases = [{"name": it, "namespace": it, "chart": f"./{it}/chart"} for it in names]
+        (root / "helmfile.yaml").write_text(yaml.safe_dump({"releases": releases}))
+        preview, here = [sys.executable, "-m", "sluiceway", "preview"], Path(__file__).resolve().parents[1]
+        ours = partial(run, preview, env={**environment, "PYTHONPATH": str(here)})
+        if asked.against:
+            theirs = partial(run, preview, env={**environment, "PYTHONPATH": str(asked.against.resolve())})
+        else:
+            theirs = partial(run, [shutil.which("helmfile") or "helmfile", "diff"], env=environment)
         for pending in (0, len(names) // 4, len(names)):
             for name in names[:pending]:
                 write_chart(root / name, OBJECTS, "2")

@@ -138,9 +138,9 @@ def test_a_deploy_changes_in_the_cluster_what_the_row_says(shop: HelmRepo) -> No
     ]
     assert said[f"ConfigMap/{space}/c"] == ["data.e", "data.k", 'data["12"]', 'data["l.m"]']
     assert said[f"Secret/{space}/s"] == ["data"]
-    # What the plugin leaves out is on the row, and told apart.
+    # What the plugin leaves out is on the row.
     for loser in ("CronJob.batch", f"AllowList.{group}", f"Secret.{group}", "NetworkPolicy.networking.k8s.io"):
-        assert f"{loser}/{space}" in seen.notes.partition("not shown by helm's diff plugin")[2]
+        assert any(address.startswith(f"{loser}/{space}/") for address in said)
     assert stays(seen) == {f"ConfigMap/{space}/kept"}
     assert shop.live("ConfigMap", "kept")["data"] == {"k": f"{CANARY}-1"}
     settled = shop.drift()

@@ -4,7 +4,7 @@ description: A template is added to the chart of a deployed release.
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:5ac3f75347c12c379c6d281bc48c05253d61aaf020d8570883dbcdbde6ab613d
+digest: sha256:406d820eb7f0ddc983c9f4267e461a95194787e7183c67884130ebc3880a16ac
 steps:
 - preview: preview
   files:
@@ -245,23 +245,6 @@ steps:
   - run: helm diff version
     stdout: |
       3.15.11
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "v1",
-          "kind": "LimitRange",
-          "namespace": "shop",
-          "name": "web-limits",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -379,7 +362,7 @@ steps:
       data:
         version: "1.29.1"
         banner: "CANARY-web-banner"
-  - run: helm template web ./ --namespace=shop --is-upgrade --validate --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --is-upgrade --validate --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: |

@@ -4,7 +4,7 @@ description: A local chart that another one depends on is not there. The release
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:056cc7e67af222304c663474e411a7320aea6f66189aa89e3f5f3a9b10016d9e
+digest: sha256:cbcf7453727e4f4ba162343cd5ea7a8aa08f7e15edeb2505b7e8e6f240f6093d
 steps:
 - preview: preview
   files:
@@ -233,67 +233,6 @@ steps:
     exit: 1
     stderr: |
       Error: directory <root>/charts/base not found
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "web",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "Service",
-          "namespace": "shop",
-          "name": "web",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "Secret",
-          "namespace": "shop",
-          "name": "web-credentials",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "web-released",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "web-settings",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -305,7 +244,7 @@ steps:
     exit: 1
     stderr: |
       Error: release: not found
-  - run: helm template web ./ --namespace=shop --validate --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --validate --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: |

@@ -4,7 +4,7 @@ description: A chart holds a dependency of a repository that helm does not know,
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:9e5677f2305cb3632d1eeccffd6fe112e7c0806d48bbfd7213d260a336cf5b7e
+digest: sha256:10f45d544855b6653d00dbc972554eb742f49de39bad912a2dfecd68d2fe4a7c
 steps:
 - preview: preview
   files:
@@ -266,56 +266,6 @@ steps:
       walk.go:75: found symbolic link in path: <root>/charts/queue/Chart.yaml resolves to <root>/charts/queue/Chart.yaml. Contents of linked file included and used
       walk.go:75: found symbolic link in path: <root>/charts/queue/templates resolves to <root>/charts/queue/templates. Contents of linked file included and used
       walk.go:75: found symbolic link in path: <root>/charts/queue/values.yaml resolves to <root>/charts/queue/values.yaml. Contents of linked file included and used
-  - run: helm diff upgrade worker ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/worker
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "pulled",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "worker",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "worker-base",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "worker-queue",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
@@ -335,7 +285,7 @@ steps:
       walk.go:75: found symbolic link in path: ./charts/pulled resolves to <root>/charts/worker/charts/pulled. Contents of linked file included and used
       walk.go:75: found symbolic link in path: ./templates resolves to <root>/charts/worker/templates. Contents of linked file included and used
       walk.go:75: found symbolic link in path: ./values.yaml resolves to <root>/charts/worker/values.yaml. Contents of linked file included and used
-  - run: helm template worker ./ --namespace=shop --validate --disable-openapi-validation --dry-run=server
+  - run: helm template worker ./ --namespace=shop --validate --dry-run=server
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
     stdout: &template |
@@ -430,45 +380,6 @@ steps:
     stdout: *version
   - run: helm diff version
     stdout: *diff
-  - run: helm diff upgrade worker ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/worker
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "old",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "pulled",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "worker",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
@@ -481,7 +392,7 @@ steps:
   - run: helm show crds ./
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
-  - run: helm template worker ./ --namespace=shop --validate --disable-openapi-validation --dry-run=server
+  - run: helm template worker ./ --namespace=shop --validate --dry-run=server
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
     stdout: &template-2 |

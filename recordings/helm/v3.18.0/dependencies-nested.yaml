@@ -4,7 +4,7 @@ description: A chart depends on a local one that depends on another. The lower o
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:0c967fb80c3d96536e002fac4ff768e9d65a8837a0700ccedbd2e342a316b36b
+digest: sha256:7aede63feba1fc96a341115df66cdee5060476b953dff3606c68511eee318b50
 steps:
 - preview: preview
   files:
@@ -249,45 +249,6 @@ steps:
       walk.go:75: found symbolic link in path: <root>/charts/queue/Chart.yaml resolves to <root>/charts/queue/Chart.yaml. Contents of linked file included and used
       walk.go:75: found symbolic link in path: <root>/charts/queue/templates resolves to <root>/charts/queue/templates. Contents of linked file included and used
       walk.go:75: found symbolic link in path: <root>/charts/queue/values.yaml resolves to <root>/charts/queue/values.yaml. Contents of linked file included and used
-  - run: helm diff upgrade worker ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/worker
-    env: {TMPDIR: <tmp>}
-    stdout: &diff-2 |
-      [
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "worker",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "worker-base",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "worker-queue",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
@@ -306,7 +267,7 @@ steps:
       walk.go:75: found symbolic link in path: ./Chart.yaml resolves to <root>/charts/worker/Chart.yaml. Contents of linked file included and used
       walk.go:75: found symbolic link in path: ./templates resolves to <root>/charts/worker/templates. Contents of linked file included and used
       walk.go:75: found symbolic link in path: ./values.yaml resolves to <root>/charts/worker/values.yaml. Contents of linked file included and used
-  - run: helm template worker ./ --namespace=shop --validate --disable-openapi-validation --dry-run=server
+  - run: helm template worker ./ --namespace=shop --validate --dry-run=server
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
     stdout: &template |
@@ -393,10 +354,6 @@ steps:
     in: <root>/charts/worker
     stdout: *dependency
     stderr: *dependency-2
-  - run: helm diff upgrade worker ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/worker
-    env: {TMPDIR: <tmp>}
-    stdout: *diff-2
   - run: helm version --short
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
@@ -410,7 +367,7 @@ steps:
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
     stderr: *show
-  - run: helm template worker ./ --namespace=shop --validate --disable-openapi-validation --dry-run=server
+  - run: helm template worker ./ --namespace=shop --validate --dry-run=server
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
     stdout: *template
@@ -509,11 +466,6 @@ steps:
     in: <root>/charts/worker
     stdout: *dependency
     stderr: *dependency-2
-  - run: helm diff upgrade worker ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/worker
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      []
   - run: helm version --short
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
@@ -571,7 +523,7 @@ steps:
                         name: worker-queue
                         key: address
 
-  - run: helm template worker ./ --namespace=shop --is-upgrade --validate --disable-openapi-validation --dry-run=server
+  - run: helm template worker ./ --namespace=shop --is-upgrade --validate --dry-run=server
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
     stdout: *template

@@ -4,7 +4,7 @@ description: A local chart depends on one from a chart repository, which was pac
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:5a9e48ff082e96c4f69eb3b9ad685918c575c1b9c60e2a9fd5cd7eff3b7066cb
+digest: sha256:c645b412eaa27b3c225380f17772d32f8bbc653df6e7f707a4269a3dc47f11fb
 steps:
 - preview: preview
   files:
@@ -243,45 +243,6 @@ steps:
       Saving 1 charts
       Downloading queue from repo https://charts.test:8080
       Deleting outdated charts
-  - run: helm diff upgrade worker ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/worker
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "worker",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "worker-base",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "worker-queue",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
@@ -300,7 +261,7 @@ steps:
       walk.go:75: found symbolic link in path: ./Chart.yaml resolves to <root>/charts/worker/Chart.yaml. Contents of linked file included and used
       walk.go:75: found symbolic link in path: ./templates resolves to <root>/charts/worker/templates. Contents of linked file included and used
       walk.go:75: found symbolic link in path: ./values.yaml resolves to <root>/charts/worker/values.yaml. Contents of linked file included and used
-  - run: helm template worker ./ --namespace=shop --validate --disable-openapi-validation --dry-run=server
+  - run: helm template worker ./ --namespace=shop --validate --dry-run=server
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
     stdout: &template |

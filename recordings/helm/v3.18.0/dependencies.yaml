@@ -4,7 +4,7 @@ description: A chart that depends on a local one, which is packaged before anyth
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:da34c405efc6b2face69544a0e014d4d4e37d6769d52bca08b6c21a50f6ea005
+digest: sha256:aec32b70faea3d2fd6af05693ad147f3fa39839c3f4e4bd4404318e39bfe8849
 steps:
 - prepare: prepare
   files:
@@ -240,34 +240,6 @@ steps:
   - run: helm dependency build .
     in: <root>/charts/worker
     stdout: *dependency
-  - run: helm diff upgrade worker ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/worker
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "worker",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "worker-queue",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
@@ -286,7 +258,7 @@ steps:
       walk.go:75: found symbolic link in path: ./Chart.yaml resolves to <root>/charts/worker/Chart.yaml. Contents of linked file included and used
       walk.go:75: found symbolic link in path: ./templates resolves to <root>/charts/worker/templates. Contents of linked file included and used
       walk.go:75: found symbolic link in path: ./values.yaml resolves to <root>/charts/worker/values.yaml. Contents of linked file included and used
-  - run: helm template worker ./ --namespace=shop --validate --disable-openapi-validation --dry-run=server
+  - run: helm template worker ./ --namespace=shop --validate --dry-run=server
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
     stdout: |
@@ -364,32 +336,6 @@ steps:
   - run: helm dependency build .
     in: <root>/charts/worker
     stdout: *dependency
-  - run: helm diff upgrade worker ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/worker
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "worker-queue",
-          "changeType": "MODIFY",
-          "resourceStatus": {
-            "oldExists": true,
-            "newExists": true
-          },
-          "changes": [
-            {
-              "path": "data",
-              "field": "address",
-              "change": "replace",
-              "oldValue": "CANARY-queue-address",
-              "newValue": "CANARY-queue-elsewhere"
-            }
-          ]
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
@@ -439,7 +385,7 @@ steps:
                         name: worker-queue
                         key: address
 
-  - run: helm template worker ./ --namespace=shop --is-upgrade --validate --disable-openapi-validation --dry-run=server
+  - run: helm template worker ./ --namespace=shop --is-upgrade --validate --dry-run=server
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
     stdout: |

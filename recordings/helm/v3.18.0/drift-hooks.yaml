@@ -4,7 +4,7 @@ description: A migration runs as a hook, a Job that is removed as soon as it suc
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:02a97fc715cd7f3995cd5fd24cc50918aa81047e6093e8160f92dc41df97ba99
+digest: sha256:49a4d1be42b092379ea3f9886bbe1094d3fcb11e813640594f5ef929e7d87a9b
 steps:
 - drift: drift
   files:
@@ -253,11 +253,6 @@ steps:
   - run: helm diff version
     stdout: |
       3.15.11
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: &diff |
-      []
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -392,7 +387,7 @@ steps:
               - name: migrate
                 image: docker.io/library/busybox:1.37.0
                 command: ["true"]
-  - run: helm template web ./ --namespace=shop --is-upgrade --validate --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --is-upgrade --validate --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: |
@@ -520,6 +515,11 @@ steps:
               - name: migrate
                 image: docker.io/library/busybox:1.37.0
                 command: ["true"]
+  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
+    in: <root>/charts/web
+    env: {TMPDIR: <tmp>}
+    stdout: &diff |
+      []
   - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --three-way-merge --no-hooks --output=structured --no-color --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}

@@ -4,7 +4,7 @@ description: Someone scales the Deployment, edits its image, patches the ConfigM
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:93d0e7d179d4f74ee61c9d2e7c0b19359ee0a360a3eea930abcd48486fba3935
+digest: sha256:0bb312513f6db4ceca1309e84d941751832ecf069db5a8a03c83b38373b077de
 steps:
 - drift: drift
   files:
@@ -236,11 +236,6 @@ steps:
   - run: helm diff version
     stdout: |
       3.15.11
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      []
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -358,7 +353,7 @@ steps:
       data:
         version: "1.29.1"
         banner: "CANARY-web-banner"
-  - run: helm template web ./ --namespace=shop --is-upgrade --validate --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --is-upgrade --validate --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: |
@@ -468,6 +463,11 @@ steps:
       data:
         version: "1.29.1"
         banner: "CANARY-web-banner"
+  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
+    in: <root>/charts/web
+    env: {TMPDIR: <tmp>}
+    stdout: |
+      []
   - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --three-way-merge --no-hooks --output=structured --no-color --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}

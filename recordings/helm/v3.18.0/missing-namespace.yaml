@@ -4,7 +4,7 @@ description: The namespace of a new release is not there, and the stack does not
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:eed81ce6d1b593398564f5941dbdd99ccbadccf68707a3227ff4afb827f5ec4f
+digest: sha256:cdf0477de623716f7cee66cb567ac03bb3b6430000f94b9a36a100535881627c
 steps:
 - preview: preview
   files:
@@ -236,67 +236,6 @@ steps:
   - run: helm diff version
     stdout: &diff |
       3.15.11
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: &diff-2 |
-      [
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "web",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "Service",
-          "namespace": "shop",
-          "name": "web",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "Secret",
-          "namespace": "shop",
-          "name": "web-credentials",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "web-released",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "web-settings",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -308,7 +247,7 @@ steps:
     exit: 1
     stderr: &get |
       Error: release: not found
-  - run: helm template web ./ --namespace=shop --validate --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --validate --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: &template |
@@ -469,10 +408,6 @@ steps:
     stdout: *version
   - run: helm diff version
     stdout: *diff
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: *diff-2
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -482,7 +417,7 @@ steps:
     env: {TMPDIR: <tmp>}
     exit: 1
     stderr: *get
-  - run: helm template web ./ --namespace=shop --validate --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --validate --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: *template

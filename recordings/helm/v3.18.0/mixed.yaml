@@ -4,7 +4,7 @@ description: Creates, updates and deletes in two releases at once, a Secret amon
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:b7ef02b8005ff7ff6b14e9a3ee38908aeae3eebee558d00073044cdeb5087493
+digest: sha256:69baff7c73695c68aad8cb8225d936a7f1ba639ce4409d5d503562d1489c6d5e
 steps:
 - preview: preview
   files:
@@ -257,65 +257,6 @@ steps:
       walk.go:75: found symbolic link in path: <root>/charts/queue/Chart.yaml resolves to <root>/charts/queue/Chart.yaml. Contents of linked file included and used
       walk.go:75: found symbolic link in path: <root>/charts/queue/templates resolves to <root>/charts/queue/templates. Contents of linked file included and used
       walk.go:75: found symbolic link in path: <root>/charts/queue/values.yaml resolves to <root>/charts/queue/values.yaml. Contents of linked file included and used
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "web",
-          "changeType": "MODIFY",
-          "resourceStatus": {
-            "oldExists": true,
-            "newExists": true
-          },
-          "changes": [
-            {
-              "path": "spec",
-              "field": "replicas",
-              "change": "replace",
-              "oldValue": 2,
-              "newValue": 3
-            }
-          ]
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "Service",
-          "namespace": "shop",
-          "name": "web",
-          "changeType": "REMOVE",
-          "resourceStatus": {
-            "oldExists": true,
-            "newExists": false
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "LimitRange",
-          "namespace": "shop",
-          "name": "web-limits",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "Secret",
-          "namespace": "shop",
-          "name": "web-mail",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -433,7 +374,7 @@ steps:
       data:
         version: "1.29.1"
         banner: "CANARY-web-banner"
-  - run: helm template web ./ --namespace=shop --is-upgrade --validate --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --is-upgrade --validate --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: |
@@ -571,32 +512,6 @@ steps:
           {"name":["v1","Secret","shop","sh.helm.release.v1.web.v1"],"object":{"apiVersion":"v1","kind":"Secret","metadata":{"creationTimestamp":"<time-step-1>","labels":{"modifiedAt":"<time-step-1>","name":"web","owner":"helm","status":"deployed","version":"1"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:data":{".":{},"f:release":{}},"f:metadata":{"f:labels":{".":{},"f:modifiedAt":{},"f:name":{},"f:owner":{},"f:status":{},"f:version":{}}},"f:type":{}},"manager":"Helm","operation":"Update","time":"<time-step-1>"}],"name":"sh.helm.release.v1.web.v1","namespace":"shop","uid":"<uid-6>"},"type":"helm.sh/release.v1"}}
       MANIFEST:
 
-  - run: helm diff upgrade worker ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/worker
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "worker-queue",
-          "changeType": "MODIFY",
-          "resourceStatus": {
-            "oldExists": true,
-            "newExists": true
-          },
-          "changes": [
-            {
-              "path": "data",
-              "field": "length",
-              "change": "replace",
-              "oldValue": "10",
-              "newValue": "20"
-            }
-          ]
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
@@ -654,7 +569,7 @@ steps:
                         name: worker-queue
                         key: address
 
-  - run: helm template worker ./ --namespace=shop --is-upgrade --validate --disable-openapi-validation --dry-run=server
+  - run: helm template worker ./ --namespace=shop --is-upgrade --validate --dry-run=server
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
     stdout: |

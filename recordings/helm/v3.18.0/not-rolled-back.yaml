@@ -4,7 +4,7 @@ description: An object was handed over to a release whose first deploy fails. he
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:d6bd8befdaa6c763ff7b49b87d15743dfd85ca21b78b8bf10b02324820f5dce5
+digest: sha256:05e0835802fbbc1b4791f1d872da63ce49c8d8add595e8b0458603f5ac06d7e5
 steps:
 - deploy: deploy
   files:
@@ -236,67 +236,6 @@ steps:
   - run: helm diff version
     stdout: &diff |
       3.15.11
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "web",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "Service",
-          "namespace": "shop",
-          "name": "web",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "Secret",
-          "namespace": "shop",
-          "name": "web-credentials",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "web-released",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "web-settings",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -308,7 +247,7 @@ steps:
     exit: 1
     stderr: &get |
       Error: release: not found
-  - run: helm template web ./ --namespace=shop --validate --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --validate --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: &template |
@@ -504,11 +443,6 @@ steps:
     stdout: *version
   - run: helm diff version
     stdout: *diff
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      []
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -629,7 +563,7 @@ steps:
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: *history
-  - run: helm template web ./ --namespace=shop --is-upgrade --validate --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --is-upgrade --validate --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: *template

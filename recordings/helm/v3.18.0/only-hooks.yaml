@@ -4,7 +4,7 @@ description: A chart that holds nothing but a hook. Deployed, it is in sync and 
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:b8e97c05d91b21069235815c3d9edc1a6579e92f0f61a37f92b4eee08b755249
+digest: sha256:e737a16bf73517b074d1bcf39d8099c45e8b8964f939287c40f0c72b5b5affe4
 steps:
 - preview: preview
   files:
@@ -247,23 +247,6 @@ steps:
   - run: helm diff version
     stdout: &diff |
       3.15.11
-  - run: helm diff upgrade notice ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/notice
-    env: {TMPDIR: <tmp>}
-    stdout: &diff-2 |
-      [
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "notice",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/notice
     env: {TMPDIR: <tmp>}
@@ -275,7 +258,7 @@ steps:
     exit: 1
     stderr: &get |
       Error: release: not found
-  - run: helm template notice ./ --namespace=shop --validate --disable-openapi-validation --dry-run=server
+  - run: helm template notice ./ --namespace=shop --validate --dry-run=server
     in: <root>/charts/notice
     env: {TMPDIR: <tmp>}
     stdout: &template |2
@@ -317,10 +300,6 @@ steps:
     stdout: *version
   - run: helm diff version
     stdout: *diff
-  - run: helm diff upgrade notice ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/notice
-    env: {TMPDIR: <tmp>}
-    stdout: *diff-2
   - run: helm version --short
     in: <root>/charts/notice
     env: {TMPDIR: <tmp>}
@@ -330,7 +309,7 @@ steps:
     env: {TMPDIR: <tmp>}
     exit: 1
     stderr: *get
-  - run: helm template notice ./ --namespace=shop --validate --disable-openapi-validation --dry-run=server
+  - run: helm template notice ./ --namespace=shop --validate --dry-run=server
     in: <root>/charts/notice
     env: {TMPDIR: <tmp>}
     stdout: *template
@@ -415,11 +394,6 @@ steps:
     stdout: *version
   - run: helm diff version
     stdout: *diff
-  - run: helm diff upgrade notice ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/notice
-    env: {TMPDIR: <tmp>}
-    stdout: &diff-3 |
-      []
   - run: helm version --short
     in: <root>/charts/notice
     env: {TMPDIR: <tmp>}
@@ -440,14 +414,19 @@ steps:
           helm.sh/hook: post-install,post-upgrade
       data:
         text: CANARY-notice
-  - run: helm template notice ./ --namespace=shop --is-upgrade --validate --disable-openapi-validation --dry-run=server
+  - run: helm template notice ./ --namespace=shop --is-upgrade --validate --dry-run=server
     in: <root>/charts/notice
     env: {TMPDIR: <tmp>}
     stdout: *template
+  - run: helm diff upgrade notice ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
+    in: <root>/charts/notice
+    env: {TMPDIR: <tmp>}
+    stdout: &diff-2 |
+      []
   - run: helm diff upgrade notice ./ --namespace=shop --install --reset-values --dry-run=server --three-way-merge --no-hooks --output=structured --no-color
     in: <root>/charts/notice
     env: {TMPDIR: <tmp>}
-    stdout: *diff-3
+    stdout: *diff-2
   - run: helm diff upgrade notice ./ --namespace=shop --install --reset-values --dry-run=server --three-way-merge --no-hooks --output=diff --no-color
     in: <root>/charts/notice
     env: {TMPDIR: <tmp>}

@@ -4,7 +4,7 @@ description: A template that asks for a value that is not there, then one whose 
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:4321f63cf97baa8ffcc07df59a90cc13bc7d463f06e39c91a4579a0b36603101
+digest: sha256:1d2d9184783994c467c94057a58f45f67b988bb765ad6f13a13f5a83dba97838
 steps:
 - preview: not-rendered
   files:
@@ -243,16 +243,6 @@ steps:
   - run: helm diff version
     stdout: &diff |
       3.15.11
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    exit: 1
-    stderr: |
-      Error: Failed to render chart: exit status 1: Error: template: web/templates/team.yaml:6:18: executing "web/templates/team.yaml" at <.Values.team.name>: nil pointer evaluating interface {}.name
-
-      Use --debug flag to render out invalid YAML
-
-      Error: plugin "diff" exited with error
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -264,7 +254,7 @@ steps:
     exit: 1
     stderr: &get |
       Error: release: not found
-  - run: helm template web ./ --namespace=shop --validate --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --validate --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     exit: 1
@@ -286,16 +276,6 @@ steps:
     stdout: *version
   - run: helm diff version
     stdout: *diff
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    exit: 1
-    stderr: |
-      Error: Failed to render chart: exit status 1: Error: YAML parse error on web/templates/team.yaml: error converting YAML to JSON: yaml: line 6: found unexpected end of stream
-
-      Use --debug flag to render out invalid YAML
-
-      Error: plugin "diff" exited with error
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -305,7 +285,7 @@ steps:
     env: {TMPDIR: <tmp>}
     exit: 1
     stderr: *get
-  - run: helm template web ./ --namespace=shop --validate --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --validate --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     exit: 1

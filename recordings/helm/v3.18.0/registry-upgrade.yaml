@@ -4,7 +4,7 @@ description: A chart from an OCI registry. A newer version changes nothing until
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:4e8342d6211ccb5dcb052bc48800cccc1888a4f10bbf4bbbc66696e658e3ea04
+digest: sha256:f1ab0fad7b4fad17e917a1de3fdb255b1782a0509d02bb5d1c2de9d57399a093
 steps:
 - preview: pinned
   files:
@@ -235,10 +235,6 @@ steps:
   - run: helm diff version
     stdout: &diff |
       3.15.11
-  - run: helm diff upgrade shop oci://registry.test:5000/charts/base --namespace=shop --version=1.0.0 --install --reset-values --dry-run=server --output=structured --no-color
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      []
   - run: helm version --short
     env: {TMPDIR: <tmp>}
     stdout: &version-2 |
@@ -268,7 +264,7 @@ steps:
     stderr: &show |
       Pulled: registry.test:5000/charts/base:1.0.0
       Digest: sha256:a14ccb6aa89aba626fd8c74350ea4266a8be15d38235387b082f2ab5d0658ccc
-  - run: helm template shop oci://registry.test:5000/charts/base --namespace=shop --version=1.0.0 --is-upgrade --validate --disable-openapi-validation --dry-run=server
+  - run: helm template shop oci://registry.test:5000/charts/base --namespace=shop --version=1.0.0 --is-upgrade --validate --dry-run=server
     env: {TMPDIR: <tmp>}
     stdout: |
       ---
@@ -296,31 +292,6 @@ steps:
     stdout: *version
   - run: helm diff version
     stdout: *diff
-  - run: helm diff upgrade shop oci://registry.test:5000/charts/base --namespace=shop --version=1.1.0 --install --reset-values --dry-run=server --output=structured --no-color
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "shop-base",
-          "changeType": "MODIFY",
-          "resourceStatus": {
-            "oldExists": true,
-            "newExists": true
-          },
-          "changes": [
-            {
-              "path": "data",
-              "field": "owner",
-              "change": "replace",
-              "oldValue": "CANARY-base-owner",
-              "newValue": "CANARY-base-heir"
-            }
-          ]
-        }
-      ]
   - run: helm version --short
     env: {TMPDIR: <tmp>}
     stdout: *version-2
@@ -338,7 +309,7 @@ steps:
     stderr: &show-2 |
       Pulled: registry.test:5000/charts/base:1.1.0
       Digest: sha256:53f80d1481a9af494e6a29c8cf649cc251f0c2875c9a79caed7114864fd0c50b
-  - run: helm template shop oci://registry.test:5000/charts/base --namespace=shop --version=1.1.0 --is-upgrade --validate --disable-openapi-validation --dry-run=server
+  - run: helm template shop oci://registry.test:5000/charts/base --namespace=shop --version=1.1.0 --is-upgrade --validate --dry-run=server
     env: {TMPDIR: <tmp>}
     stdout: &template |
       ---

@@ -4,7 +4,7 @@ description: A release that somebody installed with --set, and whose variables w
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:7c67fa96a04a420d66e4afaeb913ba16c4db167a9e393544fd60d6b241dd71bb
+digest: sha256:3344c6d241b2944e2d634c837ada1b33607ca8a2bcbd36ceaf04b43fcee3bfb6
 steps:
 - drift: drift
   files:
@@ -237,119 +237,6 @@ steps:
   - run: helm diff version
     stdout: |
       3.15.11
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "web",
-          "changeType": "MODIFY",
-          "resourceStatus": {
-            "oldExists": true,
-            "newExists": true
-          },
-          "changes": [
-            {
-              "path": "spec.template.spec.containers[0].env[0]",
-              "field": "name",
-              "change": "replace",
-              "oldValue": "GREETING",
-              "newValue": "FIRST"
-            },
-            {
-              "path": "spec.template.spec.containers[0].env[0]",
-              "field": "value",
-              "change": "add",
-              "newValue": "CANARY-first"
-            },
-            {
-              "path": "spec.template.spec.containers[0].env[0]",
-              "field": "valueFrom",
-              "change": "remove",
-              "oldValue": {
-                "configMapKeyRef": {
-                  "key": "greeting",
-                  "name": "web-settings"
-                }
-              }
-            },
-            {
-              "path": "spec.template.spec.containers[0].env[1]",
-              "field": "name",
-              "change": "replace",
-              "oldValue": "BANNER",
-              "newValue": "GREETING"
-            },
-            {
-              "path": "spec.template.spec.containers[0].env[1]",
-              "field": "value",
-              "change": "remove",
-              "oldValue": "CANARY-web-banner"
-            },
-            {
-              "path": "spec.template.spec.containers[0].env[1].valueFrom.configMapKeyRef",
-              "field": "key",
-              "change": "add",
-              "newValue": "greeting"
-            },
-            {
-              "path": "spec.template.spec.containers[0].env[1].valueFrom.configMapKeyRef",
-              "field": "name",
-              "change": "add",
-              "newValue": "web-settings"
-            },
-            {
-              "path": "spec.template.spec.containers[0].env[2]",
-              "field": "name",
-              "change": "replace",
-              "oldValue": "PASSWORD",
-              "newValue": "BANNER"
-            },
-            {
-              "path": "spec.template.spec.containers[0].env[2]",
-              "field": "value",
-              "change": "add",
-              "newValue": "CANARY-web-banner"
-            },
-            {
-              "path": "spec.template.spec.containers[0].env[2]",
-              "field": "valueFrom",
-              "change": "remove",
-              "oldValue": {
-                "secretKeyRef": {
-                  "key": "password",
-                  "name": "web-credentials"
-                }
-              }
-            },
-            {
-              "path": "spec.template.spec.containers[0].env",
-              "field": "3",
-              "change": "add",
-              "newValue": {
-                "name": "PASSWORD",
-                "valueFrom": {
-                  "secretKeyRef": {
-                    "key": "password",
-                    "name": "web-credentials"
-                  }
-                }
-              }
-            },
-            {
-              "path": "spec.template.spec.containers[0]",
-              "field": "image",
-              "change": "replace",
-              "oldValue": "docker.io/library/nginx:1.29.2",
-              "newValue": "docker.io/library/nginx:1.29.1"
-            }
-          ]
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -467,7 +354,7 @@ steps:
       data:
         version: "1.29.1"
         banner: "CANARY-web-banner"
-  - run: helm template web ./ --namespace=shop --is-upgrade --validate --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --is-upgrade --validate --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: |
@@ -605,6 +492,119 @@ steps:
           {"name":["v1","Secret","shop","sh.helm.release.v1.web.v1"],"object":{"apiVersion":"v1","kind":"Secret","metadata":{"creationTimestamp":"<time-step-1>","labels":{"modifiedAt":"<time-step-1>","name":"web","owner":"helm","status":"deployed","version":"1"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:data":{".":{},"f:release":{}},"f:metadata":{"f:labels":{".":{},"f:modifiedAt":{},"f:name":{},"f:owner":{},"f:status":{},"f:version":{}}},"f:type":{}},"manager":"Helm","operation":"Update","time":"<time-step-1>"}],"name":"sh.helm.release.v1.web.v1","namespace":"shop","uid":"<uid-6>"},"type":"helm.sh/release.v1"}}
       MANIFEST:
 
+  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
+    in: <root>/charts/web
+    env: {TMPDIR: <tmp>}
+    stdout: |
+      [
+        {
+          "apiVersion": "apps/v1",
+          "kind": "Deployment",
+          "namespace": "shop",
+          "name": "web",
+          "changeType": "MODIFY",
+          "resourceStatus": {
+            "oldExists": true,
+            "newExists": true
+          },
+          "changes": [
+            {
+              "path": "spec.template.spec.containers[0].env[0]",
+              "field": "name",
+              "change": "replace",
+              "oldValue": "GREETING",
+              "newValue": "FIRST"
+            },
+            {
+              "path": "spec.template.spec.containers[0].env[0]",
+              "field": "value",
+              "change": "add",
+              "newValue": "CANARY-first"
+            },
+            {
+              "path": "spec.template.spec.containers[0].env[0]",
+              "field": "valueFrom",
+              "change": "remove",
+              "oldValue": {
+                "configMapKeyRef": {
+                  "key": "greeting",
+                  "name": "web-settings"
+                }
+              }
+            },
+            {
+              "path": "spec.template.spec.containers[0].env[1]",
+              "field": "name",
+              "change": "replace",
+              "oldValue": "BANNER",
+              "newValue": "GREETING"
+            },
+            {
+              "path": "spec.template.spec.containers[0].env[1]",
+              "field": "value",
+              "change": "remove",
+              "oldValue": "CANARY-web-banner"
+            },
+            {
+              "path": "spec.template.spec.containers[0].env[1].valueFrom.configMapKeyRef",
+              "field": "key",
+              "change": "add",
+              "newValue": "greeting"
+            },
+            {
+              "path": "spec.template.spec.containers[0].env[1].valueFrom.configMapKeyRef",
+              "field": "name",
+              "change": "add",
+              "newValue": "web-settings"
+            },
+            {
+              "path": "spec.template.spec.containers[0].env[2]",
+              "field": "name",
+              "change": "replace",
+              "oldValue": "PASSWORD",
+              "newValue": "BANNER"
+            },
+            {
+              "path": "spec.template.spec.containers[0].env[2]",
+              "field": "value",
+              "change": "add",
+              "newValue": "CANARY-web-banner"
+            },
+            {
+              "path": "spec.template.spec.containers[0].env[2]",
+              "field": "valueFrom",
+              "change": "remove",
+              "oldValue": {
+                "secretKeyRef": {
+                  "key": "password",
+                  "name": "web-credentials"
+                }
+              }
+            },
+            {
+              "path": "spec.template.spec.containers[0].env",
+              "field": "3",
+              "change": "add",
+              "newValue": {
+                "name": "PASSWORD",
+                "valueFrom": {
+                  "secretKeyRef": {
+                    "key": "password",
+                    "name": "web-credentials"
+                  }
+                }
+              }
+            },
+            {
+              "path": "spec.template.spec.containers[0]",
+              "field": "image",
+              "change": "replace",
+              "oldValue": "docker.io/library/nginx:1.29.2",
+              "newValue": "docker.io/library/nginx:1.29.1"
+            }
+          ]
+        }
+      ]
   - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --three-way-merge --no-hooks --output=structured --no-color --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}

@@ -4,7 +4,7 @@ description: The cluster stops serving an API version. The chart is corrected, t
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:f6c7b893483b674bd7eadbd33e6dc8f15bfc567d812adab13b6d633f7f5c8e14
+digest: sha256:7ed13b976dfd1e8883ed87f9da2f8b55c7e18b1ce4dcbbc80d4780644cd9f716
 steps:
 - preview: preview
   files:
@@ -251,31 +251,6 @@ steps:
   - run: helm diff version
     stdout: |
       3.15.11
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "example.com/v1beta1",
-          "kind": "Widget",
-          "namespace": "shop",
-          "name": "gear",
-          "changeType": "MODIFY",
-          "resourceStatus": {
-            "oldExists": true,
-            "newExists": true
-          },
-          "changes": [
-            {
-              "field": "apiVersion",
-              "change": "replace",
-              "oldValue": "example.com/v1beta1",
-              "newValue": "example.com/v1"
-            }
-          ]
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -398,7 +373,7 @@ steps:
       data:
         version: "1.29.1"
         banner: "CANARY-web-banner"
-  - run: helm template web ./ --namespace=shop --is-upgrade --validate --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --is-upgrade --validate --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: |

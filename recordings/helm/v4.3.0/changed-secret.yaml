@@ -4,7 +4,7 @@ description: The value of one key of a Secret is changed in the code.
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:769ed56c21dea91cf9c971a1ac6e86b96d447c16861718030192c52102a76d1e
+digest: sha256:06860201b9035e40070bf9db20cd4d19219ded78c639146851ae095da0c2a8a0
 steps:
 - preview: preview
   files:
@@ -236,32 +236,6 @@ steps:
   - run: helm diff version
     stdout: |
       3.15.11
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "v1",
-          "kind": "Secret",
-          "namespace": "shop",
-          "name": "web-credentials",
-          "changeType": "MODIFY",
-          "resourceStatus": {
-            "oldExists": true,
-            "newExists": true
-          },
-          "changes": [
-            {
-              "path": "data",
-              "field": "token",
-              "change": "replace",
-              "oldValue": "-------- # (24 bytes)",
-              "newValue": "++++++++ # (26 bytes)"
-            }
-          ]
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -385,7 +359,7 @@ steps:
         version: "1.29.1"
         banner: "CANARY-web-banner"
 
-  - run: helm template web ./ --namespace=shop --is-upgrade --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --is-upgrade --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: |+

@@ -4,7 +4,7 @@ description: The namespace of a new release is not there. The preview needs none
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:4b3793b93cb1206e5da38a67603e8a8b2ee7417e8f4af31a8e25a05d59a3c88e
+digest: sha256:804b9fa88b278e2e03f0f5c69a1d2bc727b79df79546a68d2712447120f3aaa4
 steps:
 - preview: preview
   files:
@@ -237,67 +237,6 @@ steps:
   - run: helm diff version
     stdout: &diff |
       3.15.11
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: &diff-2 |
-      [
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "web",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "Service",
-          "namespace": "shop",
-          "name": "web",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "Secret",
-          "namespace": "shop",
-          "name": "web-credentials",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "web-released",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "web-settings",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -309,7 +248,7 @@ steps:
     exit: 1
     stderr: &get |
       Error: release: not found
-  - run: helm template web ./ --namespace=shop --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: &template |+
@@ -457,10 +396,6 @@ steps:
     stdout: *version
   - run: helm diff version
     stdout: *diff
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: *diff-2
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -470,7 +405,7 @@ steps:
     env: {TMPDIR: <tmp>}
     exit: 1
     stderr: *get
-  - run: helm template web ./ --namespace=shop --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: *template
@@ -593,11 +528,6 @@ steps:
     stdout: *version
   - run: helm diff version
     stdout: *diff
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      []
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -720,7 +650,7 @@ steps:
         version: "1.29.1"
         banner: "CANARY-web-banner"
 
-  - run: helm template web ./ --namespace=shop --is-upgrade --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --is-upgrade --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: *template

@@ -4,7 +4,7 @@ description: A chart holds a dependency of a repository that helm does not know,
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:c47dec18b1b4d31620ccb4024bfbd935fead2aedd7784e12fa89bf64ccb654be
+digest: sha256:309a383112b8f55fc085a3982fd7b374cd5d6e6b5ac3d78b36c8f84d81d5e7c1
 steps:
 - preview: preview
   files:
@@ -266,56 +266,6 @@ steps:
       level=INFO msg="found symbolic link in path. Contents of linked file included and used" path=<root>/charts/queue/Chart.yaml resolved=<root>/charts/queue/Chart.yaml
       level=INFO msg="found symbolic link in path. Contents of linked file included and used" path=<root>/charts/queue/templates resolved=<root>/charts/queue/templates
       level=INFO msg="found symbolic link in path. Contents of linked file included and used" path=<root>/charts/queue/values.yaml resolved=<root>/charts/queue/values.yaml
-  - run: helm diff upgrade worker ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/worker
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "pulled",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "worker",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "worker-base",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "worker-queue",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
@@ -335,7 +285,7 @@ steps:
       level=INFO msg="found symbolic link in path. Contents of linked file included and used" path=./charts/pulled resolved=<root>/charts/worker/charts/pulled
       level=INFO msg="found symbolic link in path. Contents of linked file included and used" path=./templates resolved=<root>/charts/worker/templates
       level=INFO msg="found symbolic link in path. Contents of linked file included and used" path=./values.yaml resolved=<root>/charts/worker/values.yaml
-  - run: helm template worker ./ --namespace=shop --disable-openapi-validation --dry-run=server
+  - run: helm template worker ./ --namespace=shop --dry-run=server
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
     stdout: &template |
@@ -435,45 +385,6 @@ steps:
     stdout: *version
   - run: helm diff version
     stdout: *diff
-  - run: helm diff upgrade worker ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/worker
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "old",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "pulled",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "worker",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
@@ -486,7 +397,7 @@ steps:
   - run: helm show crds ./
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
-  - run: helm template worker ./ --namespace=shop --disable-openapi-validation --dry-run=server
+  - run: helm template worker ./ --namespace=shop --dry-run=server
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
     stdout: &template-2 |

@@ -4,7 +4,7 @@ description: A chart depends on a local one that depends on another. The lower o
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:8a020d73d50deff59a47c2a0f1c256b09414ff47bdd502f7df9ef26c1758500f
+digest: sha256:9f21d3dba864f4c769c401ed4a4b52208a0e22df24b83fd513193c576786a215
 steps:
 - preview: preview
   files:
@@ -249,45 +249,6 @@ steps:
       level=INFO msg="found symbolic link in path. Contents of linked file included and used" path=<root>/charts/queue/Chart.yaml resolved=<root>/charts/queue/Chart.yaml
       level=INFO msg="found symbolic link in path. Contents of linked file included and used" path=<root>/charts/queue/templates resolved=<root>/charts/queue/templates
       level=INFO msg="found symbolic link in path. Contents of linked file included and used" path=<root>/charts/queue/values.yaml resolved=<root>/charts/queue/values.yaml
-  - run: helm diff upgrade worker ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/worker
-    env: {TMPDIR: <tmp>}
-    stdout: &diff-2 |
-      [
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "worker",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "worker-base",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "worker-queue",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
@@ -306,7 +267,7 @@ steps:
       level=INFO msg="found symbolic link in path. Contents of linked file included and used" path=./Chart.yaml resolved=<root>/charts/worker/Chart.yaml
       level=INFO msg="found symbolic link in path. Contents of linked file included and used" path=./templates resolved=<root>/charts/worker/templates
       level=INFO msg="found symbolic link in path. Contents of linked file included and used" path=./values.yaml resolved=<root>/charts/worker/values.yaml
-  - run: helm template worker ./ --namespace=shop --disable-openapi-validation --dry-run=server
+  - run: helm template worker ./ --namespace=shop --dry-run=server
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
     stdout: &template |
@@ -397,10 +358,6 @@ steps:
     in: <root>/charts/worker
     stdout: *dependency
     stderr: *dependency-2
-  - run: helm diff upgrade worker ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/worker
-    env: {TMPDIR: <tmp>}
-    stdout: *diff-2
   - run: helm version --short
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
@@ -414,7 +371,7 @@ steps:
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
     stderr: *show
-  - run: helm template worker ./ --namespace=shop --disable-openapi-validation --dry-run=server
+  - run: helm template worker ./ --namespace=shop --dry-run=server
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
     stdout: *template
@@ -518,11 +475,6 @@ steps:
     in: <root>/charts/worker
     stdout: *dependency
     stderr: *dependency-2
-  - run: helm diff upgrade worker ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/worker
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      []
   - run: helm version --short
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
@@ -583,7 +535,7 @@ steps:
                         key: address
 
 
-  - run: helm template worker ./ --namespace=shop --is-upgrade --disable-openapi-validation --dry-run=server
+  - run: helm template worker ./ --namespace=shop --is-upgrade --dry-run=server
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
     stdout: *template

@@ -4,7 +4,7 @@ description: A local chart depends on one from a chart repository, which was pac
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:b78108a93e27078b50731acf55dc7c726a52d118bd8cbe468d18fa87374673ab
+digest: sha256:cf9bedcd600fcba82fa5db781b21acafe8daabce69279c193d4438b797154b74
 steps:
 - preview: preview
   files:
@@ -243,45 +243,6 @@ steps:
       Saving 1 charts
       Downloading queue from repo https://charts.test:8080
       Deleting outdated charts
-  - run: helm diff upgrade worker ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/worker
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "worker",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "worker-base",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "worker-queue",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
@@ -300,7 +261,7 @@ steps:
       level=INFO msg="found symbolic link in path. Contents of linked file included and used" path=./Chart.yaml resolved=<root>/charts/worker/Chart.yaml
       level=INFO msg="found symbolic link in path. Contents of linked file included and used" path=./templates resolved=<root>/charts/worker/templates
       level=INFO msg="found symbolic link in path. Contents of linked file included and used" path=./values.yaml resolved=<root>/charts/worker/values.yaml
-  - run: helm template worker ./ --namespace=shop --disable-openapi-validation --dry-run=server
+  - run: helm template worker ./ --namespace=shop --dry-run=server
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
     stdout: &template |

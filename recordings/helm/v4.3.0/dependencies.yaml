@@ -4,7 +4,7 @@ description: A chart that depends on a local one, which is packaged before anyth
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:5c5744bd7fe7451e03468fbac7088e8103212b93aa4600e42254cd57ee3bae04
+digest: sha256:1de877e6fc115b3477b7fb79075f9e5963866e0a66c9c676537859e6efc777b7
 steps:
 - prepare: prepare
   files:
@@ -240,34 +240,6 @@ steps:
   - run: helm dependency build .
     in: <root>/charts/worker
     stdout: *dependency
-  - run: helm diff upgrade worker ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/worker
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "worker",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "worker-queue",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
@@ -286,7 +258,7 @@ steps:
       level=INFO msg="found symbolic link in path. Contents of linked file included and used" path=./Chart.yaml resolved=<root>/charts/worker/Chart.yaml
       level=INFO msg="found symbolic link in path. Contents of linked file included and used" path=./templates resolved=<root>/charts/worker/templates
       level=INFO msg="found symbolic link in path. Contents of linked file included and used" path=./values.yaml resolved=<root>/charts/worker/values.yaml
-  - run: helm template worker ./ --namespace=shop --disable-openapi-validation --dry-run=server
+  - run: helm template worker ./ --namespace=shop --dry-run=server
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
     stdout: |
@@ -367,32 +339,6 @@ steps:
   - run: helm dependency build .
     in: <root>/charts/worker
     stdout: *dependency
-  - run: helm diff upgrade worker ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/worker
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "worker-queue",
-          "changeType": "MODIFY",
-          "resourceStatus": {
-            "oldExists": true,
-            "newExists": true
-          },
-          "changes": [
-            {
-              "path": "data",
-              "field": "address",
-              "change": "replace",
-              "oldValue": "CANARY-queue-address",
-              "newValue": "CANARY-queue-elsewhere"
-            }
-          ]
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
@@ -444,7 +390,7 @@ steps:
                         key: address
 
 
-  - run: helm template worker ./ --namespace=shop --is-upgrade --disable-openapi-validation --dry-run=server
+  - run: helm template worker ./ --namespace=shop --is-upgrade --dry-run=server
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
     stdout: |

@@ -4,7 +4,7 @@ description: A path that was changed by hand is changed in the code too, so it i
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:8daa27270bca3f52dfdff7e69292c5003ff235205233d61f1226dde7a8ca594f
+digest: sha256:82785aad010457945a76b273ea20b068548107af2728dd8d85374b8edd931a9f
 steps:
 - drift: drift
   files:
@@ -236,32 +236,6 @@ steps:
   - run: helm diff version
     stdout: |
       3.15.11
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "web",
-          "changeType": "MODIFY",
-          "resourceStatus": {
-            "oldExists": true,
-            "newExists": true
-          },
-          "changes": [
-            {
-              "path": "spec",
-              "field": "replicas",
-              "change": "replace",
-              "oldValue": 2,
-              "newValue": 3
-            }
-          ]
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -385,7 +359,7 @@ steps:
         version: "1.29.1"
         banner: "CANARY-web-banner"
 
-  - run: helm template web ./ --namespace=shop --is-upgrade --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --is-upgrade --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: |+
@@ -534,6 +508,32 @@ steps:
     env: {TMPDIR: <tmp>}
     stdout: |
       {"name":"web","chart":"web","version":"1.0.0","appVersion":"1.29.1","labels":{"modifiedAt":"<time-step-1>","name":"web","owner":"helm","status":"deployed","version":"1"},"namespace":"shop","revision":1,"status":"deployed","deployedAt":"<time-step-1>","applyMethod":"ssa"}
+  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
+    in: <root>/charts/web
+    env: {TMPDIR: <tmp>}
+    stdout: |
+      [
+        {
+          "apiVersion": "apps/v1",
+          "kind": "Deployment",
+          "namespace": "shop",
+          "name": "web",
+          "changeType": "MODIFY",
+          "resourceStatus": {
+            "oldExists": true,
+            "newExists": true
+          },
+          "changes": [
+            {
+              "path": "spec",
+              "field": "replicas",
+              "change": "replace",
+              "oldValue": 2,
+              "newValue": 3
+            }
+          ]
+        }
+      ]
   - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --three-way-merge --no-hooks --output=structured --no-color --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}

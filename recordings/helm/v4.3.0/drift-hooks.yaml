@@ -4,7 +4,7 @@ description: A migration runs as a hook, a Job that is removed as soon as it suc
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:751dbe708ceb2acbedccab9e1a053b82308dfa3b973a4353c5fb4f1d84020b18
+digest: sha256:7a2947c7592efea80ad2aa512d469a64bd98aa0cd975869023646abe06c5b202
 steps:
 - drift: drift
   files:
@@ -253,11 +253,6 @@ steps:
   - run: helm diff version
     stdout: |
       3.15.11
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: &diff |
-      []
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -399,7 +394,7 @@ steps:
                 image: docker.io/library/busybox:1.37.0
                 command: ["true"]
 
-  - run: helm template web ./ --namespace=shop --is-upgrade --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --is-upgrade --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: |+
@@ -533,6 +528,11 @@ steps:
                 image: docker.io/library/busybox:1.37.0
                 command: ["true"]
 
+  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
+    in: <root>/charts/web
+    env: {TMPDIR: <tmp>}
+    stdout: &diff |
+      []
   - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --three-way-merge --no-hooks --output=structured --no-color --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}

@@ -4,7 +4,7 @@ description: Someone scales a Deployment whose replicas the stack leaves to othe
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:82c66941c5dbd8d56396259fa442b326ed709717fba266062145dd4038878113
+digest: sha256:c763e0eb0f56d61c3d48ed7dff7a42b2728de65af526047d38fe940f051bd8a8
 steps:
 - deploy: deploy
   files:
@@ -243,32 +243,6 @@ steps:
   - run: helm diff version
     stdout: &diff |
       3.15.11
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "web",
-          "changeType": "MODIFY",
-          "resourceStatus": {
-            "oldExists": true,
-            "newExists": true
-          },
-          "changes": [
-            {
-              "path": "spec.template.spec.containers[0]",
-              "field": "image",
-              "change": "replace",
-              "oldValue": "docker.io/library/nginx:1.29.1",
-              "newValue": "docker.io/library/nginx:1.29.2"
-            }
-          ]
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -392,7 +366,7 @@ steps:
         version: "1.29.1"
         banner: "CANARY-web-banner"
 
-  - run: helm template web ./ --namespace=shop --is-upgrade --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --is-upgrade --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: &template |+
@@ -633,51 +607,6 @@ steps:
     stdout: *version
   - run: helm diff version
     stdout: *diff
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "web",
-          "changeType": "MODIFY",
-          "resourceStatus": {
-            "oldExists": true,
-            "newExists": true
-          },
-          "changes": [
-            {
-              "path": "spec",
-              "field": "replicas",
-              "change": "add",
-              "newValue": 2
-            }
-          ]
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "web-settings",
-          "changeType": "MODIFY",
-          "resourceStatus": {
-            "oldExists": true,
-            "newExists": true
-          },
-          "changes": [
-            {
-              "path": "data",
-              "field": "page.html",
-              "change": "replace",
-              "oldValue": "\u003ch1\u003eCANARY-settings-page\u003c/h1\u003e\n\u003cp\u003eA value of several lines.\u003c/p\u003e\n",
-              "newValue": "\u003ch1\u003eCANARY-settings-page\u003c/h1\u003e\n\u003cp\u003eA value of several lines.\u003c/p\u003e"
-            }
-          ]
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -708,7 +637,7 @@ steps:
       ---
       {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "web-released", "labels": {"app.kubernetes.io/name": "web", "app.kubernetes.io/instance": "web"}, "annotations": {"helm.sh/hook": "post-install,post-upgrade", "helm.sh/hook-delete-policy": "before-hook-creation,hook-succeeded"}}, "data": {"version": "1.29.1", "banner": "CANARY-web-banner"}}
 
-  - run: helm template web ./ --namespace=shop --is-upgrade --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --is-upgrade --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: *template

@@ -4,7 +4,7 @@ description: A registry and a chart repository have the chart, but not in the ve
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:e8b6987651416b796e24f5cc7b6489ce074a53bbedb03322083824cf190937ff
+digest: sha256:52bef49d6cec0bf962f066f21fd128f798bb39256a5ffc2168d9bcd6a7641d41
 steps:
 - preview: preview
   files:
@@ -244,13 +244,6 @@ steps:
   - run: helm diff version
     stdout: |
       3.15.11
-  - run: helm diff upgrade one oci://registry.test:5000/charts/base --namespace=shop --version=2.0.0 --install --reset-values --dry-run=server --output=structured --no-color
-    env: {TMPDIR: <tmp>}
-    exit: 1
-    stderr: |
-      Error: Failed to render chart: exit status 1: Error: failed to perform "FetchReference" on source: registry.test:5000/charts/base:2.0.0: not found
-
-      Error: plugin "diff" exited with error
   - run: helm version --short
     env: {TMPDIR: <tmp>}
     stdout: &version |
@@ -269,17 +262,10 @@ steps:
     env: {TMPDIR: <tmp>}
     exit: 1
     stderr: *show
-  - run: helm template one oci://registry.test:5000/charts/base --namespace=shop --version=2.0.0 --disable-openapi-validation --dry-run=server
+  - run: helm template one oci://registry.test:5000/charts/base --namespace=shop --version=2.0.0 --dry-run=server
     env: {TMPDIR: <tmp>}
     exit: 1
     stderr: *show
-  - run: helm diff upgrade two published/base --namespace=shop --version=2.0.0 --install --reset-values --dry-run=server --output=structured --no-color
-    env: {TMPDIR: <tmp>}
-    exit: 1
-    stderr: |
-      Error: Failed to render chart: exit status 1: Error: chart "base" matching 2.0.0 not found in published index. (try 'helm repo update'): no chart version found for base-2.0.0
-
-      Error: plugin "diff" exited with error
   - run: helm version --short
     env: {TMPDIR: <tmp>}
     stdout: *version
@@ -296,7 +282,7 @@ steps:
     env: {TMPDIR: <tmp>}
     exit: 1
     stderr: *show-2
-  - run: helm template two published/base --namespace=shop --version=2.0.0 --disable-openapi-validation --dry-run=server
+  - run: helm template two published/base --namespace=shop --version=2.0.0 --dry-run=server
     env: {TMPDIR: <tmp>}
     exit: 1
     stderr: *show-2

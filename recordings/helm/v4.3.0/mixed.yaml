@@ -4,7 +4,7 @@ description: Creates, updates and deletes in two releases at once, a Secret amon
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:c749719e586091a1c9ff9c957c934aaab2e606f80b12c94c9652a9832d1f223e
+digest: sha256:a1509d48db3e1024bf75da974541b2d4626b4ad122c3327d2984d698a2c21bd5
 steps:
 - preview: preview
   files:
@@ -257,65 +257,6 @@ steps:
       level=INFO msg="found symbolic link in path. Contents of linked file included and used" path=<root>/charts/queue/Chart.yaml resolved=<root>/charts/queue/Chart.yaml
       level=INFO msg="found symbolic link in path. Contents of linked file included and used" path=<root>/charts/queue/templates resolved=<root>/charts/queue/templates
       level=INFO msg="found symbolic link in path. Contents of linked file included and used" path=<root>/charts/queue/values.yaml resolved=<root>/charts/queue/values.yaml
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "web",
-          "changeType": "MODIFY",
-          "resourceStatus": {
-            "oldExists": true,
-            "newExists": true
-          },
-          "changes": [
-            {
-              "path": "spec",
-              "field": "replicas",
-              "change": "replace",
-              "oldValue": 2,
-              "newValue": 3
-            }
-          ]
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "Service",
-          "namespace": "shop",
-          "name": "web",
-          "changeType": "REMOVE",
-          "resourceStatus": {
-            "oldExists": true,
-            "newExists": false
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "LimitRange",
-          "namespace": "shop",
-          "name": "web-limits",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        },
-        {
-          "apiVersion": "v1",
-          "kind": "Secret",
-          "namespace": "shop",
-          "name": "web-mail",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -439,7 +380,7 @@ steps:
         version: "1.29.1"
         banner: "CANARY-web-banner"
 
-  - run: helm template web ./ --namespace=shop --is-upgrade --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --is-upgrade --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: |+
@@ -585,32 +526,6 @@ steps:
 
       MANIFEST:
 
-  - run: helm diff upgrade worker ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/worker
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "worker-queue",
-          "changeType": "MODIFY",
-          "resourceStatus": {
-            "oldExists": true,
-            "newExists": true
-          },
-          "changes": [
-            {
-              "path": "data",
-              "field": "length",
-              "change": "replace",
-              "oldValue": "10",
-              "newValue": "20"
-            }
-          ]
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
@@ -671,7 +586,7 @@ steps:
                         key: address
 
 
-  - run: helm template worker ./ --namespace=shop --is-upgrade --disable-openapi-validation --dry-run=server
+  - run: helm template worker ./ --namespace=shop --is-upgrade --dry-run=server
     in: <root>/charts/worker
     env: {TMPDIR: <tmp>}
     stdout: |

@@ -4,7 +4,7 @@ description: A deployed release is as the code says, and so is the cluster.
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:3d33d8fb6b95a8da1f2c26f699487bb818501ffe2762e3717e0d3d35e97a04e1
+digest: sha256:d2581028695a7842f7b7fcd66b33876580caa51f95e0d3ebef131ad8d01b5d17
 steps:
 - preview: preview
   files:
@@ -236,11 +236,6 @@ steps:
   - run: helm diff version
     stdout: &diff |
       3.15.11
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: &diff-2 |
-      []
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -364,7 +359,7 @@ steps:
         version: "1.29.1"
         banner: "CANARY-web-banner"
 
-  - run: helm template web ./ --namespace=shop --is-upgrade --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --is-upgrade --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: &template |+
@@ -485,10 +480,6 @@ steps:
     stdout: *version
   - run: helm diff version
     stdout: *diff
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: *diff-2
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -497,10 +488,15 @@ steps:
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: *get
-  - run: helm template web ./ --namespace=shop --is-upgrade --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --is-upgrade --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: *template
+  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
+    in: <root>/charts/web
+    env: {TMPDIR: <tmp>}
+    stdout: &diff-2 |
+      []
   - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --three-way-merge --no-hooks --output=structured --no-color --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}

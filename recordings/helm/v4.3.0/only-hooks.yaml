@@ -4,7 +4,7 @@ description: A chart that holds nothing but a hook. Deployed, it is in sync and 
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:f4df31bb52c03088d9ccc177f958c0ed3ecde3343784fb8b0d6c736d1d22ceaf
+digest: sha256:a9d3bfaae9781aef3082bc26c36b12ca54230be03dcff039ecfda410864f43de
 steps:
 - preview: preview
   files:
@@ -247,23 +247,6 @@ steps:
   - run: helm diff version
     stdout: &diff |
       3.15.11
-  - run: helm diff upgrade notice ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/notice
-    env: {TMPDIR: <tmp>}
-    stdout: &diff-2 |
-      [
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "notice",
-          "changeType": "ADD",
-          "resourceStatus": {
-            "oldExists": false,
-            "newExists": true
-          }
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/notice
     env: {TMPDIR: <tmp>}
@@ -275,7 +258,7 @@ steps:
     exit: 1
     stderr: &get |
       Error: release: not found
-  - run: helm template notice ./ --namespace=shop --disable-openapi-validation --dry-run=server
+  - run: helm template notice ./ --namespace=shop --dry-run=server
     in: <root>/charts/notice
     env: {TMPDIR: <tmp>}
     stdout: &template |2+
@@ -320,10 +303,6 @@ steps:
     stdout: *version
   - run: helm diff version
     stdout: *diff
-  - run: helm diff upgrade notice ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/notice
-    env: {TMPDIR: <tmp>}
-    stdout: *diff-2
   - run: helm version --short
     in: <root>/charts/notice
     env: {TMPDIR: <tmp>}
@@ -333,7 +312,7 @@ steps:
     env: {TMPDIR: <tmp>}
     exit: 1
     stderr: *get
-  - run: helm template notice ./ --namespace=shop --disable-openapi-validation --dry-run=server
+  - run: helm template notice ./ --namespace=shop --dry-run=server
     in: <root>/charts/notice
     env: {TMPDIR: <tmp>}
     stdout: *template
@@ -423,11 +402,6 @@ steps:
     stdout: *version
   - run: helm diff version
     stdout: *diff
-  - run: helm diff upgrade notice ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
-    in: <root>/charts/notice
-    env: {TMPDIR: <tmp>}
-    stdout: &diff-3 |
-      []
   - run: helm version --short
     in: <root>/charts/notice
     env: {TMPDIR: <tmp>}
@@ -449,14 +423,19 @@ steps:
       data:
         text: CANARY-notice
 
-  - run: helm template notice ./ --namespace=shop --is-upgrade --disable-openapi-validation --dry-run=server
+  - run: helm template notice ./ --namespace=shop --is-upgrade --dry-run=server
     in: <root>/charts/notice
     env: {TMPDIR: <tmp>}
     stdout: *template
+  - run: helm diff upgrade notice ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color
+    in: <root>/charts/notice
+    env: {TMPDIR: <tmp>}
+    stdout: &diff-2 |
+      []
   - run: helm diff upgrade notice ./ --namespace=shop --install --reset-values --dry-run=server --three-way-merge --no-hooks --output=structured --no-color
     in: <root>/charts/notice
     env: {TMPDIR: <tmp>}
-    stdout: *diff-3
+    stdout: *diff-2
   - run: helm diff upgrade notice ./ --namespace=shop --install --reset-values --dry-run=server --three-way-merge --no-hooks --output=diff --no-color
     in: <root>/charts/notice
     env: {TMPDIR: <tmp>}

@@ -4,7 +4,7 @@ description: A job was killed while helm installed the release for the first tim
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:5369b597593870908581e0a73595253c7953d351fe0610bde2611b5829e5c5b5
+digest: sha256:19d676f4c1f020a6c2997250df96a784d358856b68447682410efc651500cf33
 steps:
 - preview: preview
   files:
@@ -236,23 +236,6 @@ steps:
   - run: helm diff version
     stdout: &diff |
       3.15.11
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: &diff-2 |
-      [
-        {
-          "apiVersion": "batch/v1",
-          "kind": "Job",
-          "namespace": "shop",
-          "name": "web-hanging",
-          "changeType": "REMOVE",
-          "resourceStatus": {
-            "oldExists": true,
-            "newExists": false
-          }
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -403,10 +386,6 @@ steps:
     stdout: *version
   - run: helm diff version
     stdout: *diff
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: *diff-2
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -545,7 +524,7 @@ steps:
               - name: hanging
                 image: docker.io/library/busybox:1.37.0
 
-  - run: helm template web ./ --namespace=shop --is-upgrade --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --is-upgrade --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: |+

@@ -4,7 +4,7 @@ description: A template that asks for a value that is not there, then one whose 
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:379769d446145a3c3bdd62e320f59d07993fca4cdb2be25b62a375b9e049c3b2
+digest: sha256:15a5d24b7714726ee7750621caf1363ee76a03eb1d1f56f4b47dbd4fed07bb22
 steps:
 - preview: not-rendered
   files:
@@ -243,18 +243,6 @@ steps:
   - run: helm diff version
     stdout: &diff |
       3.15.11
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    exit: 1
-    stderr: |
-      Error: Failed to render chart: exit status 1: Error: web/templates/team.yaml:6:18
-        executing "web/templates/team.yaml" at <.Values.team.name>:
-          nil pointer evaluating interface {}.name
-
-      Use --debug flag to render out invalid YAML
-
-      Error: plugin "diff" exited with error
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -266,7 +254,7 @@ steps:
     exit: 1
     stderr: &get |
       Error: release: not found
-  - run: helm template web ./ --namespace=shop --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     exit: 1
@@ -290,16 +278,6 @@ steps:
     stdout: *version
   - run: helm diff version
     stdout: *diff
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    exit: 1
-    stderr: |
-      Error: Failed to render chart: exit status 1: Error: YAML parse error on web/templates/team.yaml: error converting YAML to JSON: yaml: line 7: found unexpected end of stream
-
-      Use --debug flag to render out invalid YAML
-
-      Error: plugin "diff" exited with error
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -309,7 +287,7 @@ steps:
     env: {TMPDIR: <tmp>}
     exit: 1
     stderr: *get
-  - run: helm template web ./ --namespace=shop --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     exit: 1

@@ -4,7 +4,7 @@ description: A chart from an OCI registry. A newer version changes nothing until
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:ec6ee002ee2eb25e46b25a6826a50447e46bd7b0ec326cbf4e7256b8d97acd9b
+digest: sha256:164d988974da91849b224fd43fbc39931230245f2bcd3a2d57b3f9cae153854c
 steps:
 - preview: pinned
   files:
@@ -235,10 +235,6 @@ steps:
   - run: helm diff version
     stdout: &diff |
       3.15.11
-  - run: helm diff upgrade shop oci://registry.test:5000/charts/base --namespace=shop --version=1.0.0 --install --reset-values --dry-run=server --output=structured --no-color
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      []
   - run: helm version --short
     env: {TMPDIR: <tmp>}
     stdout: &version-2 |
@@ -269,7 +265,7 @@ steps:
     stderr: &show |
       Pulled: registry.test:5000/charts/base:1.0.0
       Digest: sha256:a14ccb6aa89aba626fd8c74350ea4266a8be15d38235387b082f2ab5d0658ccc
-  - run: helm template shop oci://registry.test:5000/charts/base --namespace=shop --version=1.0.0 --is-upgrade --disable-openapi-validation --dry-run=server
+  - run: helm template shop oci://registry.test:5000/charts/base --namespace=shop --version=1.0.0 --is-upgrade --dry-run=server
     env: {TMPDIR: <tmp>}
     stdout: |
       ---
@@ -297,31 +293,6 @@ steps:
     stdout: *version
   - run: helm diff version
     stdout: *diff
-  - run: helm diff upgrade shop oci://registry.test:5000/charts/base --namespace=shop --version=1.1.0 --install --reset-values --dry-run=server --output=structured --no-color
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "v1",
-          "kind": "ConfigMap",
-          "namespace": "shop",
-          "name": "shop-base",
-          "changeType": "MODIFY",
-          "resourceStatus": {
-            "oldExists": true,
-            "newExists": true
-          },
-          "changes": [
-            {
-              "path": "data",
-              "field": "owner",
-              "change": "replace",
-              "oldValue": "CANARY-base-owner",
-              "newValue": "CANARY-base-heir"
-            }
-          ]
-        }
-      ]
   - run: helm version --short
     env: {TMPDIR: <tmp>}
     stdout: *version-2
@@ -339,7 +310,7 @@ steps:
     stderr: &show-2 |
       Pulled: registry.test:5000/charts/base:1.1.0
       Digest: sha256:53f80d1481a9af494e6a29c8cf649cc251f0c2875c9a79caed7114864fd0c50b
-  - run: helm template shop oci://registry.test:5000/charts/base --namespace=shop --version=1.1.0 --is-upgrade --disable-openapi-validation --dry-run=server
+  - run: helm template shop oci://registry.test:5000/charts/base --namespace=shop --version=1.1.0 --is-upgrade --dry-run=server
     env: {TMPDIR: <tmp>}
     stdout: &template |
       ---

@@ -4,7 +4,7 @@ description: A release that somebody installed with --set, and whose variables w
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:b612b9ef3927a80a2a4943b9830b9e10088de5c5339c5b9186d1b8ddab5633c1
+digest: sha256:582d06eac2147bedb3dc99ca516d1adb8c32b89f29fc8e874582587f2b381a19
 steps:
 - drift: drift
   files:
@@ -237,119 +237,6 @@ steps:
   - run: helm diff version
     stdout: |
       3.15.11
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "web",
-          "changeType": "MODIFY",
-          "resourceStatus": {
-            "oldExists": true,
-            "newExists": true
-          },
-          "changes": [
-            {
-              "path": "spec.template.spec.containers[0].env[0]",
-              "field": "name",
-              "change": "replace",
-              "oldValue": "GREETING",
-              "newValue": "FIRST"
-            },
-            {
-              "path": "spec.template.spec.containers[0].env[0]",
-              "field": "value",
-              "change": "add",
-              "newValue": "CANARY-first"
-            },
-            {
-              "path": "spec.template.spec.containers[0].env[0]",
-              "field": "valueFrom",
-              "change": "remove",
-              "oldValue": {
-                "configMapKeyRef": {
-                  "key": "greeting",
-                  "name": "web-settings"
-                }
-              }
-            },
-            {
-              "path": "spec.template.spec.containers[0].env[1]",
-              "field": "name",
-              "change": "replace",
-              "oldValue": "BANNER",
-              "newValue": "GREETING"
-            },
-            {
-              "path": "spec.template.spec.containers[0].env[1]",
-              "field": "value",
-              "change": "remove",
-              "oldValue": "CANARY-web-banner"
-            },
-            {
-              "path": "spec.template.spec.containers[0].env[1].valueFrom.configMapKeyRef",
-              "field": "key",
-              "change": "add",
-              "newValue": "greeting"
-            },
-            {
-              "path": "spec.template.spec.containers[0].env[1].valueFrom.configMapKeyRef",
-              "field": "name",
-              "change": "add",
-              "newValue": "web-settings"
-            },
-            {
-              "path": "spec.template.spec.containers[0].env[2]",
-              "field": "name",
-              "change": "replace",
-              "oldValue": "PASSWORD",
-              "newValue": "BANNER"
-            },
-            {
-              "path": "spec.template.spec.containers[0].env[2]",
-              "field": "value",
-              "change": "add",
-              "newValue": "CANARY-web-banner"
-            },
-            {
-              "path": "spec.template.spec.containers[0].env[2]",
-              "field": "valueFrom",
-              "change": "remove",
-              "oldValue": {
-                "secretKeyRef": {
-                  "key": "password",
-                  "name": "web-credentials"
-                }
-              }
-            },
-            {
-              "path": "spec.template.spec.containers[0].env",
-              "field": "3",
-              "change": "add",
-              "newValue": {
-                "name": "PASSWORD",
-                "valueFrom": {
-                  "secretKeyRef": {
-                    "key": "password",
-                    "name": "web-credentials"
-                  }
-                }
-              }
-            },
-            {
-              "path": "spec.template.spec.containers[0]",
-              "field": "image",
-              "change": "replace",
-              "oldValue": "docker.io/library/nginx:1.29.2",
-              "newValue": "docker.io/library/nginx:1.29.1"
-            }
-          ]
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -473,7 +360,7 @@ steps:
         version: "1.29.1"
         banner: "CANARY-web-banner"
 
-  - run: helm template web ./ --namespace=shop --is-upgrade --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --is-upgrade --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: |+
@@ -623,6 +510,119 @@ steps:
     env: {TMPDIR: <tmp>}
     stdout: |
       {"name":"web","chart":"web","version":"1.0.0","appVersion":"1.29.1","labels":{"modifiedAt":"<time-step-1>","name":"web","owner":"helm","status":"deployed","version":"1"},"namespace":"shop","revision":1,"status":"deployed","deployedAt":"<time-step-1>","applyMethod":"ssa"}
+  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
+    in: <root>/charts/web
+    env: {TMPDIR: <tmp>}
+    stdout: |
+      [
+        {
+          "apiVersion": "apps/v1",
+          "kind": "Deployment",
+          "namespace": "shop",
+          "name": "web",
+          "changeType": "MODIFY",
+          "resourceStatus": {
+            "oldExists": true,
+            "newExists": true
+          },
+          "changes": [
+            {
+              "path": "spec.template.spec.containers[0].env[0]",
+              "field": "name",
+              "change": "replace",
+              "oldValue": "GREETING",
+              "newValue": "FIRST"
+            },
+            {
+              "path": "spec.template.spec.containers[0].env[0]",
+              "field": "value",
+              "change": "add",
+              "newValue": "CANARY-first"
+            },
+            {
+              "path": "spec.template.spec.containers[0].env[0]",
+              "field": "valueFrom",
+              "change": "remove",
+              "oldValue": {
+                "configMapKeyRef": {
+                  "key": "greeting",
+                  "name": "web-settings"
+                }
+              }
+            },
+            {
+              "path": "spec.template.spec.containers[0].env[1]",
+              "field": "name",
+              "change": "replace",
+              "oldValue": "BANNER",
+              "newValue": "GREETING"
+            },
+            {
+              "path": "spec.template.spec.containers[0].env[1]",
+              "field": "value",
+              "change": "remove",
+              "oldValue": "CANARY-web-banner"
+            },
+            {
+              "path": "spec.template.spec.containers[0].env[1].valueFrom.configMapKeyRef",
+              "field": "key",
+              "change": "add",
+              "newValue": "greeting"
+            },
+            {
+              "path": "spec.template.spec.containers[0].env[1].valueFrom.configMapKeyRef",
+              "field": "name",
+              "change": "add",
+              "newValue": "web-settings"
+            },
+            {
+              "path": "spec.template.spec.containers[0].env[2]",
+              "field": "name",
+              "change": "replace",
+              "oldValue": "PASSWORD",
+              "newValue": "BANNER"
+            },
+            {
+              "path": "spec.template.spec.containers[0].env[2]",
+              "field": "value",
+              "change": "add",
+              "newValue": "CANARY-web-banner"
+            },
+            {
+              "path": "spec.template.spec.containers[0].env[2]",
+              "field": "valueFrom",
+              "change": "remove",
+              "oldValue": {
+                "secretKeyRef": {
+                  "key": "password",
+                  "name": "web-credentials"
+                }
+              }
+            },
+            {
+              "path": "spec.template.spec.containers[0].env",
+              "field": "3",
+              "change": "add",
+              "newValue": {
+                "name": "PASSWORD",
+                "valueFrom": {
+                  "secretKeyRef": {
+                    "key": "password",
+                    "name": "web-credentials"
+                  }
+                }
+              }
+            },
+            {
+              "path": "spec.template.spec.containers[0]",
+              "field": "image",
+              "change": "replace",
+              "oldValue": "docker.io/library/nginx:1.29.2",
+              "newValue": "docker.io/library/nginx:1.29.1"
+            }
+          ]
+        }
+      ]
   - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --three-way-merge --no-hooks --output=structured --no-color --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}

@@ -4,7 +4,7 @@ description: A value is changed again after the row was seen. The row reads the 
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:ea7963316461f030d40b9cdd2a91077e6a2f810fe17d8e14edbc3b4e860d341b
+digest: sha256:49332f263beac143e712a3312ded8abc812732e20b476528ab7f856cb945287c
 steps:
 - preview: preview
   files:
@@ -236,32 +236,6 @@ steps:
   - run: helm diff version
     stdout: &diff |
       3.15.11
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: &diff-2 |
-      [
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "web",
-          "changeType": "MODIFY",
-          "resourceStatus": {
-            "oldExists": true,
-            "newExists": true
-          },
-          "changes": [
-            {
-              "path": "spec.template.spec.containers[0]",
-              "field": "image",
-              "change": "replace",
-              "oldValue": "docker.io/library/nginx:1.29.1",
-              "newValue": "docker.io/library/nginx:1.29.2"
-            }
-          ]
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -385,7 +359,7 @@ steps:
         version: "1.29.1"
         banner: "CANARY-web-banner"
 
-  - run: helm template web ./ --namespace=shop --is-upgrade --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --is-upgrade --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: |+
@@ -576,10 +550,6 @@ steps:
     stdout: *version
   - run: helm diff version
     stdout: *diff
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: *diff-2
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -588,7 +558,7 @@ steps:
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: *get
-  - run: helm template web ./ --namespace=shop --is-upgrade --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --is-upgrade --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: |+
@@ -753,32 +723,6 @@ steps:
     stdout: *version
   - run: helm diff version
     stdout: *diff
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "apps/v1",
-          "kind": "Deployment",
-          "namespace": "shop",
-          "name": "web",
-          "changeType": "MODIFY",
-          "resourceStatus": {
-            "oldExists": true,
-            "newExists": true
-          },
-          "changes": [
-            {
-              "path": "spec.template.spec.containers[0]",
-              "field": "image",
-              "change": "replace",
-              "oldValue": "docker.io/library/nginx:1.29.1",
-              "newValue": "docker.io/library/nginx:1.29.3"
-            }
-          ]
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -787,7 +731,7 @@ steps:
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: *get
-  - run: helm template web ./ --namespace=shop --is-upgrade --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --is-upgrade --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: |+

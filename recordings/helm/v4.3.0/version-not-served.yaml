@@ -4,7 +4,7 @@ description: The cluster stops serving an API version. The chart is corrected, t
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:c899ef345e88565ed29f919598ce842332cb019fe4cf25e59c99f56574499898
+digest: sha256:91421e74563ecb1ac98f0a27d23eec732f1b869ac633ffb43ac0fa28173c0c2d
 steps:
 - preview: preview
   files:
@@ -251,31 +251,6 @@ steps:
   - run: helm diff version
     stdout: |
       3.15.11
-  - run: helm diff upgrade web ./ --namespace=shop --install --reset-values --dry-run=server --output=structured --no-color --values=values-shop.yaml
-    in: <root>/charts/web
-    env: {TMPDIR: <tmp>}
-    stdout: |
-      [
-        {
-          "apiVersion": "example.com/v1beta1",
-          "kind": "Widget",
-          "namespace": "shop",
-          "name": "gear",
-          "changeType": "MODIFY",
-          "resourceStatus": {
-            "oldExists": true,
-            "newExists": true
-          },
-          "changes": [
-            {
-              "field": "apiVersion",
-              "change": "replace",
-              "oldValue": "example.com/v1beta1",
-              "newValue": "example.com/v1"
-            }
-          ]
-        }
-      ]
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -405,7 +380,7 @@ steps:
         version: "1.29.1"
         banner: "CANARY-web-banner"
 
-  - run: helm template web ./ --namespace=shop --is-upgrade --disable-openapi-validation --dry-run=server --values=values-shop.yaml
+  - run: helm template web ./ --namespace=shop --is-upgrade --dry-run=server --values=values-shop.yaml
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
     stdout: |+

@@ -84,7 +84,7 @@ class RenderMode:
 
     ``validate`` makes Helm 3 tell the chart the ``.Capabilities`` of the cluster and not its own; Helm 4 refuses it
     next to ``--dry-run=server``, which tells them by itself. Without ``schemas`` the objects are not held against those
-    of the cluster, which takes longer than all the rest: the plugin's render does that.
+    of the cluster, which takes longer than all the rest: the first render of a preview does that.
     """
 
     upgrade: bool = False
@@ -153,15 +153,19 @@ class Commands:
         flags = (*self.target.chart_flags(), *mode.flags(), "--dry-run=server", *self.target.values_flags())
         return replace(self._command("template", *flags), answers=frozenset({_OF_CRDS}))
 
+    def checked_render(self, mode: RenderMode) -> Command:
+        """Render the chart, and hold its objects against the schemas of the cluster as a deploy does."""
+        return replace(self.render(replace(mode, schemas=True)), formerly=self.render(mode).argv)
+
     def second_render(self, mode: RenderMode) -> Command:
         """Render the chart once more, to see what it draws. The first render has held the values against its schema."""
         command = self.render(mode)
-        return _newer(replace(command, argv=(*command.argv, "--skip-schema-validation")))
+        return if_recorded(replace(command, argv=(*command.argv, "--skip-schema-validation")))
 
     def dry_upgrade(self) -> Command:
         """Print the release that an upgrade would make: no other render knows its revision."""
         flags = ("--dry-run=server", "--reset-values", "--disable-openapi-validation", "--output=json")
-        return _newer(self._command("upgrade", *self.target.chart_flags(), *flags, *self.target.values_flags()))
+        return if_recorded(self._command("upgrade", *self.target.chart_flags(), *flags, *self.target.values_flags()))
 
     def first_render(self) -> Command:
         """Render the chart plainly. A ``kubeVersion`` that does not fit is no error yet: see ``render.template``."""
@@ -173,7 +177,7 @@ class Commands:
 
     def crds(self) -> Command:
         """Read the files in the ``crds`` directories of the chart and its subcharts."""
-        return _newer(self._show("crds"))
+        return if_recorded(self._show("crds"))
 
     def trial_render(self, mode: RenderMode, *flags: str, told: Capabilities | None = None) -> Command:
         """Try to render the chart, against the cluster or the capabilities ``told``. The caller has a fallback."""
@@ -195,7 +199,7 @@ class Commands:
             *RenderMode(validate=validate, schemas=False).flags(),
             "--dry-run=server",
         )
-        return _newer(self._command("template", "served", str(chart), *flags))
+        return if_recorded(self._command("template", "served", str(chart), *flags))
 
     def make_crds(self, chart: Path, *, helm_3: bool) -> Command:
         """Create the ``crds`` of a chart of ours. A server-side apply would change one that is there."""
@@ -206,13 +210,15 @@ class Commands:
     def unless_sql(self) -> Command:
         """Ask something that fails where ``HELM_DRIVER`` keeps releases in a database: no command names the driver."""
         command = self._command("list", self.target.namespace_flag(), "--filter=^$", "--output=json")
-        return _newer(replace(command, env={**command.env, "HELM_DRIVER_SQL_CONNECTION_STRING": "none"}, tried=True))
+        return if_recorded(
+            replace(command, env={**command.env, "HELM_DRIVER_SQL_CONNECTION_STRING": "none"}, tried=True)
+        )
 
     def lookup(self, chart: Path) -> Command:
         """Render our chart that reads live objects. A dry run of an install tells it the served kinds in every helm."""
         flags = (self.target.namespace_flag(), "--dry-run=server", "--disable-openapi-validation")
         argv = ("helm", "install", "sluiceway-live", str(chart), *flags)
-        return _newer(self._run(argv, without=("HELM_DEBUG",)))
+        return if_recorded(self._run(argv, without=("HELM_DEBUG",)))
 
     def plugins(self) -> Command:
         """Ask where helm looks for plugins."""
@@ -220,7 +226,7 @@ class Commands:
 
     def which_helm(self) -> Command:
         """Ask for helm's version before a render, which decides its flags."""
-        return _newer(self._command("version", "--short"))
+        return if_recorded(self._command("version", "--short"))
 
     def release(self, revision: int | None = None) -> Command:
         """Read what helm stored for the release: for its last revision, or for the one named."""
@@ -228,12 +234,12 @@ class Commands:
         argv = ("helm", "get", "all", self.target.release, self.target.namespace_flag(), *flags)
         command = replace(self._run((*argv, f"--template={RELEASE_TEMPLATE}")), answers=frozenset({NOT_INSTALLED}))
         command = replace(command, formerly=(*argv, f"--template={_STATE}{_OBJECTS}"))
-        return command if revision is None else _newer(command)
+        return command if revision is None else if_recorded(command)
 
     def history(self) -> Command:
         """Read the revisions of the release and the status of each."""
         command = self._command("history", self.target.release, self.target.namespace_flag(), "--output=json")
-        return _newer(replace(command, answers=frozenset({NOT_INSTALLED})))
+        return if_recorded(replace(command, answers=frozenset({NOT_INSTALLED})))
 
     def metadata(self) -> Command:
         """Read the release's metadata, which says how helm applies it; it holds no value."""
@@ -284,6 +290,6 @@ class Commands:
         )
 
 
-def _newer(command: Command) -> Command:
+def if_recorded(command: Command) -> Command:
     """Mark a command that older recordings lack: a replay of one answers it with nothing."""
     return replace(command, newer=command.argv)

@@ -1,20 +1,28 @@
 """Compares what the chart renders with what helm stored for the release.
 
-The diff plugin does the same and misses some changes, so a preview has both comparisons (decision 0087).
+The diff plugin does the same, takes longer and misses some changes, so a preview does without it (decision 0087).
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass, replace
 from typing import Any, Literal
 
-from sluiceway.adapters.helm.manifests import Key, Manifest, clusterwide, decoded_secret, placed, without_metadata
+from sluiceway.adapters.helm.manifests import (
+    Key,
+    Manifest,
+    ObjectRef,
+    clusterwide,
+    decoded_secret,
+    placed,
+    without_metadata,
+)
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoreRules, keep_ignored
 from sluiceway.adapters.kubernetes.managed_fields import with_entries
 from sluiceway.adapters.kubernetes.objects import TEXT_MAPS, LiveObject
 from sluiceway.model.changes import Change
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import changed_paths
+from sluiceway.model.trees import MISSING, at_path, changed_paths
 
 Op = Literal["create", "update", "delete", "forget", "same"]
 
@@ -144,10 +152,46 @@ def covers(printed: Collection[Path], path: Path) -> bool:
     return any(path[:length] in printed for length in range(len(path) + 1))
 
 
+def changes_of(
+    compared: Iterable[ObjectDiff], shows: Callable[[str], bool], live: Callable[[ObjectRef], LiveObject | None]
+) -> tuple[Change, ...]:
+    """Return the changes of a row, one for each address."""
+    differing = _one_each(_with_short_paths(item) for item in compared if item.op != "same")
+    return tuple(changed(item, item.paths, shows, live(item.either.ref)) for item in differing)
+
+
+def _with_short_paths(item: ObjectDiff) -> ObjectDiff:
+    """Name once, and not leaf by leaf, what goes or becomes a scalar, and a new list item: as the diff plugin does."""
+    if item.op != "update":
+        return item
+    sides = comparable(item.before), comparable(item.after)
+    return replace(item, paths=tuple(dict.fromkeys(_short(path, *sides) for path in item.paths)))
+
+
+def _short(path: Path, before: Any, after: Any) -> Path:
+    for length, step in enumerate(path, 1):
+        before, after = at_path(before, (step,)), at_path(after, (step,))
+        if not isinstance(after, dict | list) or (isinstance(step, int) and before in (MISSING, None)):
+            return path[:length]
+    return path
+
+
+def _one_each(differing: Iterable[ObjectDiff]) -> Iterable[ObjectDiff]:
+    """Return one comparison for each address: a hook may have the name of a plain object."""
+    found: dict[str, ObjectDiff] = {}
+    for item in differing:
+        first = found.setdefault(item.address, item)
+        if first is not item:
+            plain, hook = (item, first) if first.either.hook else (first, item)
+            both = {plain.op, hook.op} == {"update"}
+            found[item.address] = replace(plain, paths=(*plain.paths, *hook.paths)) if both else plain
+    return found.values()
+
+
 def changed(
     item: ObjectDiff, paths: Iterable[Path], shows: Callable[[str], bool], there: LiveObject | None = None
 ) -> Change:
-    """Return the change of an object in our reading. The managed fields of the one ``there`` name its list items."""
+    """Return the change of an object. The managed fields of the one ``there`` name its list items."""
     live = item.either.object
     if item.op == "create":
         return object_changes.create(live)

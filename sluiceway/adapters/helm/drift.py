@@ -7,7 +7,7 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm.changes import joined, with_holders, without_edits_of, without_paths_of
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.diff_plugin.structured import read_structured
+from sluiceway.adapters.helm.diff_plugin.structured import Entry, read_structured
 from sluiceway.adapters.helm.diff_plugin.text import read_diff_output
 from sluiceway.adapters.helm.diff_plugin.three_way import Diffs, drift_in
 from sluiceway.adapters.helm.ignore_differences import by_address, set_up
@@ -21,9 +21,12 @@ from sluiceway.adapters.kubernetes.helm_ownership import MANAGER
 from sluiceway.adapters.kubernetes.object_changes import as_drift
 from sluiceway.adapters.kubernetes.wording import fields_and_holders, listed
 from sluiceway.model.changes import Change, sort_changes
-from sluiceway.model.reasons import Reason
+from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import DriftFound, Failure
-from sluiceway.processes import Running
+from sluiceway.processes import Outcome, Running
+
+_DUPLICATE = "Found duplicate key"
+"""What the plugin writes to stderr when it drops the second of two objects of one name."""
 
 
 def drift(place: Workplace, preview: HelmPreview) -> DriftFound | Failure:
@@ -55,30 +58,46 @@ def drift(place: Workplace, preview: HelmPreview) -> DriftFound | Failure:
 
 
 def _start_diffs(client: HelmClient, readings: Readings) -> Sequence[Running] | Reason:
-    """Start the diff in both of its forms. Its dry runs keep the ignored fields, or the cluster may refuse them."""
+    """Start the plain diff, and the three-way one in both of its forms.
+
+    Its dry runs keep the ignored fields, or the cluster may refuse them.
+    """
     stored = readings.release.items if readings.release else ()
     fields = IgnoredFields(client.target.ignored, by_address(stored), readings.live)
     post = set_up(client, fields, readings.items, helm_3=readings.helm_3)
     if isinstance(post, Reason):
         return post
-    return [client.start(post.on(client.commands.three_way(output))) for output in ("structured", "diff")]
+    three_way = (post.on(client.commands.three_way(output)) for output in ("structured", "diff"))
+    return [client.start(command) for command in (client.commands.diff(), *three_way)]
 
 
 def _read_diffs(
     client: HelmClient, readings: Readings, diffs: Sequence[Running], changes: Sequence[Change]
 ) -> DriftFound | Failure:
     """Return what a deploy would put back, as far as the plugin sees it."""
+    plain = _plain_entries(client, diffs[0].wait(), readings)
+    if isinstance(plain, Reason):
+        return Failure(plain)
     doing, namespace = "helm diff upgrade --three-way-merge", client.target.namespace
-    outcome = diffs[0].wait()
+    outcome = diffs[1].wait()
     entries = read_structured(outcome.stdout, namespace) if succeeded(outcome) else client.failed(outcome, doing)
     if isinstance(entries, Reason):
         return Failure(entries)
-    outcome, doing = diffs[1].wait(), f"{doing} --output=diff"
+    outcome, doing = diffs[2].wait(), f"{doing} --output=diff"
     sides = read_diff_output(outcome.stdout, namespace) if succeeded(outcome) else client.failed(outcome, doing)
     if isinstance(sides, Reason):
         return Failure(sides)
     stored = readings.release.items if readings.release else ()
-    return drift_in(Diffs(readings.entries, entries, sides, stored, client.target.ignored, readings.live), changes)
+    return drift_in(Diffs(plain, entries, sides, stored, client.target.ignored, readings.live), changes)
+
+
+def _plain_entries(client: HelmClient, outcome: Outcome, readings: Readings) -> Sequence[Entry] | Reason:
+    if not succeeded(outcome):
+        return client.failed(outcome, "helm diff upgrade")
+    sides = (readings.items, readings.release.items if readings.release else ())
+    if _DUPLICATE in outcome.stderr and all(len({it.address for it in side}) == len(side) for side in sides):
+        return unreadable("helm diff upgrade", "each object once")
+    return read_structured(outcome.stdout, client.target.namespace)
 
 
 def _with_ours(

@@ -10,7 +10,6 @@ from sluiceway.adapters.base import Preview
 from sluiceway.adapters.helm import drift as drifts
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.comparison import compare
-from sluiceway.adapters.helm.diff_plugin.structured import read_structured
 from sluiceway.adapters.helm.live.forecast import Forecast
 from sluiceway.adapters.helm.preview import row as previews
 from sluiceway.adapters.helm.preview.readings import Readings
@@ -55,7 +54,8 @@ class PreviewScene:
     """A stack whose helm prints what a test says. ``events`` are waits and what was concealed, in order."""
 
     root: Path
-    diff: Outcome = field(default_factory=lambda: printed("[]"))
+    diff: Outcome = field(default_factory=printed)
+    """Only an older recording is asked for it."""
     render: Outcome = field(default_factory=lambda: printed(manifest(OLD)))
     again: Outcome | None = None
     validated: Outcome | None = None
@@ -146,6 +146,7 @@ class DriftScene:
 
     def check(self) -> DriftFound | Failure:
         answers = {
+            PLAIN: printed(structured(*self.plain)),
             LIVE: printed(structured(*self.live)),
             WHOLE: printed("".join(of_trees(*map(_placed, sides)) for sides in self.sides)),
         }
@@ -157,12 +158,8 @@ class DriftScene:
 
         items = manifests.read(manifest(*self.release), "shop")
         last = Release(self.state, 1, items)
-        entries = read_structured(structured(*self.plain).encode(), "shop")
-        assert not isinstance(entries, Reason)
         start = None if self.state == "uninstalled" else last
-        readings = Readings(
-            items, last, start, compared=compare(items, items), entries=entries, method=ApplyMethod(self.server_side)
-        )
+        readings = Readings(items, last, start, compared=compare(items, items), method=ApplyMethod(self.server_side))
         preview = previews.HelmPreview(Diff("shop/web", tuple(self.code)), readings=readings, forecast=Forecast())
         return drifts.drift(replace(there.place, conceal=conceal), preview)
 

@@ -24,6 +24,7 @@ from tests.adapters.helm.scenes import (
     LIVE,
     LOOKUP,
     OLD,
+    PLAIN,
     WHOLE,
     DriftScene,
     cluster,
@@ -51,16 +52,26 @@ def scene(tmp_path: Path) -> DriftScene:
 
 def test_only_what_the_preview_lacks_is_asked_for_side_by_side(scene: DriftScene) -> None:
     assert scene.found() == DriftFound()
-    assert scene.runner.lines[:2] == [f"{LIVE} --no-color", f"{WHOLE} --no-color"]
-    assert [event for event in scene.events if event.startswith("helm")] == [LOOKUP, LIVE, WHOLE]
-    assert [command.without for command in scene.runner.asked[:2]] == [PLUGIN_VARIABLES] * 2
+    assert scene.runner.lines[:3] == [f"{PLAIN} --no-color", f"{LIVE} --no-color", f"{WHOLE} --no-color"]
+    assert [event for event in scene.events if event.startswith("helm")] == [LOOKUP, PLAIN, LIVE, WHOLE]
+    assert [command.without for command in scene.runner.asked[:3]] == [PLUGIN_VARIABLES] * 3
     assert not any(command.writes or command.shown for command in scene.runner.asked)
 
 
 def test_what_live_secrets_hold_is_concealed_before_a_diff_is_waited_for(scene: DriftScene) -> None:
     scene.ends = {LOOKUP: cluster(made("Secret", stringData={"p": "of-the-secret"}))}
     scene.found()
-    assert scene.events.index("conceal of-the-secret") < scene.events.index(LIVE)
+    assert scene.events.index("conceal of-the-secret") < scene.events.index(PLAIN)
+
+
+@pytest.mark.parametrize("twice", [False, True])
+def test_a_plugin_that_drops_an_object_where_we_know_of_none_is_not_read(scene: DriftScene, twice: bool) -> None:
+    scene.ends = {PLAIN: printed("[]", 'Error: Found duplicate key "shop, a, ConfigMap (v1)" in manifest\n')}
+    if twice:
+        scene.release = [OLD, hook(OLD)]
+        assert scene.drift() == []
+    else:
+        assert scene.refusal().names["place"] == "helm diff upgrade"
 
 
 # what counts as drift
@@ -386,6 +397,7 @@ def test_drift_is_sorted_by_address(scene: DriftScene) -> None:
 
 
 DOING = {
+    PLAIN: "helm diff upgrade",
     LIVE: "helm diff upgrade --three-way-merge",
     WHOLE: "helm diff upgrade --three-way-merge --output=diff",
 }

@@ -12,9 +12,6 @@ from sluiceway.model.reasons import Reason, unreadable
 
 ChangeType = Literal["ADD", "MODIFY", "REMOVE"]
 
-A_NAME = "the name of an object"
-"""What is expected where the plugin prints an object without a name."""
-
 _STEP = re.compile(r"[A-Z][A-Z_]{0,39}")
 _SURROGATE = re.compile("[\ud800-\udfff]")
 _NEXT_STEP = "Nothing was concluded from it. Report it, with the versions of helm and of its diff plugin."
@@ -140,7 +137,7 @@ def _object(node: dict[str, Any], place: str, namespace: str) -> LiveObject:
     else:
         found = from_text(name, namespace)
     if found is None:
-        raise refused(place, A_NAME)
+        raise refused(place, "the name of an object")
     return found
 
 

@@ -7,7 +7,6 @@ from sluiceway.adapters.helm import rollback
 from sluiceway.adapters.helm.chart.values import documents_of
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.comparison import comparable
-from sluiceway.adapters.helm.diff_plugin.merge import Merged
 from sluiceway.adapters.helm.hooks import skipped
 from sluiceway.adapters.helm.live import lookup
 from sluiceway.adapters.helm.live.forecast import Forecast
@@ -112,14 +111,12 @@ def _missing_namespace(client: HelmClient, live: ClusterState) -> Iterator[str]:
         )
 
 
-def row_notes(client: HelmClient, readings: Readings, merged: Merged) -> Iterator[str]:
+def row_notes(client: HelmClient, readings: Readings) -> Iterator[str]:
     """Yield the notes that any row may have, also one in sync."""
     yield from skipped(readings.render.stderr)
     yield from client.target.ignored.unmatched(
         it.after.object for it in readings.compared if it.after and not it.after.hook
     )
-    if merged.unseen:
-        yield f"not shown by helm's diff plugin, or not whole: {', '.join(sorted(merged.unseen))}"
     yield from _hook_notes(readings)
     if not readings.crds.items and all(item.only_a_test for item in readings.items):
         yield "the chart renders no object with these values" + ("" if readings.start else ": no release is installed")

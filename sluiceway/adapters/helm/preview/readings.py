@@ -1,24 +1,21 @@
-"""Reads all that a preview needs: the stored release, the render, the plugin's diff and the live objects."""
+"""Reads all that a preview needs: the stored release, the render and the live objects."""
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.helm import manifests, rollback, versions
+from sluiceway.adapters.helm import manifests, rollback
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import PLAIN, RenderMode
 from sluiceway.adapters.helm.comparison import ObjectDiff, compare
 from sluiceway.adapters.helm.crds import custom_objects
 from sluiceway.adapters.helm.crds.directory import Crds
-from sluiceway.adapters.helm.diff_plugin import structured
-from sluiceway.adapters.helm.diff_plugin.structured import Entry
 from sluiceway.adapters.helm.hooks import Hooks
 from sluiceway.adapters.helm.live import lookup
 from sluiceway.adapters.helm.live.lookup import ClusterState, deleted_claims, key_ref, revision_ref
 from sluiceway.adapters.helm.manifests import Event, Manifest, ObjectRef
 from sluiceway.adapters.helm.preview.refusals import (
     failed_install,
-    failed_upgrade,
     other_version,
     rendered_twice,
     unnamed_object,
@@ -36,11 +33,8 @@ from sluiceway.adapters.helm.release import (
 from sluiceway.adapters.helm.render import template
 from sluiceway.adapters.helm.render.random_values import DrawnValues
 from sluiceway.adapters.helm.render.template import SecondRender
-from sluiceway.model.reasons import Reason, unreadable
+from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome, Running
-
-_DUPLICATE = "Found duplicate key"
-"""What the plugin writes to stderr when it drops the second of two objects of one name."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,10 +52,7 @@ class Readings:
 
     history: History = field(default_factory=History)
     compared: Sequence[ObjectDiff] = field(default=(), repr=False)
-    """Our comparison of ``start`` and ``items``."""
-
-    entries: Sequence[Entry] = ()
-    """The plugin's comparison of ``release`` and its own render."""
+    """The comparison of ``start`` and ``items``."""
 
     render: Outcome = field(default=Outcome("exited", 0), repr=False)
     mode: RenderMode = PLAIN
@@ -93,10 +84,7 @@ class Readings:
 
     @property
     def same_start(self) -> bool:
-        """Whether the plugin's diff starts from what an upgrade starts from.
-
-        The plugin takes the last revision for what is there, also one that failed, was cut off, or was uninstalled.
-        """
+        """Whether an upgrade starts from the last revision: not if that failed, was cut off, or was uninstalled."""
         return self.release is None or self.release.state == DEPLOYED
 
     @property
@@ -111,21 +99,16 @@ class Readings:
 
 
 def read_all(client: HelmClient) -> Readings | Reason:
-    """Read the release, render the chart and let the plugin compare them, side by side."""
+    """Read the release, render the chart and compare them."""
     commands = client.commands
-    diff, version, stored = client.start(commands.diff()), _which_helm(client), client.start(commands.release())
+    version, stored = _which_helm(client), client.start(commands.release())
     chart = None if client.target.is_local else client.start(commands.chart())
     readings = _revisions(client, stored.wait())
     if isinstance(readings, Readings):
         readings = _with_render(client, readings, version(), chart)
     if isinstance(readings, Readings):
         readings = _with_drawn_and_live(client, readings)
-    if isinstance(readings, Reason) or readings.mode.new_kinds:  # the plugin can't render kinds that are not served
-        return readings
-    entries = _entries(client, diff.wait(), readings)
-    if isinstance(entries, Reason):
-        return failed_upgrade(client, unnamed_object(entries, readings.items), readings.compared, readings.live)
-    return replace(readings, entries=entries)
+    return readings if isinstance(readings, Reason) else unnamed_object(readings.compared) or readings
 
 
 def with_live(client: HelmClient, readings: Readings) -> Readings | Reason:
@@ -136,20 +119,6 @@ def with_live(client: HelmClient, readings: Readings) -> Readings | Reason:
     if isinstance(live, Reason):
         return live
     return rollback.unread_revision(client.target, readings.history, live) or replace(readings, live=live)
-
-
-def rendered_as_deployed(client: HelmClient, readings: Readings) -> Readings | Reason:
-    """Compare once more, with the render of a deploy. Older recordings hold that apart from the plain one."""
-    version = client.run(client.commands.version())
-    if unfit := versions.unfit(version):
-        return unfit
-    mode = RenderMode(readings.start is not None, versions.is_helm_3(version))
-    if mode == PLAIN:
-        return readings
-    items = client.read_render(template.run(client, mode))
-    if isinstance(items, Reason):
-        return items
-    return rendered_twice(items) or replace(readings, compared=compare(readings.stored, items, client.target.ignored))
 
 
 def _which_helm(client: HelmClient) -> Callable[[], Outcome]:
@@ -196,7 +165,10 @@ def _with_render(client: HelmClient, readings: Readings, version: Outcome, chart
     if reason := other_version(client, chart) or rendered_twice(items):
         return reason
     client.spare_names((*items, *stored))
-    compared = compare(stored, items, client.target.ignored)
+    as_deployed = template.of_an_older_recording(client, mode, upgrade=upgrade)
+    if isinstance(as_deployed, Reason):
+        return as_deployed
+    compared = compare(stored, items if as_deployed is None else as_deployed, client.target.ignored)
     crds = custom_objects.crds_for_upgrade(client, compared, mode) if upgrade else brought
     if isinstance(crds, Reason):
         return crds
@@ -225,15 +197,6 @@ def _with_drawn_and_live(client: HelmClient, readings: Readings) -> Readings | R
         stored = drawn.stored(manifests.placed(found.stored, found.mode.cluster_kinds))
         found = replace(found, items=drawn.items, compared=compare(stored, drawn.items, ignored))
     return with_live(client, found) if second.numbered and found.is_pending else found  # only now are the names known
-
-
-def _entries(client: HelmClient, outcome: Outcome, readings: Readings) -> Sequence[Entry] | Reason:
-    if not succeeded(outcome):
-        return client.failed(outcome, "helm diff upgrade")
-    sides = (readings.items, readings.release.items if readings.release else ())
-    if _DUPLICATE in outcome.stderr and all(len({it.address for it in side}) == len(side) for side in sides):
-        return unreadable("helm diff upgrade", "each object once")
-    return structured.read_structured(outcome.stdout, client.target.namespace)
 
 
 def _wanted(client: HelmClient, readings: Readings) -> Iterator[ObjectRef]:

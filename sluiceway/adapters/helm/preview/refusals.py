@@ -13,7 +13,6 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import Capabilities, RenderMode
 from sluiceway.adapters.helm.comparison import ObjectDiff, compare, duplicates
 from sluiceway.adapters.helm.crds import unserved
-from sluiceway.adapters.helm.diff_plugin import structured
 from sluiceway.adapters.helm.errors import ERRORS
 from sluiceway.adapters.helm.hooks import foreign_objects
 from sluiceway.adapters.helm.live import lookup
@@ -49,15 +48,16 @@ def rendered_twice(items: Iterable[Manifest]) -> Reason | None:
     )
 
 
-def unnamed_object(reason: Reason, items: Sequence[Manifest]) -> Reason:
-    """Return the reason for a diff that can't be read; a better one where the chart leaves a name to the cluster."""
-    item = next((item for item in items if "generateName" in item.object.metadata and not item.only_a_test), None)
-    if item is None or reason.names.get("expected") != structured.A_NAME:
-        return reason
+def unnamed_object(compared: Iterable[ObjectDiff]) -> Reason | None:
+    """Return the reason for a new or changed object that leaves its name to the cluster."""
+    changed = (it.after for it in compared if it.after and it.op != "same")
+    item = next((it for it in changed if it.object.name == it.object.metadata.get("generateName")), None)
+    if item is None:
+        return None
     return Reason(
         "preparation-failed",
         f"the chart renders a {item.object.kind} with generateName" + (f" ({item.source})" if item.source else ""),
-        "Give it a name: helm's diff plugin prints none for it, so that what a deploy changes can't be told.",
+        "Give it a name: without one, what a deploy changes can't be told.",
         names={"file": item.source} if item.source else {},
     )
 
@@ -80,16 +80,7 @@ def failed_install(client: HelmClient, reason: Reason, mode: RenderMode) -> Reas
         return reason
     hooks = foreign_objects(client, (item for item in items if item.hook), live, None)
     free = [found for found in hooks if not any(release_of(found))]
-    return _in_place_of(reason, ownership_refusal(compare((), items), live, client.target, free))
-
-
-def failed_upgrade(client: HelmClient, reason: Reason, compared: Sequence[ObjectDiff], live: ClusterState) -> Reason:
-    """Return why the plugin's diff failed, likewise with every object that lacks the marks."""
-    whole = ownership_refusal(compared, live, client.target) if reason.next_step.startswith(HAND_OVER) else None
-    return _in_place_of(reason, whole)
-
-
-def _in_place_of(reason: Reason, whole: Reason | None) -> Reason:
+    whole = ownership_refusal(compare((), items), live, client.target, free)
     return replace(whole, exit_code=reason.exit_code) if whole else reason
 
 

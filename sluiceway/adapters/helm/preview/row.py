@@ -7,13 +7,13 @@ from dataclasses import dataclass, field, replace
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.helm.changes import joined, with_holders, with_live_values
 from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.comparison import changes_of
 from sluiceway.adapters.helm.crds.custom_objects import CustomKinds
-from sluiceway.adapters.helm.diff_plugin.merge import Merged, merge
 from sluiceway.adapters.helm.live.forecast import Forecast, forecast
 from sluiceway.adapters.helm.manifests import ANY, Manifest
 from sluiceway.adapters.helm.preview.notes import deploy_notes, only_stored_hooks, row_notes
 from sluiceway.adapters.helm.preview.plan import HelmPlan, deleted_objects, seals
-from sluiceway.adapters.helm.preview.readings import Readings, read_all, rendered_as_deployed, with_live
+from sluiceway.adapters.helm.preview.readings import Readings, read_all, with_live
 from sluiceway.adapters.helm.preview.refusals import too_large, unserved_version
 from sluiceway.adapters.helm.release import RELEASE, Release
 from sluiceway.adapters.kubernetes import object_changes
@@ -43,22 +43,17 @@ def _preview(client: HelmClient, *, keep: bool) -> Preview | Reason:
     readings = read_all(client)
     if isinstance(readings, Reason):
         return readings
-    merged = _merged(client, readings)
-    if readings.mode.schemas and not (readings.same_start and merged.agreed):  # the plain render of an older recording
-        readings = rendered_as_deployed(client, readings)
-        if isinstance(readings, Reason):
-            return readings
-        merged = _merged(client, readings)
-    whole = with_live(client, readings) if keep or merged.changes else readings  # a repair may follow
-    return whole if isinstance(whole, Reason) else _row(client, whole, merged, keep=keep)
+    whole = with_live(client, readings) if keep else readings  # a repair may follow
+    return whole if isinstance(whole, Reason) else _row(client, whole, keep=keep)
 
 
-def _row(client: HelmClient, readings: Readings, merged: Merged, *, keep: bool) -> Preview | Reason:
+def _row(client: HelmClient, readings: Readings, *, keep: bool) -> Preview | Reason:
     live, method = readings.live, readings.method
     kinds = CustomKinds(client, readings.mode, readings.event, readings.compared, readings.crds, live, method)
     made = (object_changes.create(item.object) for item in kinds.made)
-    changes = (*merged.changes, *made, *_of_the_release(client, readings.release))
-    notes = list(row_notes(client, readings, merged))
+    differing = changes_of(readings.compared, client.place.shows, live.get)
+    changes = (*differing, *made, *_of_the_release(client, readings.release))
+    notes = list(row_notes(client, readings))
     found = forecast(client, readings.compared, live, method)
     if isinstance(found, Reason) and changes:
         return found
@@ -98,15 +93,6 @@ def _in_the_cluster(changes: Sequence[Change], readings: Readings, expected: For
         address for address, named in deleted_objects(readings.compared, changes).items() if readings.live.lacks(named)
     }
     return [it for it in joined(changes, expected.changes, expected.gone) if it.address not in never_made]
-
-
-def _merged(client: HelmClient, readings: Readings) -> Merged:
-    # From another start the plugin shows something else than the deploy will do.
-    entries = readings.entries if readings.same_start else ()
-    entries = readings.drawn.entries(entries, {it.address for it in readings.compared}, readings.stored)
-    merged = merge(entries, readings.compared, client.place.shows, readings.live)
-    merged = replace(merged, unseen=tuple({*merged.unseen} - readings.drawn.renamed))
-    return merged if readings.same_start and not readings.mode.new_kinds else replace(merged, unseen=())
 
 
 def _of_the_release(client: HelmClient, release: Release | None) -> Iterator[Change]:

@@ -5,13 +5,11 @@ Nobody can approve such a value, since helm renders once more when it deploys. A
 
 import re
 from collections import Counter, defaultdict, deque
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import filterfalse, takewhile, zip_longest
 from typing import Any
 
-from sluiceway.adapters.helm.diff_plugin.names import placed
-from sluiceway.adapters.helm.diff_plugin.structured import Entry
 from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import ANY, MARK, Event, Key, Manifest
 from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoreRules
@@ -51,24 +49,6 @@ class DrawnValues:
             _like(own, item, [path for path in paths if own.hook and (own.only_at_install or "metadata" in path)])
             for own, item, paths in self._beside(release)
         ]
-
-    def entries(self, printed: Iterable[Entry], known: Collection[str], release: Sequence[Manifest]) -> list[Entry]:
-        """Return the plugin's entries without those of tests and of names that its own render drew.
-
-        Their addresses are not among the ``known`` ones of our comparison. It knows a test only by two spellings.
-        """
-        named = (item for item in self.items if NAME in self.paths.get(item.key, ()))
-        kinds = {item.group_kind for item in (*named, *(it for it in (*self.items, *release) if it.only_a_test))}
-        return [
-            it
-            for it in printed
-            if placed(it.object, known).address in known or (it.object.group, it.object.kind) not in kinds
-        ]
-
-    @property
-    def renamed(self) -> set[str]:
-        """The addresses of the objects that have another name in each render."""
-        return {address for (address, _), paths in self.paths.items() if NAME in paths}
 
     def notes(
         self, event: Event, release: Sequence[Manifest], live: ClusterState, ignored: IgnoreRules = NO_IGNORE_RULES

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field, replace
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import manifests, versions
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.commands import OTHER_KUBERNETES, PLAIN, RenderMode
+from sluiceway.adapters.helm.commands import OTHER_KUBERNETES, PLAIN, RenderMode, if_recorded
 from sluiceway.adapters.helm.crds import unserved
 from sluiceway.adapters.helm.crds.directory import Crds, ask_crds, read_crds
 from sluiceway.adapters.helm.manifests import Manifest
@@ -45,12 +45,24 @@ def as_deployed(client: HelmClient, version: Outcome, *, upgrade: bool) -> tuple
         return unfit
     mode = RenderMode(upgrade, versions.is_helm_3(version), schemas=False)
     asked = None if upgrade else ask_crds(client)
-    running = client.start(client.commands.render(mode))
+    running = client.start(client.commands.checked_render(mode))
     brought = read_crds(client, asked, mode)
     if isinstance(brought, Reason):
         return brought
     mode = brought.first_install(mode)
     return run(client, mode) if mode.new_kinds else running.wait(), mode, brought
+
+
+def of_an_older_recording(client: HelmClient, mode: RenderMode, *, upgrade: bool) -> list[Manifest] | Reason | None:
+    """Return what an older recording holds beside its plain render: the render of a deploy, or a refused install."""
+    if not mode.schemas:
+        return None
+    commands = client.commands
+    if not upgrade and not succeeded(outcome := client.run(if_recorded(commands.diff()))):
+        return client.failed(outcome, "helm diff upgrade")
+    modes = (it for it in (RenderMode(upgrade, validate=True), RenderMode(upgrade)) if it != mode)
+    outcomes = (client.run(if_recorded(commands.render(it))) for it in modes)
+    return next((client.read_render(it) for it in outcomes if it.stdout), None)
 
 
 def run(client: HelmClient, mode: RenderMode) -> Outcome:

@@ -5,15 +5,18 @@ plugin's structured output alone would not have told it.
 """
 
 from collections.abc import Iterator
+from functools import cached_property
 
 from sluiceway.adapters.helm import manifests, release
-from sluiceway.adapters.helm.comparison import compare, duplicates
+from sluiceway.adapters.helm.comparison import ObjectDiff, changes_of, comparable, compare, covers, duplicates
 from sluiceway.adapters.helm.diff_plugin import structured, text
-from sluiceway.adapters.helm.diff_plugin.merge import Merged, merge
+from sluiceway.adapters.helm.diff_plugin.names import placed, resolve
 from sluiceway.adapters.helm.diff_plugin.three_way import Diffs, drift_in
 from sluiceway.adapters.helm.release import UNINSTALLED, Release
 from sluiceway.model.changes import Change
+from sluiceway.model.paths import Path, is_within, write_path
 from sluiceway.model.results import DriftFound
+from sluiceway.model.trees import at_path, same
 from sluiceway.processes import Outcome
 from tests.adapters.helm.loss_table import LOSSES, VERSIONS
 from tests.strategies import for_each
@@ -66,19 +69,38 @@ class Case:
         assert isinstance(found, list)
         return found
 
-    def merged(self) -> Merged:
-        before = [] if self.release.state == UNINSTALLED else self.release.items
-        return merge(self.entries(), compare(before, self.items), lambda _path: False)
+    @cached_property
+    def compared(self) -> list[ObjectDiff]:
+        return compare([] if self.release.state == UNINSTALLED else self.release.items, self.items)
+
+    @cached_property
+    def changes(self) -> tuple[Change, ...]:
+        return changes_of(self.compared, lambda _path: False, lambda _named: None)
+
+    @cached_property
+    def printed(self) -> dict[str, structured.Entry]:
+        known = {item.address for item in self.compared}
+        return {placed(entry.object, known).address: entry for entry in self.entries()}
+
+    def printed_paths(self, item: ObjectDiff) -> list[Path]:
+        """Return the paths that the plugin printed of an object, as far as the two sides differ there."""
+        sides = comparable(item.before), comparable(item.after)
+        paths = (resolve(field.path, field.field, *sides) for field in self.printed[item.address].fields)
+        return [path for path in paths if not same(*(at_path(side, path) for side in sides))]
+
+    def unseen(self) -> Iterator[str]:
+        for item in (item for item in self.compared if item.op != "same"):
+            if item.address not in self.printed or not all(covers(self.printed_paths(item), it) for it in item.paths):
+                yield item.address
 
     def drift(self) -> DriftFound:
         plain, live, sides = self.entries(), self.entries("three-way.json"), self.sides()
-        found = drift_in(Diffs(plain, live, sides, self.release.items), self.merged().changes)
+        found = drift_in(Diffs(plain, live, sides, self.release.items), self.changes)
         assert isinstance(found, DriftFound)
         return found
 
     def shown(self) -> Iterator[str]:
-        merged = self.merged()
-        yield from self.lines(merged.changes, merged.unseen)
+        yield from self.lines(self.changes, tuple(self.unseen()))
         yield from (f"twice {second.address}" for _, second in duplicates(self.items))
         if self.release.state != "deployed":
             yield f"release {self.release.state}"
@@ -95,7 +117,14 @@ class Case:
 
 @for_each(CASES)
 def test_the_row_shows_what_changes(case: str, helm: str) -> None:
-    assert list(Case(case, helm).shown()) == ROWS[case]
+    found = Case(case, helm)
+    assert list(found.shown()) == ROWS[case]
+    # And nothing that the plugin sees is lost without it.
+    assert found.printed.keys() <= {item.address for item in found.compared}
+    row = {change.address: change for change in found.changes}
+    for item in (it for it in found.compared if it.op == "update" and it.address in found.printed):
+        paths = () if item.either.object.is_secret else found.printed_paths(item)
+        assert all(is_within(write_path(path), row[item.address].changed_keys) for path in paths)
 
 
 def test_every_case_has_a_row() -> None:

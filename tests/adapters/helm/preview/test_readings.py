@@ -1,4 +1,4 @@
-"""Both readings of a release: which commands are started, in which order, and what fails."""
+"""The readings of a release: which commands are started, in which order, and what fails."""
 
 from collections.abc import Callable
 from pathlib import Path
@@ -8,15 +8,26 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.base import Preview
-from sluiceway.adapters.helm.commands import PLUGIN_VARIABLES, RELEASE_TEMPLATE
+from sluiceway.adapters.helm.commands import RELEASE_TEMPLATE
 from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.model.reasons import Kind
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome
 from sluiceway.processes.streams import StderrFilter
 from tests.adapters.helm.answering import exited, printed
-from tests.adapters.helm.made import MISSING, Tree, config, crossed, hook, made, manifest, said, stored, structured
-from tests.adapters.helm.scenes import AGAIN, CANARY, CHART, DIFF, NEW, OLD, PLAIN, RELEASE, RENDER, WHICH, PreviewScene
+from tests.adapters.helm.made import MISSING, Tree, config, crossed, hook, made, manifest, stored
+from tests.adapters.helm.scenes import (
+    AGAIN,
+    CANARY,
+    CHART,
+    LOOKUP,
+    NEW,
+    OLD,
+    RELEASE,
+    RENDER,
+    WHICH,
+    PreviewScene,
+)
 from tests.strategies import for_each
 
 
@@ -39,21 +50,19 @@ def in_a_scene(check: Callable[..., None]) -> Callable[..., None]:
 
 
 GET = f"helm get all web --namespace=shop --template={RELEASE_TEMPLATE}"
-RENDERS = "--disable-openapi-validation --dry-run=server"
-DIFFS = f"{PLAIN} --no-color"
+RENDERS = "--dry-run=server"
 
 
 def test_a_stack_in_sync_takes_one_render_and_no_key(scene: PreviewScene) -> None:
     assert scene.row().diff.changes == ()
-    assert scene.runner.lines == [DIFFS, WHICH, GET, f"{AGAIN} {RENDERS}"]
-    assert [event for event in scene.events if not event.startswith("conceal")] == [RELEASE, WHICH, AGAIN, DIFF]
+    assert scene.runner.lines == [WHICH, GET, f"{AGAIN} {RENDERS}"]
+    assert [event for event in scene.events if not event.startswith("conceal")] == [RELEASE, WHICH, AGAIN]
 
 
-def test_version_and_values_files_are_handed_to_the_diff_and_the_render(scene: PreviewScene) -> None:
+def test_version_and_values_files_are_handed_to_the_render(scene: PreviewScene) -> None:
     scene.row(version="1.2.3", valuesFiles=["a.yaml", "b.yaml"])
     chart, values = f"{CHART} --version=1.2.3", "--values=a.yaml --values=b.yaml"
     assert scene.runner.lines == [
-        f"helm diff upgrade {chart} --install --reset-values --dry-run=server --output=structured --no-color {values}",
         WHICH,
         GET,
         f"helm template {chart} --is-upgrade {RENDERS} {values}",
@@ -67,21 +76,19 @@ def test_each_runs_in_the_stacks_directory_with_a_private_temporary_directory(sc
         assert command.env == {"TMPDIR": str(scene.root / "private")}
         assert not command.writes
         assert not command.shown
-    assert [command.without for command in scene.runner.asked] == [PLUGIN_VARIABLES, (), (), ()]
 
 
 def test_that_a_release_is_not_there_is_an_answer_and_no_trouble(scene: PreviewScene) -> None:
     scene.row()
-    assert scene.runner.asked[2].answers == {MISSING.strip()}
+    assert scene.runner.asked[1].answers == {MISSING.strip()}
 
 
-def test_what_secrets_hold_is_concealed_before_the_diff_is_waited_for(scene: PreviewScene) -> None:
+def test_what_secrets_hold_is_concealed_before_the_next_command_is_waited_for(scene: PreviewScene) -> None:
     old, new = made("Secret", stringData={"p": "old-one"}), made("Secret", data={"p": "bmV3LW9uZQ=="})
     scene.release, scene.render = printed(stored(old)), printed(manifest(new))
-    scene.diff = printed(structured(said("MODIFY", new, "data.p")))
     scene.row()
     assert scene.events.index("conceal old-one") < scene.events.index(AGAIN)
-    assert scene.events.index(AGAIN) < scene.events.index("conceal new-one") < scene.events.index(DIFF)
+    assert scene.events.index(AGAIN) < scene.events.index("conceal new-one") < scene.events.index(LOOKUP)
 
 
 def test_what_the_charts_values_hold_is_concealed_before_anything_is_waited_for(scene: PreviewScene) -> None:
@@ -90,7 +97,7 @@ def test_what_the_charts_values_hold_is_concealed_before_anything_is_waited_for(
     assert scene.events[0] == "conceal of-a-file"
 
 
-# the render of a deploy; an older recording has the plain one, and that one only where the readings differ
+# the render of a deploy; an older recording has the plain one, and may have that one too
 
 
 ONLY_INSTALL, ONLY_UPGRADE = config("of-the-install"), config("of-the-upgrade")
@@ -101,13 +108,16 @@ def test_what_only_an_install_makes_is_no_change_in_an_older_recording(scene: Pr
     scene.render, scene.again = printed(manifest(OLD, ONLY_INSTALL)), printed(manifest(OLD))
     found = scene.row()
     assert (found.diff.changes, found.notes) == ((), ())
-    assert scene.started[4:] == ["version --template={{.Version}}", "template web"]
-    assert scene.runner.lines[-1] == "helm template web ./web --namespace=shop --is-upgrade --dry-run=server"
+    assert scene.runner.lines[-1] == f"{AGAIN} --validate {RENDERS}"
+
+
+def test_an_install_that_only_the_plugin_refused_fails_in_an_older_recording(scene: PreviewScene) -> None:
+    scene.which, scene.release, scene.diff = printed(), exited(MISSING), exited()
+    assert scene.refusal().what == "helm diff upgrade exited with code 1"
 
 
 def test_what_only_an_upgrade_makes_is_one(scene: PreviewScene) -> None:
     scene.again = printed(manifest(OLD, ONLY_UPGRADE))
-    scene.diff = printed(structured(said("ADD", ONLY_UPGRADE)))
     found = scene.row()
     assert [(change.op, change.address) for change in found.diff.changes] == [
         ("create", "ConfigMap/shop/of-the-upgrade")
@@ -115,17 +125,10 @@ def test_what_only_an_upgrade_makes_is_one(scene: PreviewScene) -> None:
     assert found.notes == ()
 
 
-def test_what_the_plugin_loses_is_shown_and_told(scene: PreviewScene) -> None:
+def test_a_change_takes_no_diff_of_the_plugin(scene: PreviewScene) -> None:
     scene.render = printed(manifest(NEW))
-    found = scene.row()
-    assert [change.changed_keys for change in found.diff.changes] == [("data.k",)]
-    assert found.notes == ("not shown by helm's diff plugin, or not whole: ConfigMap/shop/a",)
-
-
-def test_readings_that_agree_ask_for_no_more(scene: PreviewScene) -> None:
-    scene.render, scene.diff = printed(manifest(NEW)), printed(structured(said("MODIFY", NEW, "data.k")))
     assert scene.changes() == ["update ConfigMap/shop/a data.k"]
-    assert scene.started[3:] == ["template web"]
+    assert scene.started == ["version --short", "get all", "template web"]
 
 
 @pytest.mark.parametrize(
@@ -154,12 +157,6 @@ def test_what_helm_3_renders_only_without_the_cluster_is_no_change(scene: Previe
     assert scene.row().diff.changes == ()
 
 
-def test_a_chart_that_prints_its_revision_is_rendered_once(scene: PreviewScene) -> None:
-    scene.diff = printed(structured(said("MODIFY", OLD, "data.k")))
-    assert scene.row().diff.changes == ()
-    assert scene.started.count("template web") == 1
-
-
 # objects of one name
 
 
@@ -170,7 +167,6 @@ def test_a_chart_that_renders_one_object_twice_fails(scene: PreviewScene) -> Non
     assert reason.kind == "preparation-failed"
     assert reason.what == "the chart renders ConfigMap/shop/a twice (web/templates/a.yaml and web/templates/b.yaml)"
     assert reason.names == {"object": "ConfigMap/shop/a", "file": "web/templates/b.yaml"}
-    assert DIFF not in scene.events
 
 
 def test_a_chart_that_renders_one_object_twice_only_as_an_upgrade_fails(scene: PreviewScene) -> None:
@@ -184,26 +180,9 @@ def test_a_hook_of_the_same_name_is_another_object(scene: PreviewScene, trees: t
     assert scene.row().diff.changes == ()
 
 
-DUPLICATE = '2026/11/30 21:38:52 Error: Found duplicate key "shop, a, ConfigMap (v1)" in manifest\n'
-
-
 def test_a_release_that_holds_an_object_twice_is_compared_by_its_last(scene: PreviewScene) -> None:
-    scene.release, scene.diff = printed(stored(NEW, OLD)), printed("[]", DUPLICATE)
+    scene.release = printed(stored(NEW, OLD))
     assert scene.row().diff.changes == ()
-
-
-@pytest.mark.parametrize("side", ["render", "release"])
-def test_a_plugin_that_drops_an_object_where_we_know_of_none_is_not_read(scene: PreviewScene, side: str) -> None:
-    scene.diff = printed("[]", DUPLICATE)
-    reason = scene.refusal()
-    assert (reason.kind, reason.names["place"]) == ("unreadable-output", "helm diff upgrade")
-    trees = (OLD, hook(OLD))
-    scene.root = scene.root / side
-    if side == "render":
-        scene.render = printed(manifest(*trees))
-    else:
-        scene.release = printed(stored(*trees))
-    scene.row()
 
 
 # failures
@@ -211,7 +190,7 @@ def test_a_plugin_that_drops_an_object_where_we_know_of_none_is_not_read(scene: 
 
 @for_each(
     crossed(
-        zip(["diff", "render", "release", "history", "version", "again", "which", "live"]),
+        zip(["render", "release", "history", "which", "live"]),
         [
             (exited(f"Error: {CANARY}\n"), "tool-error"),
             (Outcome("exited", 1, b"[]"), "tool-error"),
@@ -230,17 +209,17 @@ def test_a_command_that_does_not_end_well_is_a_failure(
 ) -> None:
     if name == "history":
         scene.release = printed(stored(OLD, state="failed"))
-    if name in ("again", "version", "live"):
-        scene.which, scene.render = printed(), printed(manifest(NEW))
+    if name == "live":
+        scene.render = printed(manifest(NEW))
     setattr(scene, name, outcome)
     reason = scene.refusal()
-    if name not in ("version", "which") or outcome.ended != "exited":
+    if name != "which" or outcome.ended != "exited":
         assert reason.kind == kind
 
 
 @for_each(
     crossed(
-        zip(["diff", "render", "release", "history", "again", "version"]),
+        zip(["render", "release", "history"]),
         zip(["", f"{CANARY}\n", f"[{CANARY}", f'["{CANARY}"]', f"- {CANARY}\n", b"\xff\x00", "{}", "null"]),
     )
 )
@@ -248,8 +227,6 @@ def test_a_command_that_does_not_end_well_is_a_failure(
 def test_an_output_that_is_not_one_is_never_in_sync(scene: PreviewScene, name: str, text: str | bytes) -> None:
     if name == "history":
         scene.release = [printed(stored(OLD, state="failed")), printed(stored(OLD))]
-    if name in ("again", "version"):
-        scene.render = printed(manifest(NEW))
     setattr(scene, name, printed(text))
     found = scene.run()
     assert CANARY not in repr(found)
@@ -259,11 +236,8 @@ def test_an_output_that_is_not_one_is_never_in_sync(scene: PreviewScene, name: s
 @pytest.mark.parametrize(
     ("failing", "what"),
     [
-        (("diff", "render", "release"), "helm get all"),
-        (("diff", "render"), "helm template"),
-        (("diff", "release"), "helm get all"),
         (("render", "release"), "helm get all"),
-        (("diff",), "helm diff upgrade"),
+        (("render",), "helm template"),
     ],
 )
 def test_which_failure_is_told_and_that_nothing_more_is_waited_for(
@@ -274,11 +248,6 @@ def test_which_failure_is_told_and_that_nothing_more_is_waited_for(
     assert scene.refusal().what == f"{what} exited with code 1"
     waits = [event for event in scene.events if event.startswith("helm")]
     assert waits[-1].startswith(what)
-
-
-def test_an_unknown_step_is_never_in_sync(scene: PreviewScene) -> None:
-    scene.diff = printed(structured(said("OWNERSHIP", OLD)))
-    assert scene.refusal().kind == "unknown-step"
 
 
 def test_a_render_that_is_no_object_names_its_template(scene: PreviewScene) -> None:
@@ -300,8 +269,8 @@ def test_helm_3_holds_a_charts_kube_version_against_its_own_and_is_told_the_clus
     assert isinstance(found, Preview)
     assert isinstance(found.plan, HelmPlan)
     assert (found.diff.changes, found.plan.readings.mode.validate) == ((), True)
-    assert scene.started[4:] == ["version --template={{.Version}}", "template web"]
-    assert [not_in_the_log(command, KUBE_VERSION) for command in (scene.runner.asked[3], scene.runner.asked[5])] == [
+    assert scene.started[3:5] == ["version --template={{.Version}}", "template web"]
+    assert [not_in_the_log(command, KUBE_VERSION) for command in (scene.runner.asked[2], scene.runner.asked[4])] == [
         True,
         False,
     ]
@@ -323,10 +292,8 @@ def test_a_chart_that_the_cluster_is_too_old_for_fails_and_the_log_has_helms_wor
 
 
 def test_a_name_that_is_left_to_the_cluster_is_told(scene: PreviewScene) -> None:
-    """Tried: the plugin prints an entry without a name."""
     unnamed = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"generateName": "run-"}}
     scene.render = printed(manifest(unnamed))
-    scene.diff = printed(structured({**said("ADD", OLD), "name": ""}))
     failure = scene.run()
     assert isinstance(failure, Failure)
     assert failure.reason.kind == "preparation-failed"

@@ -78,7 +78,7 @@ def told(scene: PreviewScene, version: str, shown: Outcome) -> Preview | Failure
 )
 def test_the_version_that_is_stated_is_taken(scene: PreviewScene, stated: str, found: str) -> None:
     assert isinstance(told(scene, stated, printed(CHART.format(found))), Preview)
-    assert scene.runner.lines[3] == f"helm show chart {OCI} --version={stated}"
+    assert scene.runner.lines[2] == f"helm show chart {OCI} --version={stated}"
 
 
 def test_another_one_fails_the_preview(scene: PreviewScene) -> None:

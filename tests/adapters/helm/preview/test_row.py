@@ -18,9 +18,7 @@ from tests.adapters.helm.made import (
     kept,
     made,
     manifest,
-    said,
     stored,
-    structured,
 )
 from tests.adapters.helm.scenes import CANARY, NEW, OLD, PreviewScene, cluster
 
@@ -39,14 +37,13 @@ def scene(tmp_path: Path) -> PreviewScene:
 
 def test_a_new_release_is_all_made(scene: PreviewScene) -> None:
     scene.release = exited(MISSING)
-    scene.diff = printed(structured(said("ADD", OLD)))
     found = scene.row()
     assert found.diff.changes == (Change("ConfigMap/shop/a", "ConfigMap", "shop/a", "create"),)
     assert found.notes == ()
-    assert scene.started == ["diff upgrade", "version --short", "get all", "template web"]
+    assert scene.started == ["version --short", "get all", "template web"]
 
 
-def test_an_uninstalled_release_is_made_anew_whatever_the_plugin_says(scene: PreviewScene) -> None:
+def test_an_uninstalled_release_is_made_anew(scene: PreviewScene) -> None:
     scene.release = printed(stored(OLD, state="uninstalled", revision=3))
     found = scene.row()
     assert found.diff.changes == (Change("ConfigMap/shop/a", "ConfigMap", "shop/a", "create"),)
@@ -79,20 +76,18 @@ def test_a_failed_release_is_compared_with_the_deployed_revision(scene: PreviewS
     assert note.startswith(
         "the release web is failed since revision 3: revision 2 is deployed, and the row compares with"
     )
-    assert scene.runner.lines[3:-2] == [
+    assert scene.runner.lines[2:-1] == [
         "helm history web --namespace=shop --output=json",
         f"helm get all web --namespace=shop --revision=2 --template={RELEASE_TEMPLATE}",
-        "helm template web ./web --namespace=shop --is-upgrade --disable-openapi-validation --dry-run=server",
+        "helm template web ./web --namespace=shop --is-upgrade --dry-run=server",
     ]
 
 
-def test_what_the_plugin_says_of_a_failed_release_does_not_count(scene: PreviewScene) -> None:
+def test_what_only_a_failed_revision_has_is_no_change(scene: PreviewScene) -> None:
     scene.release = [printed(stored(NEW, state="failed", revision=3)), printed(stored(OLD, revision=2))]
     scene.history = printed(history((2, "deployed"), (3, "failed")))
-    scene.diff = printed(structured(said("REMOVE", config("other")), said("MODIFY", OLD, "data.k")))
     found = scene.row()
     assert found.diff.changes == (STATUS,)
-    assert "not shown" not in "".join(found.notes)
 
 
 def test_a_failed_release_that_never_was_deployed_is_compared_with_its_last_revision(scene: PreviewScene) -> None:
@@ -124,7 +119,6 @@ def test_the_deployed_revision_can_be_gone(scene: PreviewScene) -> None:
 
 def test_what_helm_leaves_behind_is_forgotten_and_told(scene: PreviewScene) -> None:
     scene.release = printed(stored(OLD, kept(config("k")), hook(config("h")), config("gone")))
-    scene.diff = printed(structured(said("REMOVE", config("gone")), said("REMOVE", config("h"))))
     assert scene.changes() == [
         "delete ConfigMap/shop/gone",
         "forget ConfigMap/shop/h",
@@ -134,8 +128,7 @@ def test_what_helm_leaves_behind_is_forgotten_and_told(scene: PreviewScene) -> N
 
 def test_the_notes_say_why_it_stays(scene: PreviewScene) -> None:
     scene.release = printed(stored(OLD, kept(config("k")), hook(config("h"))))
-    of_kept, lost, of_hook = scene.row().notes
-    assert lost == "not shown by helm's diff plugin, or not whole: ConfigMap/shop/h, ConfigMap/shop/k"
+    of_kept, of_hook = scene.row().notes
     assert of_kept.startswith("ConfigMap/shop/k is no longer in the chart and stays in the cluster: its annotation")
     assert of_hook.startswith(
         "ConfigMap/shop/h is no longer in the chart, and stays in the cluster if it is there: a hook"
@@ -147,7 +140,6 @@ def test_a_hook_of_another_event_is_only_stored(scene: PreviewScene) -> None:
     idle, runs = hook(config("idle")), hook(config("runs"))
     idle["metadata"]["annotations"]["helm.sh/hook"] = "pre-install,post-delete"
     scene.release, scene.render = printed(stored(OLD)), printed(manifest(OLD, idle, runs))
-    scene.diff = printed(structured(said("ADD", idle), said("ADD", runs)))
     row = scene.row(keep=True)
     assert row.notes == (
         "a hook that no upgrade runs: this deploy only stores it with the release (ConfigMap/shop/idle)",
@@ -159,7 +151,6 @@ def test_a_hook_of_another_event_is_only_stored(scene: PreviewScene) -> None:
 
 def test_an_object_that_goes_because_it_becomes_a_hook_is_told(scene: PreviewScene) -> None:
     scene.release, scene.render = printed(stored(OLD)), printed(manifest(hook(OLD)))
-    scene.diff = printed(structured(said("MODIFY", OLD, "metadata.annotations")))
     row = scene.row()
     assert [(change.op, change.address) for change in row.diff.changes] == [("delete", "ConfigMap/shop/a")]
     assert row.notes == ("becomes a hook, and an upgrade deletes the object that the release had: ConfigMap/shop/a",)
@@ -175,7 +166,6 @@ def test_a_plan_is_kept_only_when_it_is_asked_for(scene: PreviewScene) -> None:
 def test_the_plan_is_of_the_deploys_render_and_of_the_row(scene: PreviewScene) -> None:
     only_install = config("of-the-install")
     scene.render, scene.again = printed(manifest(NEW, only_install)), printed(manifest(NEW))
-    scene.diff = printed(structured(said("MODIFY", NEW, "data.k")))
     found = scene.run(keep=True)
     assert isinstance(found, Preview)
     assert isinstance(found.plan, HelmPlan)
@@ -209,7 +199,6 @@ def test_the_shape_names_what_is_rendered_in_its_order(scene: PreviewScene) -> N
 def test_no_value_leaves(scene: PreviewScene, tree: Tree, keep: bool) -> None:
     scene.release = printed(stored(tree), CANARY)
     scene.render = printed(manifest(config("a", k=f"{CANARY}2"), hook(config("h", k=CANARY))), CANARY)
-    scene.diff = printed(structured(said("MODIFY", OLD, "data.k", note=CANARY)), f"{CANARY}\n")
     found = scene.run(keep=keep)
     assert isinstance(found, Preview)
     assert found.diff.changes
@@ -217,7 +206,7 @@ def test_no_value_leaves(scene: PreviewScene, tree: Tree, keep: bool) -> None:
 
 
 def test_values_that_are_asked_for_are_shown(scene: PreviewScene) -> None:
-    scene.render, scene.diff = printed(manifest(NEW)), printed(structured(said("MODIFY", NEW, "data.k")))
+    scene.render = printed(manifest(NEW))
     scene.shows = True
     ((value,),) = (change.values for change in scene.row().diff.changes)
     assert (value.path, value.old, value.new) == ("data.k", "one", "two")

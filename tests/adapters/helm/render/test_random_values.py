@@ -19,7 +19,7 @@ from sluiceway.adapters.helm.render.random_values import DrawnValues, between
 from sluiceway.adapters.helm.render.template import SecondRender
 from sluiceway.model.reasons import Reason
 from tests.adapters.helm.answering import printed, world
-from tests.adapters.helm.made import Tree, config, hook, made, manifest, said, stored, structured
+from tests.adapters.helm.made import Tree, config, hook, made, manifest, stored
 from tests.adapters.helm.scenes import OLD, RENDER, PreviewScene
 from tests.adapters.helm.test_hooks import read
 from tests.strategies import for_all, for_each, text_of
@@ -101,10 +101,9 @@ def test_the_notes_tell_a_first_draw_from_one_over_a_value_and_name_no_key() -> 
     assert list(found.notes("upgrade", read(login("c")), gone)) == [anew]
 
 
-def test_the_plugins_entries_of_tests_are_on_no_row(tmp_path: Path) -> None:
-    old, ours, its = (hook(made("Pod", f"test-{it}"), "test,test-success") for it in "abc")
-    diff = printed(structured(said("REMOVE", old), said("ADD", its)))
-    assert PreviewScene(tmp_path, diff, printed(manifest(OLD, ours)), release=printed(stored(OLD, old))).changes() == []
+def test_a_test_with_a_drawn_name_is_on_no_row(tmp_path: Path) -> None:
+    old, new = (hook(made("Pod", f"test-{it}"), "test,test-success") for it in "ab")
+    assert PreviewScene(tmp_path, render=printed(manifest(OLD, new)), release=printed(stored(OLD, old))).changes() == []
 
 
 @pytest.mark.parametrize(
