@@ -116,6 +116,10 @@ def _upkeep() -> str:
     return _drawn(_row("kubectl/prune-turned-on:preview", "app")).text()
 
 
+def _unready() -> str:
+    return _drawn(_row("kubectl/wait-custom:stalled", "platform")).text()
+
+
 def _in_sync() -> str:
     return _drawn(_row("kubectl/no-changes:preview", "app")).text()
 
@@ -208,6 +212,12 @@ ISSUES = {
         "A row in sync with a box",
         "A row with an empty box and no counts: app. A note says that the stack's inventory is behind.",
         _upkeep,
+    ),
+    "issue-unready": Issue(
+        "A row in sync that does not run",
+        "A row with an empty box and no counts: platform. It says that a tick waits until its workloads run, and a "
+        "note names a custom resource that has stalled.",
+        _unready,
     ),
     "issue-in-sync": Issue("A row in sync", "A row without a box that has nothing but the stack's id, app.", _in_sync),
     "issue-last-failed": Issue(
