@@ -23,8 +23,8 @@ pytestmark = pytest.mark.live
 
 MINOR = "1.34"
 """Of Kubernetes: one that conda-forge has."""
-NEEDED = [*(f"{name}={MINOR}" for name in ("kubectl", *tools.CONTROL_PLANE)), "etcd", "helm=3", "helm=4"]
-"""What CI has the recorder install."""
+NEEDED = [*(f"{name}={MINOR}" for name in ("kubectl", *tools.CONTROL_PLANE)), "etcd=3", "helm=3", "helm=4"]
+"""What CI has the recorder install. Any etcd 3 will do: one that is good enough to record with may need a build."""
 
 
 @pytest.fixture
