@@ -49,7 +49,7 @@ def _workflows(args: Arguments, project: Project | None) -> WorkflowReport:
         return WorkflowReport()
     top = top_of(root) or root
     above = Path(os.path.relpath(os.path.realpath(top), os.path.realpath(root)))
-    found = check_workflows(top, lambda: _branch(args, top), project and _asked_of_workflows(project))
+    found = check_workflows(top, lambda: _branch(args, top), _asked_of_workflows(project) if project else None)
     return WorkflowReport(*(tuple(replace(it, file=(above / it.file).as_posix()) for it in some) for some in found))
 
 

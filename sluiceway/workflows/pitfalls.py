@@ -106,8 +106,9 @@ def _tools(workflow: Workflow, tools: Sequence[str]) -> Iterator[Pitfall]:
         hosted = re.fullmatch(r"ubuntu-(?:latest|\d\d\.04)(?:-arm)?", str(job.get("runs-on"))) is not None
         done = "\n".join(str(step.get(key)) for step in steps for key in ("uses", "run"))
         if hosted and "container" not in job and not _OUT_OF_SIGHT.search(done):
-            adapters = (adapter for adapter in map(find_adapter, tools) if isinstance(adapter, ChecksJobs))
-            yield from ((("jobs", name), words) for one in adapters if (words := one.check_job(job["runs-on"], steps)))
+            for adapter in map(find_adapter, tools):
+                if isinstance(adapter, ChecksJobs) and (words := adapter.check_job(job["runs-on"], steps)):
+                    yield ("jobs", name), words
 
 
 def _environments(workflow: Workflow, environments: Sequence[str]) -> Iterator[Pitfall]:
@@ -172,7 +173,7 @@ def _silent_pushes(name: str, job: Mapping[str, Any], branch: str) -> Iterator[P
 def _pushes(step: Mapping[str, Any], branch: str) -> bool:
     """Tell whether a step pushes to the branch that is checked out, or to ``branch``."""
     if "/git-auto-commit-action@" in str(step.get("uses")):
-        return mapping(step.get("with")).get("branch", branch) == branch
+        return str(mapping(step.get("with")).get("branch", branch)) == branch
     for found in _PUSH.findall(str(step.get("run", ""))):
         words = [word for word in found.split() if not word.startswith("-")]
         target = words[1].removeprefix("HEAD:").removeprefix("refs/heads/") if words[1:] else "HEAD"
