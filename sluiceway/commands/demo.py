@@ -74,6 +74,11 @@ TOUR: Final = (
         _DRIFT, "drift-replaces", "drift", "But someone moved it to another zone: moving it back would replace it.",
         "shop", tool="opentofu",
     ),
+    Stop(
+        _PREVIEW, "waiting-delete", "preview",
+        "Pulumi, with no sluiceway.yaml: the code is unchanged, but a failed replacement left an object to delete.",
+        "shop:dev", tool="pulumi",
+    ),
 )  # fmt: skip
 
 

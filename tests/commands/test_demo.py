@@ -87,6 +87,7 @@ def test_the_whole_tour_needs_no_tool(program: Program, monkeypatch: pytest.Monk
         "update  shelf_item db\n",
         "REPLACE shelf_item db\n",
         "~ zone  (forces the replace)\n",
+        "DELETE  shelf:index:Item db#db-1\n",
     ):
         assert shown in ended.out
     assert "<time-step" not in ended.out
