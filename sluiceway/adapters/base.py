@@ -20,6 +20,7 @@ __all__ = [
     "ChecksJobs",
     "ChecksNeighbours",
     "ChecksPath",
+    "ChecksVersionInPreview",
     "FileProblem",
     "FindsStacks",
     "JobSteps",
