@@ -327,7 +327,9 @@ def running(sessions: Path) -> list[str]:
     for directory in Path("/proc").iterdir():
         if directory.name.isdigit():
             try:
-                found += [directory.name] if os.getsid(int(directory.name)) in noted else []
-            except ProcessLookupError:
+                # An orphan that has ended stays a zombie where the machine's first process reaps nobody.
+                if os.getsid(int(directory.name)) in noted and b"State:\tZ" not in (directory / "status").read_bytes():
+                    found.append(directory.name)
+            except (ProcessLookupError, FileNotFoundError):
                 continue
     return found

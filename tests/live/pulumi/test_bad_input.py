@@ -7,11 +7,11 @@ import signal
 import threading
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, HTTPServer
+from pathlib import Path
 from typing import Any
 
 import pytest
 
-from recorder.clusters.keeper import end_session
 from tests.live.pulumi.repo import STACK, PulumiRepo, item, shown, urn
 from tests.live.repo import Answer, running
 from tests.live.test_ending import until
@@ -141,14 +141,12 @@ def test_a_lock_is_named_and_never_broken(repo: PulumiRepo) -> None:
 
 
 @pytest.fixture
-def sessions(repo: PulumiRepo) -> Iterator[Any]:
+def sessions(repo: PulumiRepo) -> Path:
     """The file that notes the session of each ``pulumi up``, which its plugins are in too."""
     file = repo.machine / "sessions"
     file.touch()
     repo.hook(f"[ $1 != up ] || echo $$ >> {file}")
-    yield file
-    for leader in file.read_text().split():
-        end_session(int(leader))
+    return file
 
 
 def test_a_deploy_that_is_interrupted_ends_its_write_and_leaves_no_lock(repo: PulumiRepo, sessions) -> None:

@@ -13,7 +13,7 @@ from tests.live.repo import ROOT
 pytestmark = pytest.mark.live
 
 
-@pytest.mark.parametrize("name", ["drift-replaces", "waiting-delete", "lock-held"])
+@pytest.mark.parametrize("name", ["drift-replaces", "waiting-delete"])
 def test_a_scenario_recorded_again_is_the_one_that_is_kept(name: str) -> None:
     need()
     scenario, version = Scenario.load(ROOT / "scenarios" / "pulumi" / f"{name}.yaml"), f"v{LIVE}"

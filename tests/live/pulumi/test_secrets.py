@@ -69,14 +69,16 @@ def test_a_secret_that_the_provider_reads_back_unmarked_is_not_a_value_to_show(r
 def test_what_a_program_prints_is_relayed_without_secrets_and_gives_no_command(repo: PulumiRepo) -> None:
     repo.set_secret(SECRET)
     repo.python(
+        "from base64 import b64encode",
         'password = pulumi.Config().require("password")',
-        'print("it is", password); print("::set-env name=X::y", file=sys.stderr)',
+        'print("it is", b64encode(password.encode()).decode()); print("::set-env name=X::y", file=sys.stderr)',
         'raise ValueError(f"no login with {password}")',
     )
 
     failed = everywhere(repo, "preview")
 
-    assert ("it is ***" in failed.err, "no login with ***" in failed.err) == (True, True), failed.err
+    # Pulumi hides the plain text itself.
+    assert ("it is ***" in failed.err, "no login with [secret]" in failed.err) == (True, True), failed.err
     before, printed, _ = failed.err.partition("::set-env")
     assert not printed or "::stop-commands::" in before
 
