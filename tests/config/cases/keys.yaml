@@ -49,7 +49,7 @@ keys of the file:
     - values: ['dashboard: {timeZone: CEST}', 'dashboard: {timeZone: ../../etc/passwd}', 'dashboard: {timeZone: Europe}']
       problem: 'dashboard.timeZone: expected the name of an IANA time zone, such as `UTC` or `Europe/Berlin`'
     - values: ['[]']
-      problem: ': expected a mapping. Known keys: repository, stacks, drift, ignore, deploys, tickers, scan, dashboard'
+      problem: ': expected a mapping. Known keys: repository, formerRepositories, stacks, drift, ignore, deploys, tickers, scan, dashboard'
     - values: ['tickers: everyone']
       problem: 'tickers: expected `write`, `maintain` or `admin`, or a list of logins'
     - values: ['scan: {unrelated: [/x]}']
