@@ -1,7 +1,8 @@
 """What the cluster says of a set: the diff and the live objects, paired with the manifests."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass, field, replace
+from typing import TypeVar
 
 from sluiceway.adapters.kubectl.cluster import diffing
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
@@ -14,6 +15,8 @@ from sluiceway.adapters.kubernetes.objects import LiveObject, address_of
 from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import Failure
 from sluiceway.processes import Outcome
+
+T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,6 +50,17 @@ class Readings:
     def forced(self) -> bool:
         """Whether the diff met a conflict, and was taken again with ``--force-conflicts``."""
         return any(diff.forced for diff in self.diffs)
+
+    def renewed(self, addresses: Collection[str], again: "Readings") -> "Readings":
+        """Return these readings with what was read ``again`` of some objects, each in its old place."""
+
+        def merged(old: Iterable[T], new: Iterable[T], address: Callable[[T], str]) -> tuple[T, ...]:
+            fresh = {address(each): each for each in new}
+            kept = (fresh.pop(address(each), None) if address(each) in addresses else each for each in old)
+            return (*filter(None, kept), *fresh.values())
+
+        diffs = merged(self.diffs, again.diffs, lambda diff: diff.either.address)
+        return replace(self, diffs=diffs, live=merged(self.live, again.live, lambda live: live.address))
 
     def with_unchecked(self, diffs: Collection[ObjectDiff]) -> "Readings":
         """Return these readings with our own diffs of objects that kubectl was not asked about."""

@@ -8,11 +8,11 @@ from functools import partial
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
-from sluiceway.adapters.kubectl.cluster.diffing import diff_beside
+from sluiceway.adapters.kubectl.cluster.diffing import FEW, diff_beside
 from sluiceway.adapters.kubectl.cluster.live_objects import read_set, to_list
-from sluiceway.adapters.kubectl.cluster.readings import Readings, read_diff_outcome, run_diff
+from sluiceway.adapters.kubectl.cluster.readings import Readings, pair, read_diff_outcome, run_diff
 from sluiceway.adapters.kubectl.cluster.shared_reads import share_key, shared_read
-from sluiceway.adapters.kubectl.commands import Commands
+from sluiceway.adapters.kubectl.commands import MANIFESTS, Commands
 from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.preview.clashes import find_clashes
@@ -85,17 +85,35 @@ def _agreed(kubectl: Kubectl) -> Readings | Failure:
 
 def take_readings(kubectl: Kubectl) -> Readings | Failure:
     """Read the diff and the live objects; both again while somebody writes in between (decision 0073)."""
-    for _attempt in range(1 + RETAKES):
-        readings = _once(kubectl)
-        if isinstance(readings, Failure) or not (raced := readings.raced):
-            break
-        notes = tuple(
-            f"{address} was written by someone else while the preview ran, {1 + RETAKES} times: "
-            "a change of theirs may read as one of this row"
-            for address in raced
-        )
-        readings = replace(readings, notes=notes)
-    return readings
+    readings = _once(kubectl)
+    for _attempt in range(RETAKES):
+        if isinstance(readings, Failure) or not readings.raced:
+            return readings
+        readings = _raced_again(kubectl, readings) or _once(kubectl)
+    if isinstance(readings, Failure):
+        return readings
+    notes = tuple(
+        f"{address} was written by someone else while the preview ran, {1 + RETAKES} times: "
+        "a change of theirs may read as one of this row"
+        for address in readings.raced
+    )
+    return replace(readings, notes=notes)
+
+
+def _raced_again(kubectl: Kubectl, readings: Readings) -> Readings | None:
+    """Read only the raced objects again: of thousands, some are written at any time. None where all must be.
+
+    So they must in a recording, in a part of the set, whose file this would take, and where a conflict forces the diff.
+    """
+    if kubectl.place.requests == 1 or len(kubectl.objects) < FEW or kubectl.commands.file != MANIFESTS:
+        return None
+    raced = set(readings.raced)
+    pairs = pair(kubectl.objects, readings, kubectl.target.namespace).pairs
+    chosen = [each.manifest for each in pairs if each.address in raced]
+    if readings.forced or len(chosen) != len(raced):
+        return None
+    again = _once(replace(kubectl.only(chosen), shares=False))
+    return None if isinstance(again, Failure) or again.forced else readings.renewed(raced, again)
 
 
 def _once(kubectl: Kubectl) -> Readings | Failure:

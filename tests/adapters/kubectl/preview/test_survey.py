@@ -1,6 +1,7 @@
 import json
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -234,3 +235,30 @@ def test_a_change_between_the_diff_and_the_get_has_both_read_again(version: str,
 def test_nothing_that_differs_is_no_race() -> None:
     assert Readings().raced == []
     assert taken(Answers([NOTHING], objects(live()))).raced == []
+
+
+@pytest.mark.parametrize(
+    ("again", "differing"), [(NOTHING, []), (changed("3", "3"), ["a"])], ids=["in sync", "changed"]
+)
+def test_of_a_large_set_only_the_raced_object_is_read_again(
+    tmp_path: Path, again: Outcome, differing: list[str]
+) -> None:
+    names = ["first", "a", *(f"n{number}" for number in range(6))]
+    (tmp_path / "manifests.yaml").write_text("".join(f"---\nname: {name}\n" for name in names))
+    fresh, files = live(metadata={"resourceVersion": "3"}), []
+
+    class Cluster(Answers):
+        def start(self, command: Command) -> Running:
+            files.append(Path(command.argv[-1]).name)
+            if files[-1] == "part.yaml":
+                assert (tmp_path / "part.yaml").read_text() == "---\nname: a\n"
+                return Answered(again if command.argv[1] == "diff" else objects(fresh))
+            return super().start(command)
+
+    cluster = Cluster([changed("1", "2")], objects(*(live(name=name) for name in names)))
+    stated = [replace(manifest(name=name), text=f"name: {name}\n") for name in names]
+    found = take_readings(kubectl_for(workplace(cluster, tmp_path, seal_key="own", requests=32), *stated))
+
+    assert files == ["parts", "manifests.yaml", "part.yaml", "part.yaml"]
+    assert ([diff.either.name for diff in found.diffs], found.notes) == (differing, ())
+    assert ([each.name for each in found.live], found.live[1]) == (names, fresh)
