@@ -1,7 +1,10 @@
 """Gives the stacks of ``sluiceway.yaml`` and those found without it, and checks their files. Starts no tool."""
 
+import errno
+import os
 import re
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -109,6 +112,8 @@ def _path_problem(root: Path, path: str) -> str | None:
             return "is a link that leads to nothing, or lies below one: mend the link"
         if wrong := _outside(root, path):
             return wrong
+        with suppress(FileNotFoundError, NotADirectoryError, ValueError):
+            steps[0].stat()  # since Python 3.14, exists() and is_dir() answer False whatever the error is
         if "*" in path and not steps[0].exists():
             return "there is no such directory: a path is no glob, write an entry for each stack"
         if steps[0].is_dir():
@@ -121,9 +126,11 @@ def _path_problem(root: Path, path: str) -> str | None:
 def _outside(root: Path, path: str) -> str | None:
     """Say that a link on the way leads out of the repo. What is not there leads nowhere, and is no problem of this."""
     try:
-        inside = (root / path).resolve().is_relative_to(root.resolve())
-    except (OSError, RuntimeError):
-        return "is a link that leads round in a circle: mend it"
+        (root / path).stat()  # since Python 3.13, resolve() takes a circle for a path
+    except OSError as error:
+        if error.errno == errno.ELOOP:
+            return "is a link that leads round in a circle: mend it"
+    inside = Path(os.path.realpath(root / path)).is_relative_to(os.path.realpath(root))
     return None if inside else "is a link that leads out of the repo: put what it leads to there"
 
 
