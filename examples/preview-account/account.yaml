@@ -9,7 +9,10 @@ spec:
     resourceRules: [{apiGroups: ["*"], apiVersions: ["*"], operations: ["*"], resources: ["*/*"]}]
   matchConditions:
     - {name: preview-account, expression: "request.userInfo.username == 'system:serviceaccount:ci:preview'"}
-  validations: [{expression: "request.dryRun", message: "this account previews only"}]
+  validations:
+    # A subresource may ignore the dry run: a token request signs a real token.
+    - expression: "request.dryRun && (!has(request.subResource) || request.subResource == '')"
+      message: this account previews only
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -75,6 +75,8 @@ def test_the_account_cannot_write(shop: HelmRepo, account: Path) -> None:
         f"get --raw /api/v1/namespaces/{shop.namespace}/services/nobody/proxy/",
     ):
         assert REFUSED in tried(shop, account, words), words
+    token = f"create --raw /api/v1/namespaces/{shop.namespace}/serviceaccounts/deployer/token?dryRun=All --filename=-"
+    assert REFUSED in tried(shop, account, token, '{"apiVersion": "authentication.k8s.io/v1", "kind": "TokenRequest"}')
     # What the policy does not guard, the roles must not give.
     for words in (
         "delete configmap there",
