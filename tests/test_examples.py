@@ -98,7 +98,8 @@ def started(event: str, *, fails: str = "", found: str = "[1]", head: str = "a/b
 
 
 def test_github_deploys_only_from_main_and_only_what_a_person_approved() -> None:
-    by_hand = {"inputs": {"stacks": "[1]"}}
+    by_hand = {"inputs": {"stacks": "[1]"}, "vars": {"DEPLOY_BY_HAND": "true"}}
+    assert started("workflow_dispatch", inputs=by_hand["inputs"]) == []  # no way round the reviewers
     assert started("push") == started("workflow_dispatch") == ["preview", "review", "deploy"]
     assert started("push", fails="review") == ["preview", "review"]
     assert started("push", fails="preview") == started("push", found="[]") == ["preview"]

@@ -20,7 +20,7 @@ on:
   workflow_dispatch:
     inputs:
       stacks:
-        description: What to deploy, copied from the end of a preview's summary. Leave it empty for a new preview.
+        description: With DEPLOY_BY_HAND, what to deploy, copied from the end of a preview's summary. Leave it empty for a new preview.
 
 permissions: {}
 
@@ -105,10 +105,12 @@ jobs:
           retention-days: 30
       - id: found
         name: Hand the hashes over
+        env:
+          BY_HAND: ${{ vars.DEPLOY_BY_HAND }}
         run: |
           stacks=$(jq -c '[.stacks[] | select(.state == "pending") | {stack, hash}]' preview.json)
           echo "stacks=$stacks" >> "$GITHUB_OUTPUT"
-          if [ "$GITHUB_REF" = refs/heads/main ] && [ "$stacks" != '[]' ]; then
+          if [ "${BY_HAND:-}" = true ] && [ "$GITHUB_REF" = refs/heads/main ] && [ "$stacks" != '[]' ]; then
             printf '\nTo deploy this by hand, run this workflow with:\n\n    %s\n' "$stacks" >> "$GITHUB_STEP_SUMMARY"
           fi
 
@@ -131,15 +133,17 @@ jobs:
         run: |
           reviews=$(gh api "repos/$GITHUB_REPOSITORY/actions/runs/$GITHUB_RUN_ID/approvals")
           jq -e 'any(.[]; .state == "approved")' <<< "$reviews" > /dev/null || {
-            echo "::error::Nobody approved this, so nothing is deployed. Give the environment review required reviewers, or deploy by hand as the summary says."
+            echo "::error::Nobody approved this, so nothing is deployed. Give the environment review required reviewers, or set the variable DEPLOY_BY_HAND to true."
             exit 1
           }
 
   deploy:
     name: Deploy
     needs: [preview, review]
-    # After a review, or started by hand with the hashes of a preview.
-    if: ${{ !cancelled() && github.ref == 'refs/heads/main' && (needs.review.result == 'success' || inputs.stacks) }}
+    # After a review; or, only where the repository has none, started by hand with the hashes of a preview.
+    if: >-
+      !cancelled() && github.ref == 'refs/heads/main' &&
+      (needs.review.result == 'success' || (inputs.stacks && vars.DEPLOY_BY_HAND == 'true'))
     runs-on: ubuntu-latest
     timeout-minutes: 60
     environment: production
