@@ -19,12 +19,14 @@ AT_ONCE = 20
 def auto(step: Step, work: Work) -> int:
     """Do ``work`` and return the exit code. A part that fails does not keep the rest from being done."""
     code = Exit.DONE if work == "scan" else _deploy_ticks(step)
-    if work != "ticks" or (step.result.rescan and not step.job.interrupted()):
+    was_behind = step.result.rescan
+    if work != "ticks" or (was_behind and not step.job.interrupted()):
         with _going_on(step):
             scanned = scan(step, only_due=work == "ticks")
             code = max(code, scanned.code)
             # A tick that was set while the issue was written has lost its own wake-up, and one that waited may go on.
-            if scanned.board and any(row.deployable and row.ticked for row in scanned.board.rows.values()):
+            rows = scanned.board.rows.values() if scanned.board else ()
+            if any((row.deployable and row.ticked) or (row.state == "queued" and was_behind) for row in rows):
                 code = max(code, _deploy_ticks(step))
     step.result.rescan = False
     return code

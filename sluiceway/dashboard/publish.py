@@ -19,7 +19,7 @@ from sluiceway.dashboard.errors import Denied, Invalid
 from sluiceway.dashboard.github import Issue, State
 from sluiceway.dashboard.issue import closed_dashboard, open_dashboards
 from sluiceway.dashboard.records import Record, open_by_stack, read_record, read_records, shown_records, working_row
-from sluiceway.dashboard.scope import is_superseded, untouched_stacks
+from sluiceway.dashboard.scope import MOST_SKIPPED, is_superseded, untouched_stacks
 from sluiceway.dashboard.settle import end_dead
 from sluiceway.dashboard.step import Step
 from sluiceway.dashboard.writing import BEFORE_VALUES, STALE, Written, body_of, comment, unticked, with_notes, write
@@ -27,8 +27,6 @@ from sluiceway.model.rows import Row
 from sluiceway.runs.deploy import is_from_before_values
 
 COLOR, ABOUT = "0e6ba8", "The dashboard of Sluiceway"
-MOST_SKIPPED = 20
-"""Skipped stacks that get a row: hundreds of samples must not take the room of the stacks that were asked for."""
 
 
 @dataclass(frozen=True, slots=True)

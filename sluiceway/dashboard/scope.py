@@ -24,6 +24,8 @@ from sluiceway.model.text import visible
 
 SUPERSEDED = "A later commit, which touches this stack, was scanned while this run was at work"
 TICK_AGAIN = "The next run, or “Scan all stacks now”, draws this row anew; if it has a box then, tick it again."
+MOST_SKIPPED = 20
+"""Skipped stacks that get a row: hundreds of samples must not take the room of the stacks that were asked for."""
 _NO_SCAN = "there was no scan to compare with"
 
 
@@ -70,7 +72,7 @@ def unseen_stacks(step: Step, board: Board) -> tuple[str, ...]:
     """Return the stacks that this checkout can speak for and that have no row, or one that no preview drew."""
     without = (row.stack for row in board.rows.values() if row.unseen and row.stack in step.stacks)
     # Only some of the stacks that are skipped get a row, and no scan changes that.
-    skips = any(row.state == "skipped" for row in board.rows.values())
+    skips = sum(row.state == "skipped" for row in board.rows.values()) >= MOST_SKIPPED
     due = [stack.id for stack in step.stacks.values() if not skips or stack.origin == "entry"]
     found = step.stacks if board.root is None else sorted_unique((*missing(board, due), *without))
     return tuple(stack for stack in found if not is_superseded(step, board, stack))

@@ -21,7 +21,14 @@ from sluiceway.dashboard.records import (
     shown_records,
     working_row,
 )
-from sluiceway.dashboard.scope import SUPERSEDED, TICK_AGAIN, is_superseded, unknown_row, unseen_stacks
+from sluiceway.dashboard.scope import (
+    SUPERSEDED,
+    TICK_AGAIN,
+    is_superseded,
+    unknown_row,
+    unscanned_stacks,
+    unseen_stacks,
+)
 from sluiceway.dashboard.step import Step
 from sluiceway.dashboard.writing import write
 from sluiceway.model.rows import Row
@@ -40,7 +47,10 @@ def settle(step: Step, most: int | None = None) -> None:
     for record in list(records.values()):
         if not record.waiting or len(step.result.matrix) == most or is_superseded(step, before, record.stack):
             continue
-        if affordable(step, len(step.result.matrix)) == 0:
+        if record.stack in unscanned_stacks(step, before):
+            step.result.rescan = True
+            step.notice(f"{record.stack} stays queued: the branch has changes of it that no scan has seen.")
+        elif affordable(step, len(step.result.matrix)) == 0:
             step.notice("Queued stacks wait for a later run: GitHub's hourly limit of requests is nearly used up.")
         else:
             records[record.id] = _move_on(step, tickers, records, record)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from sluiceway.dashboard.publish import MOST_SKIPPED
+from sluiceway.dashboard.scope import MOST_SKIPPED
 from sluiceway.model.reasons import Reason
 from tests.fakes import FindingAdapter, lay_out, pulumi_project
 
@@ -32,6 +32,13 @@ def test_only_some_of_many_skipped_stacks_get_a_row(world, pulumi):
     assert len(world.states) == 3 + MOST_SKIPPED
     with world.workflow("workflow_dispatch"):
         assert world.command("resolve").outputs["rescan"] == ""
+
+
+def test_the_row_of_a_found_stack_that_a_person_took_away_is_back(world, pulumi, ada):
+    pulumi.version = MISSING
+    world.job("schedule")
+    ada.edit(1, world.dashboard.body.replace(world.row(".:dev").text().split("\n")[0], ""))
+    assert (world.after_edit().code, world.states[".:dev"]) == (0, "skipped")
 
 
 @pytest.mark.usefixtures("pulumi")

@@ -49,6 +49,19 @@ def test_a_tick_waits_for_the_scan_of_what_it_depends_on(world: World, ada: Pers
     assert (world.states["net"], world.row("web").ticked) == ("pending", True)
 
 
+def test_a_queued_stack_waits_for_the_scan_of_a_commit_that_touches_it(world: World, ada: Person) -> None:
+    world.declare(web="dependsOn: [db]")
+    ada.tick(1, "**`web`**")
+    ada.tick(1, "**`db`**")
+    with world.workflow("issues"):
+        (first,) = world.command("resolve").result["matrix"]
+        world.command("apply", deployment=first["deployment"])
+    world.push(files=["web/README.md"])
+    scanned = []
+    world.cluster.before_deploy = lambda _stack: scanned.append(world.board.root.scan_sha)
+    assert (world.job("schedule").code, deployed(world), scanned) == (0, ["db", "web"], [world.tip])
+
+
 def test_in_jobs_of_their_own_the_scan_is_asked_for_and_says_how_to_go_on(
     world: World, ada: Person, tmp_path: Path
 ) -> None:
