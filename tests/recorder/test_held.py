@@ -137,7 +137,8 @@ def test_nothing_outlives_a_killed_holder(tmp_path: Path, number: signal.Signals
     script = (
         "import sys, time\nfrom pathlib import Path\nfrom recorder.clusters.held import Held\n"
         f"held = Held(Path({str(directory)!r}))\nheld.start('one', {SLEEP!r}, {{}})\n"
-        "print('ready', flush=True)\ntime.sleep(60)"
+        # In short sleeps: Python acts on a signal that comes just before one only when it is over.
+        "print('ready', flush=True)\nfor _ in range(600): time.sleep(0.1)"
     )
     with subprocess.Popen(
         [sys.executable, "-c", script], cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL
