@@ -256,11 +256,11 @@ def test_every_option_is_read_from_the_names_the_records_give_it() -> None:
         "inventoryLabels": {"a": "1"},
         "inventoryAnnotations": {"b": "2"},
         "ignoreDifferences": left,
+        "wait": True,
     }
     assert options.keys() == {field.alias or name for name, field in KubectlOptions.model_fields.items()}
-    assert target(**options) == Target(
-        "c", "n", True, True, True, True, "m", 4, {"labels": {"a": "1"}, "annotations": {"b": "2"}}, IgnoreRules(left)
-    )
+    inventory = {"labels": {"a": "1"}, "annotations": {"b": "2"}}
+    assert target(**options) == Target("c", "n", True, True, True, True, "m", 4, inventory, IgnoreRules(left), True)
 
 
 def test_the_flags_stand_in_one_order() -> None:
