@@ -140,7 +140,8 @@ def _with_unpruned(reason: Reason, plan: KubectlPlan) -> Reason:
 def _prune(kubectl: Kubectl, plan: KubectlPlan, pruning: Pruning, done: tuple[str, ...]) -> Deployed | Failure:
     # The row of a stack that waits counts on old pods being gone by now.
     generated = [each for each in pruning.generated if kubectl.target.wait and each in pruning.deletes]
-    kept = still_read(kubectl, generated, plan.saved.deletes, waited=waits(kubectl.place))
+    there_before = (each.live for each in plan.pairs if each.live)
+    kept = still_read(kubectl, generated, plan.saved.deletes, there_before, waited=waits(kubectl.place))
     if isinstance(kept, Reason):
         return _nothing_deleted(kept, done)
     pruning = replace(pruning, deletes=tuple(each for each in pruning.deletes if each.live.address not in kept))

@@ -9,11 +9,13 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import Any
 
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
+from sluiceway.adapters.kubectl.cluster.live_objects import names_file
 from sluiceway.adapters.kubectl.cluster.readings import Pairing
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.commands import NAMED
+from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
 from sluiceway.adapters.kubectl.pruning.rules import Candidate
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping, text
-from sluiceway.adapters.kubernetes.waiting.readiness import owners_of, replaces_pods
+from sluiceway.adapters.kubernetes.waiting.readiness import may_have_old_pods, owners_of, replaces_pods
 from sluiceway.model.reasons import Reason
 
 _HASHED = re.compile(r"(.+)-(?:([2456789bcdfghkmt]{10})|(?=\d*[a-f])[0-9a-f]{8,64})")
@@ -67,7 +69,7 @@ def generated_due(
             due.append(candidate)
     if not kubectl.manifests:  # the whole stack goes, so there is no later deploy
         return due, notes
-    unread = _unread(kubectl, due, ())  # a rollout can hang for longer than one deploy
+    unread = _unread(kubectl, due, pairing, ())  # a rollout can hang for longer than one deploy
     return unread if isinstance(unread, Reason) else (unread[0], [*notes, *unread[1]])
 
 
@@ -80,20 +82,35 @@ def generated_after_wait(
     users = _users(_as_stated(each.manifest, each.live or each.created) for each in pairing.pairs)
     notes = [_kept(it, f"{user} refers to it") for it in generated if (user := users.get(it.live.address))]
     ending = _rolled_out(pairing) | {each.live.address for each in deletes}
-    unread = _unread(kubectl, [each for each in generated if each.live.address not in users], ending)
+    unread = _unread(kubectl, [each for each in generated if each.live.address not in users], pairing, ending)
     return unread if isinstance(unread, Reason) else (unread[0], [*notes, *unread[1]])
 
 
 def still_read(
-    kubectl: Kubectl, generated: Sequence[Candidate], deletes: Iterable[LiveObject], *, waited: bool
+    kubectl: Kubectl,
+    generated: Sequence[Candidate],
+    deletes: Iterable[LiveObject],
+    workloads: Iterable[LiveObject],
+    *,
+    waited: bool,
 ) -> dict[str, str] | Reason:
-    """Return, right before the delete, a note for each generated object that stays after all, by address."""
+    """Return, right before the delete, a note for each generated object that stays after all, by address.
+
+    Where pods may not be listed, the set's ``workloads`` are read again: one may have been paused during the wait.
+    """
     readers = _readers(kubectl, generated if kubectl.manifests else (), {live.address for live in deletes})
     if isinstance(readers, Reason):
         return readers
     pods, denied = readers
-    unsure = [] if waited else [each for each in generated if each.live.namespace in denied]
-    return {it.live.address: _kept(it, f"old pods may still read it. {_AFTERWARDS}") for it in unsure} | {
+    unsure = [each for each in generated if each.live.namespace in denied]
+    if waited:
+        now = _read_again(kubectl, [live for live in workloads if live.group == "apps" and live.namespace in denied])
+        if isinstance(now, Reason):
+            return now
+        kept = _in_doubt(unsure, now, {})
+    else:
+        kept = {it.live.address: _kept(it, f"old pods may still read it. {_AFTERWARDS}") for it in unsure}
+    return kept | {
         it.live.address: _kept(it, f"{pod} still reads it. {_AFTERWARDS}")
         for it in generated
         if (pod := pods.get(it.live.address))
@@ -114,22 +131,48 @@ def still_needed(deletes: Sequence[Candidate], pairing: Pairing, *, waits: bool)
 
 
 def _unread(
-    kubectl: Kubectl, generated: Sequence[Candidate], ending: Collection[str]
+    kubectl: Kubectl, generated: Sequence[Candidate], pairing: Pairing, ending: Collection[str]
 ) -> tuple[list[Candidate], list[str]] | Reason:
-    """Return those that no pod reads, and notes on the rest."""
+    """Return those that no pod reads, and notes on the rest. Where pods may not be listed, their workloads tell."""
     readers = _readers(kubectl, generated, ending)
     if isinstance(readers, Reason):
         return readers
     pods, denied = readers
+    safe = _rolled_out(pairing)
+    lasting = [live for live in pairing.live if live.namespace in denied and live.address not in safe]
+    kept = _in_doubt(generated, lasting, _users(lasting))
+    due = [each for each in generated if each.live.address not in pods and each.live.address not in kept]
+    going = {each.live.namespace for each in due}
     notes = [
         f"the pods of {namespace} can't be listed, so whether one still reads a generated object that goes "
         "can't be told"
         for namespace in denied
+        if namespace in going
     ]
     notes += (
         _kept(it, f"{pod} still reads it. {_AFTERWARDS}") for it in generated if (pod := pods.get(it.live.address))
     )
-    return [each for each in generated if each.live.address not in pods], notes
+    return due, [*notes, *kept.values()]
+
+
+def _in_doubt(generated: Iterable[Candidate], workloads: Iterable[LiveObject], users: dict[str, str]) -> dict[str, str]:
+    """Return a note, by address, for each that has a user, or a workload with old pods beside it.
+
+    What old pods read no longer stands in their workload, so it may be any object of their namespace.
+    """
+    behind = {live.namespace: live.address for live in workloads if may_have_old_pods(live)}
+    return {
+        it.live.address: _kept(it, f"pods can't be listed, and old ones of {user} may still read it. {_AFTERWARDS}")
+        for it in generated
+        if (user := users.get(it.live.address) or behind.get(it.live.namespace))
+    }
+
+
+def _read_again(kubectl: Kubectl, workloads: Sequence[LiveObject]) -> list[LiveObject] | Reason:
+    if not workloads:
+        return []
+    kubectl.commands.write(NAMED, names_file(map(ObjectRef.of, workloads)))
+    return kubectl.get(kubectl.commands.get_status(NAMED), "the status", "kubectl get")
 
 
 def _readers(

@@ -68,6 +68,22 @@ def replaces_pods(live: LiveObject) -> bool:
     return not (_spec(live).get("paused") or _is_on_delete(live) or _partition(live) or _replicas(live) == 0)
 
 
+def may_have_old_pods(live: LiveObject) -> bool:
+    """Tell whether a workload's status leaves room for pods of an earlier template."""
+    match live.group, live.kind:
+        case "apps", "Deployment" | "StatefulSet":
+            there, new = _counts(live, "replicas", "updatedReplicas")
+        case "apps", "DaemonSet":
+            there, new = _counts(live, "currentNumberScheduled", "updatedNumberScheduled")
+        case ("apps", "ReplicaSet") | ("", "ReplicationController"):  # they replace no pod, and count no new ones
+            there, new = *_counts(live, "replicas"), 0
+        case "batch", "CronJob":
+            return bool(status_of(live).get("active"))
+        case _:
+            return False
+    return there > new or (there > 0 and not _is_observed(live))
+
+
 def tells_its_version(live: LiveObject) -> bool:
     """Tell whether a status says which version of the object it is about."""
     parts = (status_of(live), *_conditions(live).values())

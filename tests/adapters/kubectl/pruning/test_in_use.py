@@ -1,0 +1,69 @@
+"""Generated objects where the account may not list pods."""
+
+from types import SimpleNamespace
+
+import pytest
+
+from sluiceway.adapters.kubectl.cluster.readings import Pair, Pairing
+from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
+from sluiceway.adapters.kubectl.pruning.in_use import generated_after_wait, generated_due, still_read
+from sluiceway.adapters.kubectl.pruning.rules import Candidate
+from sluiceway.model.reasons import Reason
+from tests.adapters.kubectl.made import live, manifest
+
+OLD, NEW = live(name="s-2456789bcd"), live(name="s-fghkmt2456")
+GENERATED = [Candidate(ObjectRef.of(OLD), OLD)]
+ON_DELETE = {"updateStrategy": {"type": "OnDelete"}}
+LASTING = [
+    ("StatefulSet", ON_DELETE),
+    ("StatefulSet", {"updateStrategy": {"rollingUpdate": {"partition": 1}}}),
+    ("DaemonSet", ON_DELETE),
+    ("Deployment", {"paused": True}),
+]
+
+
+def workload(kind, spec, reads, new=2):
+    counts = {"replicas": 2, "currentNumberScheduled": 2, "updatedReplicas": new, "updatedNumberScheduled": new}
+    spec = {**spec, "template": {"spec": {"volumes": [{"configMap": {"name": reads.name}}]}}}
+    return live(kind, "db", version="apps/v1", spec=spec, status={"observedGeneration": 1, **counts})
+
+
+def pairing(there, spec):
+    stated = manifest(there.kind, "db", version="apps/v1", spec=workload(there.kind, spec, NEW).tree["spec"])
+    return Pairing((Pair(stated, there, address=there.address),), None, "t")
+
+
+def kubectl(*workloads):
+    answers = {"pods": Reason("tool-error", "may not", detail="denied"), "status": list(workloads)}
+    commands = SimpleNamespace(get_pods=lambda _: "pods", get_status=lambda _: "status", write=lambda *_: None)
+    return SimpleNamespace(manifests=[manifest()], commands=commands, get=lambda command, *_: answers[command])
+
+
+@pytest.mark.parametrize(("kind", "spec"), LASTING)
+def test_it_stays_until_a_workload_that_keeps_old_pods_has_none(kind, spec):
+    first, later = workload(kind, spec, OLD), workload(kind, spec, NEW, new=1)
+    for there in (first, later):
+        due, (note,) = generated_after_wait(kubectl(), GENERATED, pairing(there, spec), [])
+        assert not due
+        assert f"kept for now: pods can't be listed, and old ones of {there.address} may still read it" in note
+        assert not generated_due(kubectl(), GENERATED, pairing(there, spec), busy=True)[0]
+    assert generated_after_wait(kubectl(), GENERATED, pairing(workload(kind, spec, NEW), spec), [])[0] == GENERATED
+
+
+def test_it_goes_after_a_rollout_unless_that_was_paused_meanwhile():
+    there = workload("Deployment", {}, OLD)
+    assert generated_after_wait(kubectl(), GENERATED, pairing(there, {}), [])[0] == GENERATED
+    done, paused = workload("Deployment", {}, NEW), workload("Deployment", {"paused": True}, NEW, new=1)
+    assert still_read(kubectl(done), GENERATED, [OLD], [there], waited=True) == {}
+    assert list(still_read(kubectl(paused), GENERATED, [OLD], [there], waited=True)) == [OLD.address]
+
+
+@pytest.mark.parametrize(
+    ("kind", "version", "status"),
+    [("ReplicaSet", "apps/v1", {"replicas": 1}), ("CronJob", "batch/v1", {"active": [{}]})],
+)
+def test_pods_whose_age_no_status_tells_keep_it(kind, version, status):
+    for now, due in ((status, []), ({}, GENERATED)):
+        there = live(kind, version=version, status=now)
+        pairs = (Pair(manifest(kind, version=version), there, address=there.address),)
+        assert generated_after_wait(kubectl(), GENERATED, Pairing(pairs, None, "t"), [])[0] == due
