@@ -151,6 +151,29 @@ def test_a_generated_object_that_a_pod_still_reads_outlives_a_deploy_without_the
     assert repo.config_maps() == {"settings-2456789bcd", "settings-fghkmt2456"}
 
 
+def test_old_pods_that_may_not_be_listed_keep_a_generated_object(repo: Repo) -> None:
+    def version(name: str) -> str:
+        return documents(deployment(container={"envFrom": [{"configMapRef": {"name": name}}]}), config_map(name))
+
+    verbs = ["get", "create", "patch", "delete"]
+    rules = [{"apiGroups": ["", "apps"], "resources": ["configmaps", "deployments"], "verbs": verbs}]
+    user = str(repo.cluster.user_kubeconfig(repo.namespace, rules))
+    repo.only(prune=True, wait=True)
+    repo.write("app/x.yaml", version("settings-2456789bcd"))
+    repo.put_out("--no-wait")
+    set_status(repo, *pods(repo, 1), READY)
+    repo.write("app/x.yaml", version("settings-fghkmt2456"))
+
+    with deploying(repo, KUBECONFIG=user) as deploy:
+        deploy.says("web: 0 of 1 pod ready, 1 old")
+        repo.server.patch("apps/v1", "Deployment", repo.namespace, "web", {"spec": {"paused": True}})
+        answer = deploy.ended()
+
+    for it in (answer, repo.preview(KUBECONFIG=user)):
+        assert f"old ones of Deployment.apps/{repo.namespace}/web may still read it" in it.notes
+    assert repo.config_maps() == {"settings-2456789bcd", "settings-fghkmt2456"}
+
+
 def test_a_job_that_fails_prunes_nothing_and_does_not_turn_green(repo: Repo) -> None:
     repo.configure(repo.stack(prune=True, wait=True), repo.stack("later", {"dependsOn": ["app"]}))
     repo.write("later/x.yaml", documents(config_map("later")))
@@ -432,7 +455,7 @@ def test_the_server_is_away_for_a_moment_and_then_someone_deletes_the_workload(r
 
 
 def test_the_flags_on_a_helm_release(shop: HelmRepo) -> None:
-    web, never = deployment(), job(activeDeadlineSeconds=1)
+    web, never = deployment(), job(activeDeadlineSeconds=1, ttlSecondsAfterFinished=3600)
     never["spec"]["template"]["spec"]["nodeSelector"] = {"no": "node"}
     shop.only(wait=False)
     shop.chart(web)
@@ -448,3 +471,9 @@ def test_the_flags_on_a_helm_release(shop: HelmRepo) -> None:
     assert (answer.code, answer.row["state"], answer.row["outcome"]) == (1, "in-sync", "failed")
     assert answer.row["reason"]["names"]["cause"].startswith("it failed (DeadlineExceeded)")
     assert shop.deploy(None).code == 0
+
+    shop.only(wait=False)
+    shop.chart(web, never, config_map("more"))
+    answer = shop.deploy(shop.preview().row["hash"], "--wait")
+    assert answer.row["outcome"] == "failed"
+    assert answer.row["reason"]["names"]["object"].endswith("migrate")  # Helm 4 sees that itself, Helm 3 does not

@@ -10,7 +10,7 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import CRDS_MADE
 from sluiceway.adapters.helm.deploy.preflight import check_cluster, other_render
 from sluiceway.adapters.helm.deploy.result import NOTHING, read_state, result_of
-from sluiceway.adapters.helm.deploy.waiting import wait_for
+from sluiceway.adapters.helm.deploy.waiting import read_before, wait_for
 from sluiceway.adapters.helm.ignore_differences import PostRendering, by_address, set_up
 from sluiceway.adapters.helm.live.forecast import Forecast
 from sluiceway.adapters.helm.live.lookup import has_namespace
@@ -42,10 +42,13 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
     post = _post_rendering(client, now)
     if isinstance(post, Reason):
         return _stopped(post)
+    before = read_before(client, now) if place.wait else []
+    if isinstance(before, Reason):
+        return _stopped(before)
     upgrade = post.on(client.commands.upgrade(*flags))
     ended = _create_crds(client, checked) or result_of(client, checked, now, client.run(upgrade))
     if place.wait and isinstance(ended, Deployed):
-        waited = wait_for(client, checked, patience)
+        waited = wait_for(client, checked, patience, before)
         stays = ["helm has deployed the release, and it is not rolled back"] if isinstance(waited, Failure) else []
         ended = replace(waited, done=ended.done, notes=(*ended.notes, *waited.notes, *stays))
     return replace(ended, notes=(*rollback.notes(client.target, objection), *ended.notes))

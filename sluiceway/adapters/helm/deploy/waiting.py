@@ -8,7 +8,9 @@ from dataclasses import dataclass, replace
 
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.manifests import Manifest
 from sluiceway.adapters.helm.preview.plan import HelmPlan
+from sluiceway.adapters.helm.preview.readings import Readings
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping
 from sluiceway.adapters.kubernetes.waiting.patience import Patience
@@ -33,19 +35,40 @@ _FORBIDDEN = re.compile(r"error calling lookup: (?P<resource>[a-z0-9.-]{1,320}) 
 _DOING = "helm's dry run of the chart that reads the status"
 
 
-def wait_for(client: HelmClient, plan: HelmPlan, patience: Patience) -> Deployed | Failure:
-    """Wait until the objects of the release run. Hooks are over by then, and so is a Job that has removed itself."""
-    changed = {change.address for change in plan.changes}
-    plain = (item.object for item in plan.readings.items if not item.hook and has_readiness(item.object))
+def read_before(client: HelmClient, now: Readings) -> list[LiveObject] | Reason:
+    """Read the objects that are waited for, before the upgrade: ``now.live`` has neither status nor generation."""
+    # The kind of one that is not there may not be served yet.
+    there = [item.object for item in _plain(now) if now.live.get(item.ref) or item.ref in now.live.denied]
+    return _Reader(client, Patience(client.place.minutes)).read(there) if there else []
+
+
+def wait_for(
+    client: HelmClient, plan: HelmPlan, patience: Patience, before: Sequence[LiveObject] | None = None
+) -> Deployed | Failure:
+    """Wait until the objects of the release run; its hooks are over by then. ``before`` is None without an upgrade.
+
+    An upgrade makes whatever is missing and may repair any object, whether the row names it or not.
+    """
+    upgraded, seen = before is not None, {live.address: live for live in before or ()}
     awaited = [
-        Awaited(live, new=True, changed=live.address in changed)
-        for live in plain
-        if live.address in changed or not live.deletes_itself
+        Awaited(
+            seen.get(item.address, item.object),
+            new=item.address not in seen,
+            changed=upgraded,
+            stated=item.tree if item.object.deletes_itself else {},
+            may_be_remade=True,
+            may_be_over=not upgraded,
+        )
+        for item in _plain(plan.readings)
     ]
     if not awaited:
         return Deployed()
-    watch = Watch(awaited, _Reader(client, patience), client.place.holds_secret, acts=bool(changed))
+    watch = Watch(awaited, _Reader(client, patience), client.place.holds_secret, acts=upgraded)
     return until_running(client.place, watch, patience)
+
+
+def _plain(readings: Readings) -> list[Manifest]:
+    return [item for item in readings.items if not item.hook and has_readiness(item.object)]
 
 
 @dataclass

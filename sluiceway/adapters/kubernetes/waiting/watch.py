@@ -73,12 +73,21 @@ class Awaited:
     """An object as the preview saw it, or as it would be made if it is ``new``.
 
     ``changed``: this deploy wrote something to it. ``stated`` is its manifest, where all of that was applied.
+    ``may_be_remade``: the deploy itself may have put another in its place, as a hook of Helm can.
+    ``may_be_over``: if it is a Job that removes itself, it may have done so long ago, and nothing has made it since.
     """
 
     seen: LiveObject
     new: bool = False
     changed: bool = False
     stated: Tree = field(default_factory=dict, repr=False)
+    may_be_remade: bool = False
+    may_be_over: bool = False
+
+    @property
+    def is_the_one_seen(self) -> bool:
+        """Whether the cluster has to hold the very object that was ``seen``."""
+        return not (self.new or self.may_be_remade)
 
     @property
     def deletes_itself(self) -> bool:
@@ -125,6 +134,7 @@ class Watch:
             return found
         there = {live.address: live for live in found}
         gone = [each for each in self._awaited if each.deletes_itself and each.seen.address not in there]
+        self._ended |= {it.seen.address: READY for it in gone if it.may_be_over and it.seen.address not in self._first}
         if trouble := self._find_ends([each for each in gone if each.seen.address not in self._ended]):
             return trouble
         judged = [(each.seen, self._judge(each, there.get(each.seen.address))) for each in self._awaited]
@@ -137,19 +147,21 @@ class Watch:
         if live is None:
             return Standing("failed", "it is not in the cluster any more")
         first = self._first.setdefault(address, live)
-        if live.uid != (first.uid if each.new else each.seen.uid or first.uid):
+        if live.uid != ((each.is_the_one_seen and each.seen.uid) or first.uid):
             return Standing("failed", "someone deleted it and made it anew")
         if _is_overwritten(each.stated, first, live):
             return Standing("failed", "someone changed its pod template meanwhile")
         self._remember_end(each, live)
         standing = standing_of(live)
-        if standing.state == "failed" and self._acts and standing.since == standing_of(each.seen).since != "":
+        if standing.state == "failed" and self._acts and _failed_before(each.seen, live, standing):
             return replace(standing, state="waiting")
         return standing if is_built_in(live.group) else self._of_custom(each, live, standing)
 
     def _remember_end(self, each: Awaited, live: LiveObject) -> None:
         if each.deletes_itself and (standing := standing_of(live)).state in ("ready", "failed"):
             self._ended[live.address] = standing
+        else:  # an end that is known was that of an earlier Job of its name
+            self._ended.pop(live.address, None)
 
     def _of_custom(self, each: Awaited, live: LiveObject, standing: Standing) -> Standing:
         """Judge a status that may be missing, or left from the version before, without saying so."""
@@ -192,7 +204,7 @@ class Watch:
             about.setdefault(address, []).append(event)
         for each in jobs:
             address = each.seen.address
-            known = self._first.get(address) or (None if each.new else each.seen)
+            known = self._first.get(address) or (each.seen if each.is_the_one_seen else None)
             if end := _end_of(each.seen, known, about.get(address, [])):
                 self._ended[address] = READY if end == "Completed" else Standing("failed", "it failed", end)
             elif not self._has_grace(address):
@@ -245,6 +257,13 @@ def _claims(pod: LiveObject) -> Iterator[str]:
     for volume in items(at_path(pod.tree, ("spec", "volumes"))):
         name = text(at_path(volume, ("persistentVolumeClaim", "claimName")))
         yield address_of("", "PersistentVolumeClaim", pod.namespace, name)
+
+
+def _failed_before(seen: LiveObject, live: LiveObject, standing: Standing) -> bool:
+    """Tell whether a failure that can pass is the one from before the deploy. Not every controller dates it."""
+    if standing.since:
+        return standing.since == standing_of(seen).since
+    return not (is_built_in(live.group) or live.deletion_time) and standing == standing_of(seen)
 
 
 def _is_overwritten(stated: Tree, first: LiveObject, live: LiveObject) -> bool:
