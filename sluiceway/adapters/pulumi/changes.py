@@ -126,9 +126,16 @@ def _resource(urn: str, own: dict[str, Step], secrets: Secrets, was_marked: set[
         return Planned(_delete(own["delete"]), own["delete"])
     step = own.get("replace") or own.get("update") or own.get("import") or own.get("same")
     if step is None:
-        return None
+        return _let_go(own.get("read"))
     change = _kept(step, own, secrets, was_marked)
     return Planned(change, step, (*_remarks(step, own), *_of_unknowns(step))) if change else None
+
+
+def _let_go(read: Step | None) -> Planned | None:
+    """Return the change of an object that the stack owns, and that the program now only reads."""
+    if read is None or not read.lets_go:
+        return None
+    return Planned(named(read.urn, "none", "forget"), read, ("only read from now on, and no longer managed",))
 
 
 def _kept(step: Step, own: dict[str, Step], secrets: Secrets, was_marked: set[Path]) -> Change | None:
@@ -243,6 +250,8 @@ def with_values(it: Planned, secrets: Secrets, shows: Callable[[str], bool], hid
 def _remarks(step: Step, own: dict[str, Step]) -> Iterator[str]:
     if step.op == "replace" and step.old.get("retainOnDelete"):
         yield "the old object is kept (retainOnDelete)"
+    elif step.op == "replace" and step.old.get("external"):
+        yield "the old object was only read, and is kept"
     # The old object is flagged once the new one is there.
     elif "delete-replaced" in own and not own["delete-replaced"].old.get("delete"):
         yield DELETED_FIRST

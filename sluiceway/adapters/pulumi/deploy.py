@@ -143,7 +143,7 @@ def _done(ended: Sequence[Step], reading: Reading) -> tuple[str, ...]:
     done = {address: _gone(step) for address, step in left_over.items()}
     created = {it.address for it in reading.changes if it.op == "create"}
     for urn, own in steps.items():
-        if own.keys() & {"create", "update", "import", *OF_A_REPLACE}:
+        if own.keys() & {"create", "update", "import", *OF_A_REPLACE} or any(it.lets_go for it in own.values()):
             if urn in created or not any(it.is_root for it in own.values()):
                 done[urn] = "applied"
         elif step := own.get("delete") or own.get("delete-replaced"):

@@ -50,6 +50,11 @@ class Step:
         """Whether the resource is only an entry in the state, with no object behind it."""
         return not (self.new or self.old).get("custom")
 
+    @property
+    def lets_go(self) -> bool:
+        """Whether it reads an object that the stack owned until now."""
+        return self.op == "read" and bool(self.old) and not self.old.get("external")
+
 
 @dataclass(frozen=True, slots=True)
 class Diagnostic:

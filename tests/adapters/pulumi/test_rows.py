@@ -56,6 +56,8 @@ def same(old=None, **new):
         (replacement("new", old=state("old")), {"new": ("replace", "move", "shelf")}),
         ([step("import-replacement", state(), state()), *replacement()[1:]], {"db": ("replace", "import", "shelf")}),
         ([step("read", None, state()), step("discard", state("gone")), step("refresh", state("a"), state("a"))], {}),
+        ([step("read", state(), state(external=True))], {"db": ("none", "forget")}),
+        ([step("read", state(external=True), state(external=True))], {}),
         ([create("a::b$c")], {"a::b$c": ("create",)}),
         ([same(provider=f"{PROVIDER}_2_0_0::other")], {}),
         ([same(provider=f"{PROVIDER.replace('default', 'mine')}::id")], {"db": ("update", "provider")}),
