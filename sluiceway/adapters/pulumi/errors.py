@@ -26,16 +26,17 @@ _MOST = 200
 """Messages in which it is."""
 
 
-def conceal_state(place: Workplace, secrets: Secrets) -> bool:
-    """Conceal the secrets of the state, such as a password that a provider made. Tell whether all are known now."""
+def conceal_state(place: Workplace, secrets: Secrets) -> list[str] | None:
+    """Conceal and return the secrets of the state, such as a password that a provider made. None: not all are known."""
     if not secrets.any_mark:
-        return True
+        return []
     outcome = place.runner.run(commands.export(place, decrypted=True))
     try:
-        place.conceal(list(secrets_of_state(outcome.stdout)))
+        found = list(secrets_of_state(outcome.stdout))
     except Unreadable:
-        return False
-    return succeeded(outcome)
+        return None
+    place.conceal(found)
+    return found if succeeded(outcome) else None
 
 
 def tell(place: Workplace, stream: Stream, secrets: Secrets) -> None:
@@ -44,7 +45,7 @@ def tell(place: Workplace, stream: Stream, secrets: Secrets) -> None:
     # A violated plan quotes both values, marked or not, and the program may echo that line by line.
     if violations := list(_violations(stream)):
         place.relay("\n".join(dict.fromkeys(violations)))
-    elif stream.diagnostics and not conceal_state(place, secrets):
+    elif stream.diagnostics and conceal_state(place, secrets) is None:
         place.relay(WITHHELD)
     else:
         for it in stream.diagnostics:

@@ -188,9 +188,11 @@ def tool_diff(place: Workplace) -> ToolDiff | Failure:
     if isinstance(reading, Failure):
         return reading
     with reading:
-        if reading.changes and not conceal_state(place, reading.secrets):
+        of_the_state = conceal_state(place, reading.secrets) if reading.changes else []
+        if of_the_state is None:
             what = "The diff is not shown: the state's secrets, which it may hold, could not be read"
             return Failure(Reason("tool-error", what, "Check that `pulumi stack export --show-secrets` works here."))
+    place.conceal(list(reading.secrets.as_in_a_diff(of_the_state)))
     command = commands.preview_for_a_person(place)
     outcome = place.runner.run(command)
     return ToolDiff(differs=bool(reading.changes)) if succeeded(outcome) else failure(place, command, outcome)

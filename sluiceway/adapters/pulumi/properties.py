@@ -3,10 +3,15 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
+from itertools import cycle
 from typing import Any, NamedTuple
 
-from sluiceway.adapters.json_trees import child, keys
+import yaml
+
+from sluiceway.adapters.json_trees import DEEPEST, child, keys, loaded
 from sluiceway.adapters.pulumi.events import SECRET, Step
+from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.job_log.masking import Concealed
 from sluiceway.model.paths import Path, Segment
 from sluiceway.model.trees import MISSING, at_path
@@ -21,6 +26,8 @@ EXPORTED = "@isPulumiResource"
 _NESTED = (dict, list)
 _STATES = 4
 """The trees of a step: inputs and outputs, old and new."""
+_WIDEST = 150
+"""The bytes of a line of a value that Pulumi's diff prints."""
 _FILTERED = "[secret]"
 """What the engine puts in the place of a secret of the config, within any text."""
 _SEGMENT = re.compile(
@@ -115,6 +122,20 @@ class Secrets:
         self._known = Concealed()
         self._known.add((*self.unmarked, *of_the_config))
 
+    def as_in_a_diff(self, of_the_state: Iterable[str]) -> Iterator[str]:
+        """Yield the pieces that Pulumi's diff prints of the texts that hold a secret without its mark.
+
+        It cuts long lines short, and takes JSON and YAML apart, so the whole secret is not there to be masked.
+        """
+        known = Concealed()
+        known.add((*self.unmarked, *of_the_state))
+        plain = {found for trees in self._trees.values() for tree in trees for found in texts(tree)}
+        for holder in filter(known.holds_secret, plain):
+            values = list(_values_in(holder))
+            lines = (line.encode(errors="replace") for it in (holder, *values) for line in it.split("\n"))
+            yield from values
+            yield from (line[:_WIDEST].decode(errors="ignore") for line in lines if len(line) > _WIDEST)
+
     def in_value(self, node: Any) -> bool:
         """Tell whether a value may not be shown."""
         return is_withheld(node) or (isinstance(node, str) and self._known.holds_secret(node))
@@ -134,6 +155,24 @@ class Secrets:
                 return Key(kept, None)
             kept, path, here, lost = kept + part, (*path, segment), below, lost or not below
         return Key(kept, None if lost or path in marked else path)
+
+
+def _values_in(document: str) -> Iterator[str]:
+    """Yield the values of a map or list in JSON or YAML, as far as the text is one."""
+    with suppress(Unreadable):
+        yield from texts(loaded(f'{{"":{document}}}', ""))
+        return
+    is_value: list[Iterator[bool]] = []
+    with suppress(yaml.YAMLError, UnicodeError):
+        for event in yaml.parse(document, yaml.CBaseLoader):
+            if isinstance(event, yaml.CollectionEndEvent):
+                is_value.pop()
+            elif isinstance(event, yaml.NodeEvent) and is_value and next(is_value[-1]):
+                yield from [event.value] if isinstance(event, yaml.ScalarEvent) else []
+            if isinstance(event, yaml.CollectionStartEvent):
+                is_value.append(cycle((isinstance(event, yaml.SequenceStartEvent), True)))
+            if len(is_value) > DEEPEST:  # the parser's time grows with the square of the depth
+                return
 
 
 def _segments(written: str) -> Sequence[tuple[str, Segment]]:

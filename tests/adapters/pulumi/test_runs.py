@@ -212,3 +212,18 @@ def test_so_is_the_diff(pulumi):
     pulumi.answers |= {"preview": printed(SECRET_DB, DB), "stack --show-secrets": failing()}
 
     assert ("not shown" in pulumi.diff().reason.what, "preview --diff" in pulumi.asked) == (True, False)
+
+
+def test_what_the_diff_cuts_short_or_takes_apart_is_concealed_too(pulumi):
+    old = {
+        "long": "x" + "é" * 99,
+        "json": '{"key": ["CANARY-1"]}',
+        "yaml": "key:\n- user: CANARY-2\n  tags: [CANARY-3]",
+    }
+    steps = update(old, dict.fromkeys(old, MARKED)), update({}, {"text": '{"key": "open"}'}, name="app")
+    pulumi.answers |= {"preview": printed(*steps), "stack --show-secrets": export(), "preview --diff": ""}
+
+    pulumi.diff()
+
+    assert {"x" + "é" * 74, "CANARY-1", "CANARY-2", "CANARY-3"} <= set(pulumi.world.concealed)
+    assert not {"key", "user", "tags", "open"} & set(pulumi.world.concealed)
