@@ -7,12 +7,12 @@ from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.json_output import read_objects
-from sluiceway.adapters.kubectl.cluster.live_objects import names_file
+from sluiceway.adapters.kubectl.cluster.live_objects import names_file, resource_name, resource_of
 from sluiceway.adapters.kubectl.commands import NAMED
 from sluiceway.adapters.kubectl.errors import ERRORS, failed
 from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
 from sluiceway.adapters.kubectl.plan import KubectlPlan
-from sluiceway.adapters.kubernetes.objects import LiveObject, group_of
+from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.waiting.patience import Patience
 from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness
 from sluiceway.adapters.kubernetes.waiting.wait import ended, until_running
@@ -105,12 +105,12 @@ class _Reader:
         return found
 
     def listed(self, api_version: str, kind: str, namespaces: Collection[str | None]) -> list[LiveObject] | Reason:
-        return self._list({namespace: [_resource(api_version, kind)] for namespace in namespaces})
+        return self._list({namespace: [resource_name(api_version, kind)] for namespace in namespaces})
 
     def _lists(self, wanted: Iterable[LiveObject]) -> list[LiveObject] | Reason:
         kinds: dict[str | None, dict[str, None]] = {}
         for live in wanted:
-            kinds.setdefault(live.namespace, {})[_resource(live.api_version, live.kind)] = None
+            kinds.setdefault(live.namespace, {})[resource_of(live)] = None
         return self._list({namespace: list(found) for namespace, found in kinds.items()})
 
     def _list(self, kinds: dict[str | None, list[str]]) -> list[LiveObject] | Reason:
@@ -139,8 +139,3 @@ class _Reader:
                 return found
             objects += found
         return objects
-
-
-def _resource(api_version: str, kind: str) -> str:
-    group = group_of(api_version)
-    return f"{kind}.{api_version.removeprefix(f'{group}/')}.{group}"

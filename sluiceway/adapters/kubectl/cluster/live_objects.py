@@ -23,7 +23,7 @@ from sluiceway.adapters.kubectl.manifests import documents
 from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
 from sluiceway.adapters.kubectl.manifests.locating import locate
 from sluiceway.adapters.kubernetes.digests import KEY_OBJECT, is_key
-from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, is_of_the_cluster
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, group_of, is_of_the_cluster
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome, Running
@@ -235,5 +235,11 @@ def _lacks_only_the_key(outcome: Outcome) -> bool:
 
 
 def resource_of(found: ObjectRef | LiveObject) -> str:
-    """Return the kind at an object's version as ``kubectl get`` takes it: ``Deployment.v1.apps``, ``Pod.v1.``."""
-    return f"{found.kind}.{found.api_version.removeprefix(f'{found.group}/')}.{found.group}"
+    """Return the :func:`resource_name` of an object."""
+    return resource_name(found.api_version, found.kind)
+
+
+def resource_name(api_version: str, kind: str) -> str:
+    """Return a kind at a version as ``kubectl get`` takes it: ``Deployment.v1.apps``, ``Pod.v1.``."""
+    group = group_of(api_version)
+    return f"{kind}.{api_version.removeprefix(f'{group}/')}.{group}"
