@@ -18,6 +18,8 @@ from tests.live.repo import Repo
 from tests.live.server import Server
 from tests.recorded import CLIENTS, VERSIONS, minor_of
 
+pytest.register_assert_rewrite("tests.live.reader")  # so that a page that differs is shown as a diff
+
 
 @pytest.fixture(scope="session", params=VERSIONS["kubectl"])
 def kubectl_version(request: pytest.FixtureRequest) -> str:

@@ -66,6 +66,14 @@ class Reader:
         mine.chmod(0o755)
         self.environment = {"PATH": f"{bin_}:/usr/bin:/bin", "NO_COLOR": "1", "COLUMNS": "200", **self.environment}
 
+    def check(self, path: Path, guide: str) -> None:
+        """Follow a guide of the page at ``path``: it shows what is printed, or is rewritten to."""
+        followed = self.follow(guide)
+        if self.rewrites:
+            path.write_text(path.read_text(encoding="utf-8").replace(guide, followed), encoding="utf-8")
+        else:
+            assert followed == guide
+
     def follow(self, text: str) -> str:
         """Follow a page; return it with what its commands print now. Raises where that is not what it shows."""
         done, at = "", 0

@@ -103,9 +103,4 @@ def guide(path: Path, heading: str) -> str:
     ("path", "heading"), [pytest.param(path, heading, id=heading) for path, heading in cases("cluster")]
 )
 def test_a_guide_is_followed_and_shows_what_is_printed(path: Path, guide: str, reader: Reader) -> None:
-    followed = reader.follow(guide)
-
-    if reader.rewrites:
-        path.write_text(path.read_text(encoding="utf-8").replace(guide, followed), encoding="utf-8")
-    else:
-        assert followed == guide
+    reader.check(path, guide)

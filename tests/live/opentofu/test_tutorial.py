@@ -17,11 +17,5 @@ def test_a_guide_is_followed_and_shows_what_is_printed(path: Path, heading: str,
     (tmp_path / "home").mkdir()
     machine = {"HOME": str(tmp_path / "home"), "TMPDIR": str(tmp_path), **mirror.variables(tmp_path)}
     reader = Reader(tmp_path / "repo", {"tofu": need("opentofu")}, machine, rewrites=wants_rewriting())
-    guide = guides(path)[heading]
 
-    followed = reader.follow(guide)
-
-    if reader.rewrites:
-        path.write_text(path.read_text(encoding="utf-8").replace(guide, followed), encoding="utf-8")
-    else:
-        assert followed == guide
+    reader.check(path, guides(path)[heading])

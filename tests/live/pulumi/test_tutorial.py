@@ -21,11 +21,5 @@ def test_a_guide_is_followed_and_shows_what_is_printed(path, heading, tmp_path):
     }
     programs = {it.name: it for it in need()[0].parent.glob("pulumi*")}
     reader = Reader(tmp_path / "repo", programs, machine, rewrites=wants_rewriting())
-    guide = guides(path)[heading]
 
-    followed = reader.follow(guide)
-
-    if reader.rewrites:
-        path.write_text(path.read_text(encoding="utf-8").replace(guide, followed), encoding="utf-8")
-    else:
-        assert followed == guide
+    reader.check(path, guides(path)[heading])
