@@ -459,11 +459,13 @@ problems:
           - {path: net, name: b, tool: terraform, options: {workspace: eu/prod}}
           - {path: net, name: c, tool: opentofu, options: {varFiles: [/prod.tfvars], backendConfigFiles: [key=prod]}}
           - {path: huge, tool: opentofu}
+          - {path: db, tool: terraform, options: {backendConfig: {bucket: state, secret_key: abc}}}
       huge/main.tf: {repeat: ["########", 4194305]}
       empty/notes.txt: ""
       new/main.tofu: ""
       wrapped/terragrunt.hcl: ""
       net/main.tf: ""
+      db/main.tf: ""
 
 unseen: # and why no case can show it
   "the others were not searched": it takes 200,000 directories

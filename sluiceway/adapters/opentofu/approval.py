@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from sluiceway.adapters.json_trees import Tree, canonical, child, holds_true, items, mapping, text
-from sluiceway.adapters.opentofu.code.states import location
+from sluiceway.adapters.opentofu.code.states import backend_arguments, location
 from sluiceway.adapters.opentofu.code.unplanned import Code, Part, Scope
 from sluiceway.adapters.opentofu.code.variables import given
 from sluiceway.adapters.opentofu.commands import Commands
@@ -22,8 +22,8 @@ def stated_by(plan: Tree, changes: Sequence[Planned], commands: Commands) -> dic
 
 
 def target_of(stack: Stack, workspace: str) -> str:
-    """Return what an approval covers before there is a key: the workspace and the names of the stack's files."""
-    files = [list(stack.options.get(name, ())) for name in ("varFiles", "backendConfigFiles")]
+    """Return what an approval covers before there is a key: the workspace, the files' names and ``backendConfig``."""
+    files = [list(stack.options.get("varFiles", ())), backend_arguments(stack)]
     return ascii([workspace, *files]) if workspace != "default" or any(files) else ""
 
 

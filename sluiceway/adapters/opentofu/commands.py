@@ -10,6 +10,7 @@ from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.opentofu.code.modules import Module, is_local, text_of
+from sluiceway.adapters.opentofu.code.states import backend_arguments
 from sluiceway.adapters.opentofu.code.variables import flags_in
 from sluiceway.adapters.opentofu.tools import ALWAYS, LOGGING, TOOLS, release
 from sluiceway.adapters.private_files import temporary_files_in
@@ -72,7 +73,7 @@ class Commands:
 
     def init(self) -> Command:
         """Return ``init``. It knows no workspace: one that does not exist yet would fail it."""
-        backend = (f"-backend-config={name}" for name in self.place.stack.options.get("backendConfigFiles", ()))
+        backend = (f"-backend-config={argument}" for argument in backend_arguments(self.place.stack))
         command = self._only_variables(self._command("init", *_QUIET, *backend, *self._variables))
         # Providers are linked to the cache, which goes with the job: those that a person installed stay as they are.
         if not self.providers.exists():
@@ -140,8 +141,7 @@ class Commands:
 
 def _init_key(stack: Stack) -> str:
     """Return a name that is the same for the stacks of a directory that one ``init`` serves."""
-    files = [list(stack.options.get(name, ())) for name in ("varFiles", "backendConfigFiles")]
-    return _digest([stack.env_file, *files])
+    return _digest([stack.env_file, list(stack.options.get("varFiles", ())), backend_arguments(stack)])
 
 
 def _digest(value: object) -> str:

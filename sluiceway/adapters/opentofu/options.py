@@ -1,8 +1,9 @@
 """The options of a stack with ``tool: opentofu`` or ``tool: terraform``."""
 
-from typing import Annotated
+import re
+from typing import Annotated, Any
 
-from pydantic import Field
+from pydantic import BeforeValidator, Field
 
 from sluiceway.adapters.options import Maybe, Options, text_of
 
@@ -25,6 +26,37 @@ _BackendFile = Annotated[
 ]
 """With ``=`` in it the tools would take the path for a setting."""
 
+_CREDENTIAL_KEY = re.compile(
+    r"(?:\w*_)?(?:password|secret|token|credentials|(?:access|secret|private|encryption|customer)_key(?:_pem)?)"
+    r"|client_key|client_certificate|http_auth|headers|auth"
+)
+"""Settings of the backends that hold a credential. ``kms_encryption_key`` is the name of a key, and is allowed."""
+_CREDENTIAL_IN_VALUE = re.compile(r"://[^/@:\s]*+:[^/@\s]*+@|(?:password|token|secret|\bsig)\"?\s*+=", re.IGNORECASE)
+
+
+def _without_credentials(settings: Any) -> Any:
+    """Reject credentials before any other check can quote one, and spell booleans as the tools do."""
+    if not isinstance(settings, dict):
+        return settings
+    rejected = [
+        key
+        for key, value in settings.items()
+        if re.fullmatch(r"\w+", str(key))
+        and key != "kms_encryption_key"
+        and (_CREDENTIAL_KEY.fullmatch(str(key)) or _CREDENTIAL_IN_VALUE.search(str(value)))
+    ]
+    if rejected:
+        raise ValueError(
+            f"holds a credential in {', '.join(rejected)}, and a command line is no place for one: "
+            "set the backend's environment variable instead"
+        )
+    return {key: str(value).lower() if isinstance(value, bool) else value for key, value in settings.items()}
+
+
+_BackendKey = Annotated[str, text_of(r"[a-z][a-z0-9_]*", "the name of a backend's setting, such as `bucket`")]
+_BackendValue = Annotated[str, text_of(r"[^\u0000-\u001f]*", "text of one line")]
+_BackendSettings = Annotated[dict[_BackendKey, _BackendValue], BeforeValidator(_without_credentials)]
+
 
 class RootModuleOptions(Options):
     """Options of a stack with `tool: opentofu` or `tool: terraform`."""
@@ -39,6 +71,11 @@ class RootModuleOptions(Options):
     backend_config_files: list[_BackendFile] = Field(
         default_factory=list,
         description="Files for `-backend-config`, which complete a partial backend. Relative to the stack's directory.",
+    )
+    backend_config: _BackendSettings = Field(
+        default_factory=dict,
+        description="Settings that complete a partial backend, passed as `-backend-config=key=value`. They win over "
+        "`backendConfigFiles`. Credentials are rejected: those belong in the environment.",
     )
     local_state: bool = Field(
         default=False,

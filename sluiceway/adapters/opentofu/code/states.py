@@ -40,6 +40,12 @@ def workspace_of(stack: Stack, environment: Mapping[str, str]) -> str:
     return stack.options.get("workspace") or environment.get("TF_WORKSPACE") or "default"
 
 
+def backend_arguments(stack: Stack) -> list[str]:
+    """Return the values of the stack's ``-backend-config`` flags: its files, then ``key=value``, which wins."""
+    settings = sorted(stack.options.get("backendConfig", {}).items())
+    return [*stack.options.get("backendConfigFiles", ()), *(f"{key}={value}" for key, value in settings)]
+
+
 def clash(place: Workplace) -> Reason | None:
     """Return why the stack must not be planned, if a neighbour has the same state."""
     stack, others = place.stack, [other for other in place.neighbours if other.tool in TOOLS]
@@ -108,7 +114,7 @@ def _settings(stack: Stack, module: Module, environment: Mapping[str, str]) -> I
         if name == "workspaces":  # a block, which JSON writes as an attribute
             yield "name", value
     flags = [value for flag, value in flags_in(environment, "TF_CLI_ARGS_init") if flag == "-backend-config" and value]
-    for text in (*flags, *stack.options.get("backendConfigFiles", ())):
+    for text in (*flags, *backend_arguments(stack)):
         name, equals, setting = text.partition("=")
         yield from [(name, (Quoted(setting),))] if equals else settings_in(module.directory / text).items()
 
