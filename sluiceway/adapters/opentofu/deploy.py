@@ -9,6 +9,7 @@ from sluiceway.adapters.opentofu.errors import failure, left_behind
 from sluiceway.adapters.opentofu.initialising import initialise
 from sluiceway.adapters.opentofu.messages import Heard
 from sluiceway.adapters.opentofu.preview import read_plan
+from sluiceway.adapters.opentofu.reporting import report_diagnostics
 from sluiceway.adapters.opentofu.saved_plan import SavedPlan
 from sluiceway.adapters.private_files import PLAN_CHANGED, digest_of, new_file
 from sluiceway.model.changes import Change
@@ -44,7 +45,7 @@ def deploy(place: Workplace, plan: Plan) -> Deployed | Failure:
     except BaseException:  # a second signal: no row is reported any more
         ready.log.say(_CUT_SHORT.format(ready.commands.tool.program))
         raise
-    ready.log.tell(heard.diagnostics)
+    report_diagnostics(ready, heard.diagnostics, shown=True)
     done = tuple(_done(heard.finished, saved.changes))
     # A tool that was asked to end during its last step finishes it, and has then done all.
     if succeeded(outcome) or (outcome.exit_code == 0 and heard.complete):

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from sluiceway.adapters.exits import not_exited, unexplained
 from sluiceway.adapters.known_errors import known_errors
-from sluiceway.adapters.opentofu.messages import Diagnostic, plain_diagnostics
+from sluiceway.adapters.opentofu.diagnostics import Diagnostic, plain_diagnostics
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome

@@ -14,7 +14,7 @@ from sluiceway.adapters.opentofu.code.modules import text_of
 from sluiceway.adapters.opentofu.code.variables import known_values
 from sluiceway.adapters.opentofu.commands import Commands
 from sluiceway.adapters.opentofu.errors import failure
-from sluiceway.adapters.opentofu.messages import Log
+from sluiceway.adapters.opentofu.log import Log
 from sluiceway.adapters.opentofu.tools import LOCK_FILE, TOOLS
 from sluiceway.model.results import Failure
 from sluiceway.processes import Outcome

@@ -5,83 +5,15 @@ So nothing is passed on but diagnostics, without the code that they quote; of pr
 """
 
 import json
-import re
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass, field
-from functools import cached_property
 from typing import Any
 
 from sluiceway.adapters.json_trees import mapping, text
-from sluiceway.job_log.masking import Concealed, Gap
+from sluiceway.adapters.opentofu.diagnostics import Diagnostic, json_diagnostic
+from sluiceway.adapters.opentofu.log import Log
 from sluiceway.model.text import visible
 
-_QUOTES_VALUES = re.compile(
-    r"Check block assertion failed|Mismatch between input and plan variable|Can't change variable when applying"
-    r"|Provider produced (?:inconsistent|invalid)|Provider returned invalid|[\w-]+ provisioner error"
-)
-"""The summaries whose detail is made of values, or of what a provisioner printed."""
-
-_EXIT_STATUS = re.compile(r"(?:exit|exited with) status [0-9]{1,3}\b")
-
-_BEFORE_VALUES = re.compile(r"(?s)(function returned an inconsistent result).+")
-"""The end of what may be told of a detail."""
-
-_EVALUATES = re.compile(r"Invalid function argument|Error in function call|Duplicate object key")
-"""The summaries whose detail quotes what an expression gave. A plan that fails can't tell if that copies a secret."""
-
-_QUOTED = re.compile(r'((?:value for|to function|exists at) "[^"\n]*+")|"(?:[^"\\]|\\.)*+"?', re.DOTALL)
-"""A quoted text; in the group where it is the name of a parameter, a function or a file."""
-
-_SNIPPET = re.compile(r" {0,8}(?:[0-9]+:(?: |$)|[├│])")
-_PLAIN = re.compile(r"^(Error|Warning)(?:: | (?=refreshing state))(.*)\n?", re.MULTILINE)
-_PLAIN_PLACE = re.compile(r"^  on (.{1,300}?) line ([0-9]{1,9})\b", re.MULTILINE)
 _DOING = {"create": "creating", "update": "updating", "delete": "deleting"}
 _DONE = {"create": "created", "update": "updated", "delete": "deleted"}
-
-
-@dataclass(frozen=True, slots=True)
-class Diagnostic:
-    """An error or a warning of the tool. ``summary`` and ``detail`` may hold values."""
-
-    severity: str
-    summary: str = field(repr=False)
-    detail: str = field(default="", repr=False)
-    address: str = ""
-    file: str = ""
-    line: str = ""
-
-
-class Log:
-    """Passes a tool's words on without the ``values`` of variables, which it quotes also where nobody marked them."""
-
-    def __init__(self, relay: Callable[[str], None], values: Iterable[str]) -> None:
-        self.say = relay
-        self._given = values
-
-    @cached_property
-    def _values(self) -> Concealed:
-        found = Concealed()
-        found.add(self._given)
-        return found
-
-    def tell(self, diagnostics: Iterable[Diagnostic]) -> None:
-        """Write diagnostics to the job log, equal ones once."""
-        for it in dict.fromkeys(diagnostics):
-            where = ", ".join(filter(None, (it.address, it.file and f"{it.file}:{it.line}")))
-            lines = [f"{it.severity.capitalize()}: {self._values.clean(it.summary)}{where and f' ({where})'}"]
-            detail = _BEFORE_VALUES.sub(r"\1.", it.detail)
-            if _EVALUATES.match(it.summary):
-                detail = _QUOTED.sub(lambda found: found[1] or '"***"', detail)
-            if detail and _QUOTES_VALUES.match(it.summary):
-                detail = " ".join([*_EXIT_STATUS.findall(detail)[:1], "(the rest is left out: it holds values)"])
-            lines += [f"  {line}" for line in self._values.clean(detail).split("\n") if line.strip()]
-            self.say("\n".join(lines))
-
-    def sieve(self, line: str) -> Sequence[Gap] | None:
-        """Tell what is left out of a line of stderr: quoted code and the values that go with it, and variables."""
-        if not line.strip() or _SNIPPET.match(line):
-            return None
-        return self._values.gaps(line)
 
 
 class Heard:
@@ -107,7 +39,7 @@ class Heard:
         if kind == "version":
             self.version = message.get("terraform", message.get("tofu"))
         elif kind == "diagnostic":
-            self.diagnostics.append(_diagnostic(mapping(message.get("diagnostic"))))
+            self.diagnostics.append(json_diagnostic(mapping(message.get("diagnostic"))))
         elif kind == "change_summary":
             self.complete = mapping(message.get("changes")).get("operation") == "apply"
         elif kind == "state_lock_acquire":
@@ -137,19 +69,3 @@ class Heard:
         elif kind in ("apply_start", "apply_progress"):
             self.begun[address] = None
             self._log.say(f"{visible(address)}: {'still ' * (kind == 'apply_progress')}{_DOING[action]}")
-
-
-def _diagnostic(said: dict[str, Any]) -> Diagnostic:
-    place = mapping(said.get("range"))
-    severity, summary, detail, address = (text(said.get(key)) for key in ("severity", "summary", "detail", "address"))
-    file, line = text(place.get("filename")), text(mapping(place.get("start")).get("line"))
-    return Diagnostic(severity, summary, detail, address, file, line)
-
-
-def plain_diagnostics(stderr: str) -> Iterator[Diagnostic]:
-    """Yield the diagnostics of a command without ``-json``, their lines joined where the tool wrapped them."""
-    _, *parts = _PLAIN.split(stderr)
-    for severity, summary, rest in zip(parts[::3], parts[1::3], parts[2::3], strict=True):
-        place = _PLAIN_PLACE.search(rest)
-        file, line = place.groups() if place else ("", "")
-        yield Diagnostic(severity.lower(), summary, " ".join(rest.split()), "", file, line)

@@ -16,6 +16,7 @@ from sluiceway.adapters.opentofu.messages import Heard
 from sluiceway.adapters.opentofu.plan import notes
 from sluiceway.adapters.opentofu.plan.changes import Planned, planned_changes
 from sluiceway.adapters.opentofu.plan.secrets import Secrets
+from sluiceway.adapters.opentofu.reporting import report_diagnostics
 from sluiceway.adapters.opentofu.saved_plan import SavedPlan, lineage_in, lineage_of
 from sluiceway.adapters.opentofu.tools import json_of
 from sluiceway.adapters.private_files import digest_of, new_file
@@ -58,7 +59,7 @@ def read_plan(ready: ReadyStack, file: Path, *, refresh: bool) -> Reading | Fail
         except Unreadable as error:
             reading = Failure(error.reason)
         # Not before: only the plan tells all that is secret.
-        ready.log.tell(heard.diagnostics)
+        report_diagnostics(ready, heard.diagnostics, shown=isinstance(reading, Reading))
         if isinstance(reading, Reading):
             unless_read.pop_all()
         return reading

@@ -4,7 +4,7 @@ import pytest
 import yaml
 
 from sluiceway.adapters.opentofu.errors import failure
-from sluiceway.adapters.opentofu.messages import Log
+from sluiceway.adapters.opentofu.log import Log
 from sluiceway.processes import Command, Outcome
 from sluiceway.processes.streams import StderrFilter
 from tests.adapters.opentofu.examples import PRINTED, failure_of, heard_in
