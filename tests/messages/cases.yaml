@@ -460,6 +460,7 @@ problems:
           - {path: net, name: c, tool: opentofu, options: {varFiles: [/prod.tfvars], backendConfigFiles: [key=prod]}}
           - {path: huge, tool: opentofu}
           - {path: db, tool: terraform, options: {backendConfig: {bucket: state, secret_key: abc}}}
+          - {path: db, name: b, tool: terraform, options: {backendConfig: {Bucket: state, key: "a\nb"}}}
       huge/main.tf: {repeat: ["########", 4194305]}
       empty/notes.txt: ""
       new/main.tofu: ""
