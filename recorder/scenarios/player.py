@@ -108,7 +108,9 @@ class Player:
 
     def _row(self, job: Job, ask: Ask, stack: Stack) -> Row:
         if ask.does == "deploy":
-            row = deploy_stack(job, stack, approve=_approval(ask), repair_drift=ask.repair_drift)
+            row = deploy_stack(
+                job, stack, approve=_approval(ask), repair_drift=ask.repair_drift, approved=ask.hash or ""
+            )
         else:
             row = preview_stack(job, stack, drift=ask.does == "drift")
         self.rows.append(row)

@@ -6,7 +6,8 @@ from pathlib import Path
 from types import TracebackType
 from typing import Any, Protocol, Self, runtime_checkable
 
-from sluiceway.model.changes import Diff
+from sluiceway.model.changes import Change, Diff
+from sluiceway.model.hashing import diff_hash
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
 from sluiceway.model.rows import Footprint
@@ -91,6 +92,10 @@ class Workplace:
     """Shows a person what is waited for now, a line for each thing. Never a value."""
     holds_secret: Callable[[str], bool] = lambda _text: False
     """Tells whether a text holds a secret that ``conceal`` was given."""
+    checks_drift: bool = False
+    """Whether a drift check follows the preview, so that one reading can serve both."""
+    approved: str = ""
+    """The hash that a deploy was given, if it is known before the preview. It may only save work."""
 
     @property
     def directory(self) -> Path:
@@ -140,6 +145,13 @@ class Preview:
     """All that the stack deploys, by which a run tells the stacks that share objects."""
     running: bool | None = None
     """Of a stack whose options say that it waits: whether its workloads run, as far as the preview's readings tell."""
+    is_free_of_drift: bool = False
+    """Whether the preview read every object and found no drift, so that a drift check would give the same hash."""
+
+    def hash_with(self, drift: tuple[Change, ...] = ()) -> str:
+        """Return the hash of the row, with ``drift`` beside its changes."""
+        seal = self.seals.over((*self.diff.changes, *drift)) if self.seals else ""
+        return diff_hash(Diff(self.diff.stack_id, self.diff.changes, drift, seal))
 
 
 @dataclass(frozen=True, slots=True)

@@ -67,10 +67,14 @@ def holds_true(node: Any) -> bool:
     return node is True or any(holds_true(node[key]) for key in keys(node))
 
 
-def canonical(node: Any) -> str:
-    """Return a text that is the same for trees that say the same: order of keys and unset attributes don't count."""
+def canonical(node: Any, *, keep_null: bool = False) -> str:
+    """Return a text that is the same for trees that say the same, whatever the order of their keys.
+
+    A key whose value is null counts as absent, unless ``keep_null`` is set.
+    """
     if isinstance(node, dict):
-        return "{" + ",".join(f"{key!a}:{canonical(node[key])}" for key in sorted(node) if node[key] is not None) + "}"
+        names = [key for key in sorted(node) if keep_null or node[key] is not None]
+        return "{" + ",".join(f"{key!a}:{canonical(node[key], keep_null=keep_null)}" for key in names) + "}"
     if isinstance(node, list | tuple):
-        return "[" + ",".join(map(canonical, node)) + "]"
+        return "[" + ",".join(canonical(element, keep_null=keep_null) for element in node) + "]"
     return str(node) if isinstance(node, Float) else ascii(node)

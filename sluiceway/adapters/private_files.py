@@ -1,6 +1,9 @@
 """What a tool writes into the private directory: its saved plan, and its temporary files."""
 
 import hashlib
+import os
+import shutil
+import threading
 from pathlib import Path
 
 from sluiceway.model.reasons import Reason
@@ -21,6 +24,16 @@ def new_file(directory: Path, name: str) -> Path:
     file = directory / name
     file.touch(mode=0o600, exist_ok=False)
     return file
+
+
+def write_atomically(file: Path, content: bytes) -> None:
+    """Replace a file so that a concurrent reader sees the old content or the new. It keeps its mode."""
+    file.parent.mkdir(parents=True, exist_ok=True)
+    staged = file.with_name(f".{file.name}.{os.getpid()}.{threading.get_ident()}")
+    staged.write_bytes(content)
+    if file.exists():
+        shutil.copymode(file, staged)
+    staged.replace(file)
 
 
 def digest_of(file: Path) -> str:

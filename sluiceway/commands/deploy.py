@@ -90,7 +90,7 @@ def deploy_approved(context: CommandContext, request: Request, approval: Approva
     """Deploy what ``approval`` approves, and return the exit code."""
     stacks = context.project.chosen(request.names)
     context.progress.expect(len(stacks))
-    options = DeployOptions(approval, repair_drift=request.repair_drift, minutes=request.minutes)
+    options = DeployOptions(approval, repair_drift=request.repair_drift, minutes=request.minutes, hashes=approval.given)
     with context.signals.deferred():
         deployed = deploy_stacks(replace(context.job(), wait=request.wait), stacks, options, progress=context.progress)
         if not request.repair_drift:

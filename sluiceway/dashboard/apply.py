@@ -120,7 +120,13 @@ def _deploy(step: Step, record: Record) -> _Deploy:
     stack, approval, progress = step.stacks[record.stack], record.approval, step.context.progress
     progress.expect(1)
     progress.begin(stack)
-    row = deploy_stack(step.job, stack, approve=lambda _row: Approved(approval.hash), repair_drift=approval.drift)
+    row = deploy_stack(
+        step.job,
+        stack,
+        approve=lambda _row: Approved(approval.hash),
+        repair_drift=approval.drift,
+        approved=approval.hash,
+    )
     progress.end(stack, row)
     outcome = row.outcome or "failed"
     # What failed half-way shows nothing that a person could approve, so what is left is previewed. So is a stack with

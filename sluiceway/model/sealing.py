@@ -24,12 +24,14 @@ class Seals:
     Of an object that is created, updated or replaced it is one over all that the code states of it; of one that is
     deleted, over what tells it from another of its name. ``digests`` is None where there was no key, and ``why`` says
     so in a sentence for the row. Never an unkeyed digest of a value: the hash that it goes into is public. ``target``
-    says where the changes go, in words that anybody may know: it is all that counts without a key.
+    says where the changes go, in words that anybody may know: it is all that counts without a key. ``varying``
+    names covered values that may differ from job to job, for a deploy that ends as moved.
     """
 
     digests: Mapping[str, str] | None = field(repr=False)
     why: str = ""
     target: str = ""
+    varying: tuple[str, ...] = ()
 
     @classmethod
     def keyed(cls, key: str, stated: Mapping[str, str], target: str = "") -> "Seals":

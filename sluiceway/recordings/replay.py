@@ -22,6 +22,7 @@ from sluiceway.recordings.format import (
     as_bytes,
     as_text,
 )
+from sluiceway.recordings.older_plans import OlderPlans
 from sluiceway.recordings.paths import Places
 from sluiceway.recordings.reading import find, load_recording
 
@@ -44,6 +45,7 @@ class Replay:
         self.timed = timed
         self.missing: list[str] = []
         self._used: set[int] = set()
+        self._older = OlderPlans(step)
         self._lock = threading.Lock()
         held = ExitStack()
         self.close = weakref.finalize(self, held.close)
@@ -101,7 +103,7 @@ class Replay:
         return tuple(
             f"{command.asked} (step {self.step.name}, command {number})"
             for number, command in enumerate(self.step.commands, 1)
-            if number not in self._used
+            if number not in self._used and number not in self._older.optional
         )
 
     def take(
@@ -113,11 +115,14 @@ class Replay:
         """
         older = replace(asked, argv=asked.argv[:-newer]) if newer else asked
         with self._lock:
-            for wanted in dict.fromkeys((asked.argv, older.argv, formerly)):
-                for number, command in enumerate(self.step.commands, 1):
-                    if number not in self._used and command.asked == replace(asked, argv=wanted):
-                        self._used.add(number)
-                        return command
+            number = (
+                self._older.answer(asked, stack_id)
+                or self._first_unused(asked, (asked.argv, older.argv, formerly))
+                or self._older.init_for(asked, self._used)
+            )
+            if number is not None:
+                self._used.add(number)
+                return self.step.commands[number - 1]
         if not older.argv:
             return RecordedCommand(asked, 0)
         from sluiceway.recordings.missing import no_answer  # noqa: PLC0415 # read only when something is missing
@@ -125,6 +130,13 @@ class Replay:
         text = no_answer(self.recording, self.step, asked, stack_id)
         self.missing.append(text)
         raise RecordingError(text)
+
+    def _first_unused(self, asked: Asked, spellings: tuple[tuple[str, ...], ...]) -> int | None:
+        for argv in dict.fromkeys(spellings):
+            for number, command in enumerate(self.step.commands, 1):
+                if number not in self._used and command.asked == replace(asked, argv=argv):
+                    return number
+        return None
 
 
 def _split(text: str) -> tuple[Path, str]:

@@ -1,8 +1,8 @@
 """Deploys stacks: previews each afresh, and applies its saved plan only if it hashes to what was approved."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from sluiceway.adapters.base import LooksAgain, Plan, Waits
@@ -12,6 +12,7 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.model.rows import Outcome, Row, without_secrets
 from sluiceway.model.stacks import Stack
+from sluiceway.model.text import listed
 from sluiceway.runs.dependencies import dependencies, in_order
 from sluiceway.runs.job import Job
 from sluiceway.runs.preview import UNOBSERVED, Observer, Previewed, failed_row, preview_row, preview_stack
@@ -24,6 +25,7 @@ UNKNOWN_END = "How far the deploy came can't be told. A new preview shows what i
 REPAIR_HINT = "If the approved hash is one that `sluiceway drift` gave, deploy it with --repair-drift."
 
 VALUES_HINT = "A value that the row does not show may have changed."
+VARYING = "The hash covers values that can differ from job to job: {}."
 NO_KEY_HERE = "It may have been approved with a key for its values, which this job can't read: give it the right to."
 VALUES_COUNT_NOW = "It was approved before approvals covered the values too: preview and approve it anew."
 _NOT_AS_APPROVED = "Nothing was deployed: {} was approved"
@@ -53,34 +55,38 @@ class DeployOptions:
     """How a deploy is done, the same for all stacks of one run.
 
     ``approve`` is asked about each fresh row that a deploy would do something for. ``minutes`` limits each stack's
-    deploy commands together; None leaves it to the stack's ``deployTimeout``.
+    deploy commands together; None leaves it to the stack's ``deployTimeout``. ``hashes`` are those that ``approve``
+    is going to give, by stack id, as far as they are known beforehand: an adapter may need fewer commands with them.
     """
 
     approve: Callable[[Row], Decision]
     repair_drift: bool = False
     minutes: float | None = None
+    hashes: Mapping[str, str] = field(default_factory=dict)
 
     def minutes_of(self, stack: Stack) -> float | None:
         """Return the time limit of the deploy of ``stack``."""
         return stack.deploy_timeout if self.minutes is None else self.minutes
 
 
-def deploy_stack(
+def deploy_stack(  # noqa: PLR0913 - all but two are options
     job: Job,
     stack: Stack,
     *,
     approve: Callable[[Row], Decision],
     repair_drift: bool = False,
     minutes: float | None = None,
+    approved: str = "",
 ) -> Row:
     """Preview ``stack`` afresh, ask ``approve`` about that row, deploy exactly it, and return how that ended.
 
     A stack in sync, with nothing to bring up to date, ends as ``in-sync`` and nobody is asked; one that waits only
     once its workloads run. What does not hash to the approved hash ends as ``moved``, and nothing is deployed. The
-    saved plan is left on every way out. Never raises for what an adapter does.
+    saved plan is left on every way out. Never raises for what an adapter does. ``approved`` is the hash that
+    ``approve`` is going to give, if that is known beforehand.
     """
     started = job.clock()
-    options = DeployOptions(approve, repair_drift, minutes)
+    options = DeployOptions(approve, repair_drift, minutes, {stack.id: approved})
     try:
         row = _preview_and_deploy(job, stack, options, started)
     except Exception as error:  # noqa: BLE001 - a bug in one adapter is that stack's failure
@@ -120,7 +126,12 @@ def _in_turn(job: Job, stack: Stack, options: DeployOptions, stuck: dict[str, Ro
     blocker = next((row for name, row in stuck.items() if name in before), None)
     if blocker is None:
         return deploy_stack(
-            job, stack, approve=options.approve, repair_drift=options.repair_drift, minutes=options.minutes
+            job,
+            stack,
+            approve=options.approve,
+            repair_drift=options.repair_drift,
+            minutes=options.minutes,
+            approved=options.hashes.get(stack.id, ""),
         )
     ended = blocker.outcome if blocker.outcome in ("moved", "failed") else "was not deployed"
     row = preview_stack(job, stack, drift=options.repair_drift)
@@ -136,7 +147,14 @@ def _moved_note(previewed: Previewed, approved: str, *, repair_drift: bool) -> s
     if row.state == "in-sync" or approved == diff_hash(Diff(row.stack)):  # what is in sync has no seal
         seals = None
     values = "" if seals is None else f" {VALUES_HINT if seals.digests is not None else NO_KEY_HERE}"
-    return f"{note}{values}" if repair_drift else f"{note}{values} {REPAIR_HINT}"
+    is_flag_useless = repair_drift or (previewed.preview is not None and previewed.preview.is_free_of_drift)
+    return f"{note}{values}" if is_flag_useless else f"{note}{values} {REPAIR_HINT}"
+
+
+def _varying_notes(previewed: Previewed) -> tuple[str, ...]:
+    """Return a note on the covered values that another job may not have had."""
+    seals = previewed.preview.seals if previewed.preview else None
+    return (VARYING.format(listed(seals.varying, 6)),) if seals and seals.varying else ()
 
 
 def is_from_before_values(row: Row, approved: str | None) -> bool:
@@ -162,7 +180,8 @@ def _preview_and_deploy(job: Job, stack: Stack, options: DeployOptions, started:
     with ExitStack() as held:
         try:
             private = held.enter_context(job.open_private())
-            previewed = preview_row(job, stack, private, keep=True, drift=options.repair_drift)
+            approved = options.hashes.get(stack.id, "")
+            previewed = preview_row(job, stack, private, keep=True, drift=options.repair_drift, approved=approved)
         except Exception as error:  # noqa: BLE001 - as above; and nothing was deployed yet, which the row must say
             return _failed(job, stack, error, UNSEEN, drift=options.repair_drift)
         previewed = replace(previewed, row=replace(previewed.row, seconds=job.clock() - started))
@@ -197,8 +216,9 @@ def _approve_and_apply(job: Job, stack: Stack, private: Path, previewed: Preview
         return _refused(previewed.row, decision.why)
     if decision.hash != previewed.row.hash and not _approved_without_values(previewed, decision):
         note = _moved_note(previewed, decision.hash, repair_drift=options.repair_drift)
+        notes = (*previewed.row.notes, *_varying_notes(previewed), note)
         reason = _random_render(job, stack, private, previewed)
-        return replace(previewed.row, outcome="moved", notes=(*previewed.row.notes, note), reason=reason)
+        return replace(previewed.row, outcome="moved", notes=notes, reason=reason)
     if job.interrupted():
         return _refused(previewed.row, INTERRUPTED)
     return _apply(job, stack, private, previewed, options)

@@ -8,7 +8,6 @@ from pathlib import Path
 from sluiceway.adapters.base import Preview
 from sluiceway.model.changes import Change, Diff, repeated_address, sort_changes
 from sluiceway.model.globs import glob_of
-from sluiceway.model.hashing import diff_hash
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import CannotCheck, DriftFound, Failure, ToolDiff
@@ -107,7 +106,9 @@ def preview_stacks(
         pool.shutdown(wait=True, cancel_futures=True)
 
 
-def preview_row(job: Job, stack: Stack, private: Path, *, keep: bool = False, drift: bool = False) -> Previewed:
+def preview_row(  # noqa: PLR0913 - all but three are options
+    job: Job, stack: Stack, private: Path, *, keep: bool = False, drift: bool = False, approved: str = ""
+) -> Previewed:
     """Preview ``stack`` and return its row; with ``keep`` the preview holds its plan, which the caller leaves.
 
     All commands of the preview share ``previewTimeout``; the drift check has its own, as long.
@@ -115,7 +116,7 @@ def preview_row(job: Job, stack: Stack, private: Path, *, keep: bool = False, dr
     if (failure := job.obstacle(stack)) is not None:
         return Previewed(failed_row(stack, failure, drift=drift))
     with job.workplace(stack, stack.preview_timeout, private) as place:
-        preview = job.adapter(stack).preview(place, keep=keep)
+        preview = job.adapter(stack).preview(replace(place, checks_drift=drift, approved=approved), keep=keep)
     if isinstance(preview, Preview):
         preview = _checked(preview)
     job.observe(stack, preview)
@@ -126,7 +127,7 @@ def preview_row(job: Job, stack: Stack, private: Path, *, keep: bool = False, dr
         found = _drift(job, stack, preview)
         if isinstance(found, DriftFound) and found.preview is not None:
             with preview.plan or nullcontext():  # left here: the caller gets the one that takes its place
-                row, preview = _in_its_place(stack, row, found), found.preview
+                row, preview = _in_its_place(stack, row, preview, found), found.preview
         if isinstance(found, DriftFound) and found.seals is not None:
             preview = replace(preview, seals=found.seals)
         row = _with_drift(row, stack, preview, found)
@@ -193,16 +194,15 @@ def _fresh_row(stack: Stack, preview: Preview) -> Row:
     )
 
 
-def _in_its_place(stack: Stack, first: Row, found: DriftFound) -> Row:
+def _in_its_place(stack: Stack, first: Row, replaced: Preview, found: DriftFound) -> Row:
     """Return the row of the preview that a drift check brought. Changes that only drift calls for are not pending."""
     row = _fresh_row(stack, found.preview)
     state = "in-sync" if found.drift and not first.changes else row.state
-    return replace(row, state=state, refreshed=row.hash != first.hash)
+    return replace(row, state=state, refreshed=row.hash != first.hash or replaced.hindrance is not None)
 
 
 def _hash(stack: Stack, preview: Preview, changes: tuple[Change, ...], drift: tuple[Change, ...] = ()) -> str:
-    seal = preview.seals.over((*changes, *drift)) if preview.seals else ""
-    return diff_hash(Diff(stack.id, changes, drift, seal))
+    return replace(preview, diff=Diff(stack.id, changes)).hash_with(drift)
 
 
 def _with_note_on_values(row: Row, preview: Preview) -> Row:

@@ -1,8 +1,8 @@
 """The adapter for root modules, with OpenTofu or Terraform."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from sluiceway.adapters.base import FileProblem, JobSteps, Plan, Preview, Proposal, Workplace
 from sluiceway.adapters.opentofu.tools import TOOLS
@@ -16,6 +16,21 @@ if TYPE_CHECKING:
 
 # Each step loads what it needs when it is called: start-up is part of every preview.
 # ruff: noqa: PLC0415
+
+_Result = TypeVar("_Result")
+
+
+def _result_of(step: Callable[[], _Result]) -> _Result | Failure:
+    """Run a step, and return the failure that it raises as a value."""
+    from sluiceway.adapters.opentofu.errors import StepFailed
+    from sluiceway.adapters.unreadable import Unreadable
+
+    try:
+        return step()
+    except StepFailed as error:
+        return error.failure
+    except Unreadable as error:
+        return Failure(error.reason)
 
 
 class OpenTofuAdapter:
@@ -61,28 +76,28 @@ class OpenTofuAdapter:
         return {stack.id: lasting for stack in stacks}
 
     def preview(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:
-        """Return what a deploy would change, by the code and the state alone."""
+        """Return what a deploy would change. No object is read if the code equals the state."""
         from sluiceway.adapters.opentofu.preview import preview
 
-        return preview(place, keep=keep)
+        return _result_of(lambda: preview(place, keep=keep))
 
     def drift(self, place: Workplace, preview: Preview) -> DriftFound | CannotCheck | Failure:
         """Return what a refreshing plan would put back, and that plan's preview in the place of ``preview``."""
-        from sluiceway.adapters.opentofu.drift import drift
+        from sluiceway.adapters.opentofu.preview import drift
 
-        return drift(place, preview)
+        return _result_of(lambda: drift(place, preview))
 
     def tool_diff(self, place: Workplace) -> ToolDiff | Failure:
         """Show the plan as the tool writes it for a person."""
         from sluiceway.adapters.opentofu.preview import tool_diff
 
-        return tool_diff(place)
+        return _result_of(lambda: tool_diff(place))
 
     def deploy(self, place: Workplace, plan: Plan, *, repair_drift: bool = False) -> Deployed | Failure:  # noqa: ARG002
-        """Apply exactly ``plan``. After a drift check that is the refreshing plan, which is the repair."""
+        """Apply exactly ``plan``. It has refreshed, so it also repairs."""
         from sluiceway.adapters.opentofu.deploy import deploy
 
-        return deploy(place, plan)
+        return _result_of(lambda: deploy(place, plan))
 
     def chance(self, place: Workplace, plan: Plan) -> Failure | None:
         """Plan once more, and name an object that the code states otherwise each time."""

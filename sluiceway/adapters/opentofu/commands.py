@@ -9,8 +9,8 @@ from functools import cached_property
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.opentofu.code.modules import Module, is_local, text_of
-from sluiceway.adapters.opentofu.code.states import backend_arguments
+from sluiceway.adapters.opentofu.code.modules import Module
+from sluiceway.adapters.opentofu.code.states import backend_arguments, workspace_of
 from sluiceway.adapters.opentofu.code.variables import flags_in
 from sluiceway.adapters.opentofu.tools import ALWAYS, LOGGING, TOOLS, release
 from sluiceway.adapters.private_files import temporary_files_in
@@ -18,6 +18,9 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command
 from sluiceway.processes.protocol import Sieve
+
+NO_SUCH_WORKSPACE = "Error: Currently selected workspace "
+"""The start of the line with which ``init`` refuses a workspace that does not exist yet."""
 
 _QUIET = ("-input=false", "-no-color")
 _ADDED = ("TF_CLI_ARGS", "TF_CLI_ARGS_plan", "TF_CLI_ARGS_apply", "TF_CLI_ARGS_show")
@@ -51,45 +54,50 @@ class Commands:
     @cached_property
     def home(self) -> Path:
         """A private directory for all stacks that one ``init`` serves, inside one for all of their directory."""
-        return self.lasting / _digest(self.place.stack.path) / _init_key(self.place.stack)
-
-    @cached_property
-    def data(self) -> Path:
-        """The data directory: private, unless the tool fetches modules into it.
-
-        ``path.module`` of such a module lies in there, and gets into values. It has to be the same in each job, and
-        where it can be, what it is for a person who runs the tool.
-        """
-        if all(is_local(source) for module in self.modules for source in module.sources):
-            return self.home / "data"
         stack = self.place.stack
-        keys = {_init_key(other) for other in self.place.neighbours if other.path == stack.path and other.tool in TOOLS}
-        return Path(".terraform") if keys <= {_init_key(stack)} else Path(".terraform", "sluiceway", _init_key(stack))
+        key = _digest([_settings_key(stack), workspace_of(stack, self.place.environment)])
+        return self.lasting / _digest(stack.path) / key
 
     @property
-    def providers(self) -> Path:
-        """Where ``init`` installs the providers, or links them."""
-        return self.place.directory / self.data / "providers"
+    def data(self) -> Path:
+        """The data directory. It is private, so that the backend and workspace of ``.terraform`` stay as they are."""
+        return self.home / "data"
 
-    def init(self) -> Command:
-        """Return ``init``. It knows no workspace: one that does not exist yet would fail it."""
+    @property
+    def fetched_modules(self) -> Path:
+        """Where fetched modules are kept, relative to the stack's directory.
+
+        Their ``path.module`` gets into values. It has to be the same in each job, and if possible what it is for a
+        person who runs the tool. Stacks with other variables may fetch other versions.
+        """
+        stack, key = self.place.stack, _settings_key(self.place.stack)
+        siblings = [other for other in self.place.neighbours if other.path == stack.path and other.tool in TOOLS]
+        is_shared = all(_settings_key(sibling) == key for sibling in siblings)
+        return Path(".terraform", *(() if is_shared else ("sluiceway", key)), "modules")
+
+    def init(self, *, in_workspace: bool = True, plugin_cache: Path | None = None) -> Command:
+        """Return ``init``. ``plugin_cache`` takes the place of the user's."""
         backend = (f"-backend-config={argument}" for argument in backend_arguments(self.place.stack))
         command = self._only_variables(self._command("init", *_QUIET, *backend, *self._variables))
-        # Providers are linked to the cache, which goes with the job: those that a person installed stay as they are.
-        if not self.providers.exists():
-            command = replace(command, tuning={**command.tuning, "TF_PLUGIN_CACHE_DIR": str(self.lasting / "plugins")})
+        if plugin_cache is not None:
+            tuning = {**command.tuning, "TF_PLUGIN_CACHE_DIR": str(plugin_cache)}
+            command = replace(command, without=(*command.without, "TF_PLUGIN_CACHE_DIR"), tuning=tuning)
+        if in_workspace:
+            return replace(command, chatter=(NO_SUCH_WORKSPACE,))
         env = {name: value for name, value in command.env.items() if name != "TF_WORKSPACE"}
         return replace(command, env=env, without=(*command.without, "TF_WORKSPACE"))
 
-    def plan(self, file: Path, watch: Callable[[str], None], *, refresh: bool) -> Command:
+    def plan(self, file: Path, watch: Callable[[str], None], *, refresh: bool, lock: bool) -> Command:
         """Return the ``plan`` that is saved in ``file``."""
-        flags = ("-json", *(() if refresh else ("-refresh=false",)), "-lock-timeout=60s", f"-out={file}")
-        return replace(self._command("plan", *_QUIET, *flags, *self._variables, file=file), watch=watch)
+        flags = (*(() if refresh else ("-refresh=false",)), "-lock-timeout=60s" if lock else "-lock=false")
+        command = self._command("plan", *_QUIET, "-json", *flags, f"-out={file}", *self._variables, file=file)
+        return replace(command, watch=watch)
 
-    def show(self, file: Path, version: object) -> Command:
+    def show(self, file: Path, version: object, *, as_text: bool = False) -> Command:
         """Return the ``show`` of a saved plan, for the ``version`` of the tool that made it."""
         takes = self.tool.program == "tofu" or (release(version) or ()) >= _SHOW_TAKES_VARIABLES
-        command = self._command("show", "-json", *(self._variables if takes else ()), str(file), file=file)
+        flags = ("-no-color" if as_text else "-json", *(self._variables if takes else ()))
+        command = replace(self._command("show", *flags, str(file), file=file), shown=as_text)
         return self._only_variables(command, takes=takes)
 
     def state(self) -> Command:
@@ -103,17 +111,12 @@ class Commands:
         command = self._command("apply", *_QUIET, "-json", "-lock-timeout=5m", *self._variables, str(file), file=file)
         return replace(command, watch=watch, writes=True, patient=True)
 
-    def plan_for_a_person(self) -> Command:
-        """Return the ``plan`` whose text is shown."""
-        flags = ("-refresh=false", "-lock-timeout=60s")
-        return self._command("plan", *_QUIET, *flags, *self._variables)
-
     def _command(self, *words: str, file: Path | None = None) -> Command:
         place = self.place
         env = {**ALWAYS, "TF_DATA_DIR": str(self.data)}
-        if workspace := place.stack.options.get("workspace") or self._instead_of_selected():
+        if workspace := place.stack.options.get("workspace"):
             env["TF_WORKSPACE"] = workspace
-        placeholders = {"<data>": str(self.home / "data"), **({f"<{file.name}>": str(file)} if file else {})}
+        placeholders = {"<data>": str(self.data), **({f"<{file.name}>": str(file)} if file else {})}
         tuning = temporary_files_in(place.private)
         return Command(
             (self.tool.program, *words),
@@ -125,12 +128,6 @@ class Commands:
             tuning=tuning,
         )
 
-    def _instead_of_selected(self) -> str:
-        """Return ``default`` where somebody's ``workspace select`` in this checkout would decide otherwise."""
-        selected = text_of(self.place.directory / self.data / "environment").strip()
-        is_bound = self.modules[0].backend is not None and self.modules[0].backend.type == "cloud"
-        return "default" if selected and not is_bound and not self.place.environment.get("TF_WORKSPACE") else ""
-
     def _only_variables(self, command: Command, *, takes: bool = True) -> Command:
         """Return a command with only those flags of ``TF_CLI_ARGS`` that it knows: the tool adds them to each."""
         flags = flags_in(self.place.environment, "TF_CLI_ARGS") if takes else []
@@ -139,8 +136,8 @@ class Commands:
         return replace(command, without=(*command.without, "TF_CLI_ARGS"), tuning=tuning)
 
 
-def _init_key(stack: Stack) -> str:
-    """Return a name that is the same for the stacks of a directory that one ``init`` serves."""
+def _settings_key(stack: Stack) -> str:
+    """Return a name that is the same for stacks that differ in nothing but their workspace."""
     return _digest([stack.env_file, list(stack.options.get("varFiles", ())), backend_arguments(stack)])
 
 

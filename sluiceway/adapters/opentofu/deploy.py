@@ -5,13 +5,15 @@ from dataclasses import replace
 
 from sluiceway.adapters.base import Plan, Workplace
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.opentofu.errors import failure, left_behind
-from sluiceway.adapters.opentofu.initialising import initialise
+from sluiceway.adapters.opentofu.errors import StepFailed, failure, left_behind
+from sluiceway.adapters.opentofu.initialising import ReadyStack, initialised
 from sluiceway.adapters.opentofu.messages import Heard
-from sluiceway.adapters.opentofu.preview import read_plan
+from sluiceway.adapters.opentofu.planning import planning
 from sluiceway.adapters.opentofu.reporting import report_diagnostics
+from sluiceway.adapters.opentofu.row import preview_of
 from sluiceway.adapters.opentofu.saved_plan import SavedPlan
-from sluiceway.adapters.private_files import PLAN_CHANGED, digest_of, new_file
+from sluiceway.adapters.private_files import PLAN_CHANGED, digest_of
+from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.changes import Change
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.reasons import Reason
@@ -24,16 +26,22 @@ _STATE_WOULD_BE_LOST = Reason(
     "Add a backend. If this machine keeps the checkout, set localState: true in the stack's options.",
 )
 _CUT_SHORT = (
-    "the apply was cut short: the state may lack what was done, and its lock may be left behind. The next preview "
+    "the apply was cut short: the state may lack what was done, and its lock may be left behind. The next deploy "
     "names the lock's ID; free it with `{} force-unlock ID`"
 )
 
 
 def deploy(place: Workplace, plan: Plan) -> Deployed | Failure:
     """Apply exactly ``plan``, in the workspace and with the var files that it was made with."""
-    saved, ready = _own(plan), initialise(place)
-    if isinstance(ready, Failure):
-        return ready
+    saved = _own(plan)
+    if not saved.refreshed:  # of a stack that is in sync
+        return Deployed()
+    with initialised(place) as ready:
+        return _apply(ready, saved)
+
+
+def _apply(ready: ReadyStack, saved: SavedPlan) -> Deployed | Failure:
+    place = ready.place
     if ready.loses_state and place.environment.get("CI", "").lower() not in ("", "0", "false"):
         return Failure(_STATE_WOULD_BE_LOST, refused=True)
     if digest_of(saved.file) != saved.digest:
@@ -53,14 +61,13 @@ def deploy(place: Workplace, plan: Plan) -> Deployed | Failure:
     failed = failure(command, outcome, heard.diagnostics)
     return replace(
         failed,
-        reason=_with_hint(failed.reason, saved),
         notes=(*failed.notes, *_unfinished(list(heard.begun))),
         done=done,
         moved=failed.moved and not (done or heard.begun),
     )
 
 
-def _own(plan: Plan) -> SavedPlan:
+def _own(plan: Plan | None) -> SavedPlan:
     if not isinstance(plan, SavedPlan):
         raise TypeError("a plan of another adapter")
     return plan
@@ -86,36 +93,27 @@ def _unfinished(addresses: list[str]) -> Iterator[str]:
         yield f"begun and not finished: {listed(sorted(addresses))}. A new preview shows what is left"
 
 
-def _with_hint(reason: Reason, saved: SavedPlan) -> Reason:
-    """Point to the drift check where an update failed: a plan without a refresh updates an object that is gone."""
-    updated = {change.address for change in saved.changes if change.op == "update"}
-    if saved.refreshed or reason.detail or reason.names.get("object") not in updated:
-        return reason
-    hint = "The object may be gone, or changed by hand. Check drift, and deploy with --repair-drift."
-    return replace(reason, next_step=f"{reason.next_step} {hint}")
-
-
 def chance(place: Workplace, plan: Plan) -> Failure | None:
     """Plan once more, and return why no approval can hold if that states something else."""
-    saved, ready = _own(plan), initialise(place)
-    if isinstance(ready, Failure):
+    first = _own(plan)
+    try:
+        with planning(place) as planner:
+            modules = planner.ready.commands.modules
+            if any("plantimestamp" in text for module in modules for text in module.files.values()):
+                place.next_second()
+            second = _own(preview_of(planner.refreshing_again()).plan)
+    except (StepFailed, Unreadable):
         return None
-    if any("plantimestamp" in text for module in ready.commands.modules for text in module.files.values()):
-        place.next_second()
-    again = read_plan(ready, new_file(place.private, "plan-again"), refresh=saved.refreshed)
-    if isinstance(again, Failure):
+    before, after = {**first.stated, **first.inputs}, {**second.stated, **second.inputs}
+    name = next((name for name, value in before.items() if after.get(name, value) != value), None)
+    if name is None:
         return None
-    with again.saved as second:
-        unlike = [address for address, stated in saved.stated.items() if second.stated.get(address, stated) != stated]
-    if not unlike:
-        return None
-    return Failure(
-        Reason(
-            "tool-error",
-            f"Two plans in a row give {unlike[0]} other values, so no approval of it can hold",
+    if name in first.stated:
+        next_step = (
             "Take plantimestamp(), or the data source that answers otherwise each time, out of its arguments, or name "
-            "that argument in ignore_changes.",
-            detail="random-render",
-            names={"object": unlike[0]},
+            "that argument in ignore_changes."
         )
-    )
+    else:
+        next_step = "The plan does not state all that the deploy does, so its inputs count. Make this one steady."
+    what = f"Two plans in a row give {name} other values, so no approval of it can hold"
+    return Failure(Reason("tool-error", what, next_step, detail="random-render", names={"object": name}))

@@ -1,50 +1,33 @@
-"""Drift: what a refreshing plan would put back. That plan is the repair, so the row shows it."""
+"""Drift: what was changed outside the code, and the refreshing plan changes again."""
 
+import json
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
+from typing import Any
 
-from sluiceway.adapters.base import Preview, Workplace
-from sluiceway.adapters.opentofu.initialising import initialise
+from sluiceway.adapters.json_trees import Tree, canonical, child
 from sluiceway.adapters.opentofu.plan.attributes import Changed, Sides, changed
 from sluiceway.adapters.opentofu.plan.changes import Planned, edit, managed, named, steps_of
-from sluiceway.adapters.opentofu.preview import Reading, preview_of, read_plan
-from sluiceway.adapters.opentofu.saved_plan import SavedPlan
-from sluiceway.adapters.private_files import new_file
-from sluiceway.adapters.unreadable import UnknownStep, Unreadable
+from sluiceway.adapters.opentofu.plan.unstated import unknown_arguments
+from sluiceway.adapters.opentofu.planning import PlanRun
+from sluiceway.adapters.unreadable import UnknownStep
 from sluiceway.model.changes import Change
 from sluiceway.model.order import naturally, sorted_unique
-from sluiceway.model.paths import Path, write_path
-from sluiceway.model.results import DriftFound, Failure
+from sluiceway.model.paths import Path
 
 
-def drift(place: Workplace, first: Preview) -> DriftFound | Failure:
-    """Return what changed outside the code, with the preview that takes the place of ``first``."""
-    ready = initialise(place)
-    if isinstance(ready, Failure):
-        return ready
-    # The check's own directory goes when it ends, and a plan that is kept has to last until the deploy.
-    directory = first.plan.file.parent if isinstance(first.plan, SavedPlan) else place.private
-    reading = read_plan(ready, new_file(directory, "plan-drift"), refresh=True)
-    if isinstance(reading, Failure):
-        return reading
-    try:
-        found = tuple(drifted(reading, first.diff.changes))
-    except Unreadable as error:
-        with reading.saved:
-            return Failure(error.reason)
-    preview = preview_of(ready, reading, keep=first.plan is not None)
-    if isinstance(preview, Failure):
-        return preview
-    if first.diff.changes and not reading.changes:
-        note = "what the code changes was done outside it already: a deploy only brings the state up to date"
-        preview = replace(preview, upkeep=True, notes=(*preview.notes, note))
-    return DriftFound(found, preview=preview)
+def drifted(run: PlanRun) -> tuple[Change, ...]:
+    """Return the objects that a refreshing plan finds gone, or changes at a path where they drifted."""
+    return tuple(_drifted(run))
 
 
-def drifted(reading: Reading, of_the_code: Iterable[Change]) -> Iterator[Change]:
-    """Yield the objects that the refreshing plan finds changed and sets back. ``of_the_code`` is the plain plan."""
-    repairs = {it.change.address: it for it in reading.changes if it.change.op in ("create", "update", "replace")}
-    coded = {change.address: set(change.changed_keys) for change in of_the_code}
+def _drifted(run: PlanRun) -> Iterator[Change]:
+    reading = run.reading
+    repairs = {
+        planned.change.address: planned
+        for planned in reading.changes
+        if planned.change.op in ("create", "update", "replace")
+    }
     for entry in managed(reading.tree, "resource_drift"):
         steps, change = steps_of(entry.get("change"), entry["address"]), named(entry, "update")
         if change.address not in repairs or steps == ("no-op",):
@@ -54,21 +37,69 @@ def drifted(reading: Reading, of_the_code: Iterable[Change]) -> Iterator[Change]
             continue
         if steps != ("update",):
             raise UnknownStep(change.address, steps)
-        moved = changed(Sides.of(entry["change"]), reading.secrets.of(entry["change"]))
-        paths = _set_back(moved, repairs[change.address], coded.get(change.address, set()))
-        if edits := sorted(map(edit, paths), key=lambda it: naturally(it.path)):
-            yield replace(change, changed_keys=sorted_unique(it.path for it in edits), edits=tuple(edits))
+        repair = repairs[change.address]
+        differences = changed(Sides.of(entry["change"]), reading.secrets.of(entry["change"]))
+        paths = _changed_again(differences, repair, unknown_arguments(run.configuration, repair.entry))
+        if edits := sorted(map(edit, paths), key=lambda line: naturally(line.path)):
+            yield replace(change, changed_keys=sorted_unique(line.path for line in edits), edits=tuple(edits))
 
 
-def _set_back(moved: Iterable[Changed], repair: Planned, coded: set[str]) -> list[Changed]:
-    """Return the paths that the repair gives a value that it knows: each update makes computed ones unknown."""
-    known = {it.path: it for it in repair.paths if it.known and not it.only_mark}
-    above = {path[:end] for path in known for end in range(1, len(path))}
-    found: dict[Path, Changed] = {}
-    for it in moved:
-        # The repair's path ends sooner where only the code marks a secret; then the drift's has to end there too.
-        top = next((known[it.path[:end]] for end in range(1, len(it.path)) if it.path[:end] in known), None)
-        shown = top if top is not None and top.closed else it
-        if not it.only_mark and (top or it.path in known or it.path in above) and write_path(shown.path) not in coded:
-            found[shown.path] = shown
-    return list(found.values())
+def _changed_again(differences: Iterable[Changed], repair: Planned, unknown: set[str]) -> list[Changed]:
+    """Return the differences at which the repair writes. Each update makes computed attributes unknown: not those."""
+    written = {
+        path.path: path for path in repair.paths if (path.known or path.path[0] in unknown) and not path.only_mark
+    }
+    above = {path[:end] for path in written for end in range(1, len(path))}
+    drift: dict[Path, Changed] = {}
+    for difference in differences:
+        path = difference.path
+        if difference.only_mark or _is_respelled(difference, written.get(path)):
+            continue
+        # The repair's path ends sooner if only the code marks a secret; then the drift's has to end there too.
+        outer = next((written[path[:end]] for end in range(1, len(path)) if path[:end] in written), None)
+        if outer or path in written or path in above:
+            shown = outer if outer is not None and outer.closed else difference
+            drift[shown.path] = shown
+    return list(drift.values())
+
+
+def _is_respelled(difference: Changed, written: Changed | None) -> bool:
+    """Tell whether the refresh only wrote the same value in another way, as providers do after a create."""
+    before, after = difference.sides.before, difference.sides.after
+    if written is not None and written.known and canonical(written.sides.after) == canonical(before):
+        return False  # the provider takes the two for different: it puts the old value back
+    if before is None or after is None:
+        return all(side in (None, "", "0", False, [], {}) for side in (before, after))
+    document = _json_document(before)
+    return document is not None and document == _json_document(after)
+
+
+def _json_document(value: Any) -> str | None:
+    if not isinstance(value, str) or not value.lstrip().startswith(("{", "[")):
+        return None
+    try:
+        return json.dumps(json.loads(value), sort_keys=True)
+    except (ValueError, RecursionError):
+        return None
+
+
+def is_only_a_repair(run: PlanRun) -> bool:
+    """Tell whether a refreshing plan does no more than go back to the state, as far as it shows without a plain one."""
+    drift = {entry["address"]: entry["change"] for entry in managed(run.reading.tree, "resource_drift")}
+    return all(_goes_back(planned, drift.get(planned.change.address)) for planned in run.reading.changes)
+
+
+def _goes_back(planned: Planned, drift: Tree | None) -> bool:
+    if not planned.is_object:
+        return planned.change.op == "update" or not planned.is_output
+    if planned.change.tracking is not None or planned.change.op == "delete":
+        return False
+    if planned.change.op == "create":
+        return drift is not None
+    for path in (path for path in planned.paths if path.known):
+        stored = (drift or planned.entry["change"]).get("before")
+        for key in path.path:
+            stored = child(stored, key)
+        if canonical(stored) != canonical(path.sides.after):
+            return False
+    return True

@@ -15,10 +15,18 @@ _PREAMBLE = "encountered problems during initiali"
 """Terraform's ``init`` announces the errors in the code with one more."""
 
 
+class StepFailed(Exception):
+    """Ends the work on a stack. The adapter returns ``failure``."""
+
+    def __init__(self, failure: Failure) -> None:
+        super().__init__()
+        self.failure = failure
+
+
 def failure(command: Command, outcome: Outcome, said: Sequence[Diagnostic] = ()) -> Failure:
     """Return why ``command`` did not end well. ``said`` are the diagnostics on its stdout."""
     program, does = command.argv[:2]
-    doing, notes = f"{program} {does}", _lock_left(program, does, outcome)
+    doing, notes = f"{program} {does}", () if "-lock=false" in command.argv else _lock_left(program, does, outcome)
     told = (*said, *plain_diagnostics(outcome.stderr))
     errors = [it for it in told if it.severity == "error" and _PREAMBLE not in it.summary]
     if reason := not_exited(outcome, doing, program):
@@ -46,7 +54,7 @@ def _lock_left(program: str, does: str, outcome: Outcome) -> tuple[str, ...]:
         return ()
     lost = ", and the state may lack what was done" if does == "apply" else ""
     note = (
-        f"{program} {does} did not end in order: the lock on the state may be left behind{lost}. The next preview "
+        f"{program} {does} did not end in order: the lock on the state may be left behind{lost}. The next deploy "
         f"names the lock's ID in the job log; free it with `{program} force-unlock ID`"
     )
     return (note,)

@@ -17,7 +17,7 @@
   noted: true
   detail: state-locked
   what: "{tool} could not give back the lock on the state"
-  next: Free it with `{tool} force-unlock ID`. The next preview names the ID in the job log.
+  next: Free it with `{tool} force-unlock ID`. The next deploy names the ID in the job log.
 
 - id: wrong-key # OpenTofu calls this a problem with the lock
   pattern: .*?decryption failed

@@ -1,30 +1,35 @@
-"""Makes a stack ready for its tool: checks what must not be, conceals what is known, and runs ``init`` once."""
+"""Makes a stack ready for its tool: checks what must not be, masks what is known, and runs ``init`` once."""
 
 import json
 import os
-import shutil
 import threading
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass, replace
-from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.opentofu.code import states
 from sluiceway.adapters.opentofu.code.modules import text_of
 from sluiceway.adapters.opentofu.code.variables import known_values
-from sluiceway.adapters.opentofu.commands import Commands
-from sluiceway.adapters.opentofu.errors import failure
+from sluiceway.adapters.opentofu.commands import NO_SUCH_WORKSPACE, Commands
+from sluiceway.adapters.opentofu.errors import StepFailed, failure
+from sluiceway.adapters.opentofu.installation.lock_file import LockFile, selections_in
+from sluiceway.adapters.opentofu.installation.modules import keep_fetched_modules, reuse_fetched_modules
+from sluiceway.adapters.opentofu.installation.providers import SharedProviders
 from sluiceway.adapters.opentofu.log import Log
-from sluiceway.adapters.opentofu.tools import LOCK_FILE, TOOLS
+from sluiceway.adapters.opentofu.tools import LOCK_FILE
 from sluiceway.model.results import Failure
 from sluiceway.processes import Outcome
 
 _ONE_INIT = threading.Lock()
-"""Two at a time break the plugin cache that they share."""
+"""Each ``init`` links the providers that the earlier ones installed, and two at a time break a plugin cache."""
 
 _WROTE_LOCK_FILE = (b"has created a lock file", b"has made some changes to the provider dependency selections")
+_LINK_IN_THE_WAY = "because it is a symlink"
 _WORKSPACES = "terraform.tfstate.d"
 _NOT_FIXED = f"provider versions are not fixed: commit the lock file, {LOCK_FILE}"
+_NOT_ALL_FIXED = "provider versions are not fixed: the lock file lacks some. Run `{} init`, and commit {}"
 _NO_BACKEND = (
     "there is no backend, so the state is a file on this machine: in a fresh checkout everything is created again. "
     "Add a backend, or set localState: true"
@@ -46,49 +51,77 @@ class ReadyStack:
         return self.commands.modules[0].backend is None and not self.place.stack.options.get("localState")
 
 
-def initialise(place: Workplace) -> ReadyStack | Failure:
-    """Return the stack ready to be planned, or why it can't be."""
+@contextmanager
+def initialised(place: Workplace) -> Iterator[ReadyStack]:
+    """Give the stack ready to be planned or applied. Raises :class:`StepFailed` if it can't be."""
     commands = Commands(place, lambda: log.sieve)
     secret, plain = known_values(place.stack, commands.modules, place.environment)
     place.conceal(secret)
     log = Log(place.relay, plain | secret)
     if reason := commands.forbidden_flags() or states.clash(place):
-        return Failure(reason)
-    notes = _initialised(place, commands)
-    if isinstance(notes, Failure):
-        return notes
-    ready = ReadyStack(place, commands, log)
-    if ready.loses_state:
-        notes += (_NO_BACKEND,)
-    if "workspace" not in place.stack.options and states.workspace_of(place.stack, place.environment) != "default":
-        notes += ("the workspace comes from TF_WORKSPACE in the environment, not from the stack's options",)
-    return replace(ready, notes=notes)
+        raise StepFailed(Failure(reason))
+    ready, lock_file = ReadyStack(place, commands, log), LockFile(place.directory, commands.home.parent)
+    with lock_file.in_use():
+        notes = _init_once(commands, lock_file)
+        if ready.loses_state:
+            notes += (_NO_BACKEND,)
+        workspace = states.workspace_of(place.stack, place.environment)
+        if "workspace" not in place.stack.options and workspace != "default":
+            notes += ("the workspace comes from TF_WORKSPACE in the environment, not from the stack's options",)
+        yield replace(ready, notes=notes)
 
 
-def _initialised(place: Workplace, commands: Commands) -> tuple[str, ...] | Failure:
-    """Run ``init`` unless this job has, and return its notes. Empty files in the job's directory keep account."""
-    done, unfixed = commands.home / "initialised", commands.home.parent / "lock file written"
+def _init_once(commands: Commands, lock_file: LockFile) -> tuple[str, ...]:
+    """Run ``init`` unless this job has, and return its notes. Files in the job's directory keep account."""
+    done, note = commands.home / "initialised", commands.home.parent / "note"
     if not done.exists():
         with _ONE_INIT:
             if not done.exists():
                 commands.home.mkdir(parents=True, exist_ok=True)
-                outcome = _init(place, commands)
-                if not succeeded(outcome):
-                    return failure(commands.init(), outcome)
-                if any(words in b" ".join(outcome.stdout.split()) for words in _WROTE_LOCK_FILE):
-                    unfixed.touch()
+                with lock_file.watching_init():
+                    if unfixed := _init(commands):
+                        note.write_text(unfixed, "utf-8")
                 done.touch()
-    return (_NOT_FIXED,) if unfixed.exists() else ()
+    return (text_of(note),) if note.exists() else ()
 
 
-def _init(place: Workplace, commands: Commands) -> Outcome:
-    is_fresh, command = not commands.providers.exists(), commands.init()
+def _init(commands: Commands) -> str:
+    """Run ``init``, and return a note if it had to choose the version of a provider."""
+    place, providers = commands.place, SharedProviders(commands)
+    had_lock_file, fixed = (place.directory / LOCK_FILE).exists(), _versions(commands)
     _keep_local_workspaces(place, commands)
-    outcome = place.runner.run(command)
-    cache = place.environment.get("TF_PLUGIN_CACHE_DIR") or command.tuning.get("TF_PLUGIN_CACHE_DIR")
-    if succeeded(outcome) and is_fresh and cache and any(other.tool in TOOLS for other in place.neighbours):
-        _leave_cache(commands.providers, Path(cache).resolve(), commands.lasting / "providers")
-    return outcome
+    reuse_fetched_modules(commands)
+    has_linked = providers.link_known(from_checkout=True)
+    outcomes = _run_init(commands, providers)
+    if has_linked and _LINK_IN_THE_WAY in " ".join(outcomes[-1].stderr.split()):
+        place.relay("a provider in .terraform does not match the lock file: installing a copy for this run")
+        providers.link_known(from_checkout=False)
+        outcomes = _run_init(commands, providers)
+    if not succeeded(outcomes[-1]):
+        raise StepFailed(failure(commands.init(), outcomes[-1]))
+    providers.share_installed()
+    keep_fetched_modules(commands)
+    if outcomes[-1].replayed:  # no file was written
+        printed = b" ".join(word for outcome in outcomes for word in outcome.stdout.split())
+        has_chosen = any(words in printed for words in _WROTE_LOCK_FILE)
+    else:
+        has_chosen = not _versions(commands) <= fixed
+    if not has_chosen:
+        return ""
+    return _NOT_ALL_FIXED.format(commands.tool.program, LOCK_FILE) if had_lock_file else _NOT_FIXED
+
+
+def _run_init(commands: Commands, providers: SharedProviders) -> list[Outcome]:
+    """Run ``init`` in the stack's workspace, whose state may need providers; without it if it does not exist yet."""
+    runner, cache = commands.place.runner, providers.plugin_cache()
+    outcome = runner.run(commands.init(plugin_cache=cache))
+    if outcome.ended != "exited" or NO_SUCH_WORKSPACE not in outcome.stderr:
+        return [outcome]
+    return [outcome, runner.run(commands.init(in_workspace=False, plugin_cache=cache))]
+
+
+def _versions(commands: Commands) -> set[tuple[str, str]]:
+    return {(address, selection.version) for address, selection in selections_in(commands.place.directory).items()}
 
 
 def _keep_local_workspaces(place: Workplace, commands: Commands) -> None:
@@ -98,7 +131,7 @@ def _keep_local_workspaces(place: Workplace, commands: Commands) -> None:
     we get a setting wrong, it fails as it does for any backend that changed.
     """
     module, directory = commands.modules[0], place.directory
-    file = directory / commands.data / "terraform.tfstate"
+    file = commands.data / "terraform.tfstate"
     if module.backend is None or file.exists() or not (directory / _WORKSPACES).is_dir():
         return
     kind, settings = states.backend_of(place.stack, module, place.environment)
@@ -108,18 +141,3 @@ def _keep_local_workspaces(place: Workplace, commands: Commands) -> None:
     if kind == "local" and os.path.normpath(config["workspace_dir"] or _WORKSPACES) == _WORKSPACES and not has_moved:
         file.parent.mkdir(parents=True, exist_ok=True)
         file.write_text(json.dumps({"version": 3, "backend": {"type": "local", "config": config, "hash": 0}}), "utf-8")
-
-
-def _leave_cache(providers: Path, cache: Path, copies: Path) -> None:
-    """Link the providers to one copy each, which nobody writes to.
-
-    Where a lock file lacks a provider's checksum, Terraform unpacks it over what the cache has, while the plan of
-    another stack reads that.
-    """
-    for link in providers.glob("*/*/*/*/*"):
-        if link.is_symlink() and (package := link.resolve()).is_relative_to(cache):
-            copy = copies / package.relative_to(cache)
-            if not copy.exists():
-                shutil.copytree(package, copy, symlinks=True)
-            link.unlink()
-            link.symlink_to(copy)

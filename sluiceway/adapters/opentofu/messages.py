@@ -10,6 +10,7 @@ from typing import Any
 from sluiceway.adapters.json_trees import mapping, text
 from sluiceway.adapters.opentofu.diagnostics import Diagnostic, json_diagnostic
 from sluiceway.adapters.opentofu.log import Log
+from sluiceway.adapters.opentofu.plan.outline import Outline
 from sluiceway.model.text import visible
 
 _DOING = {"create": "creating", "update": "updating", "delete": "deleting"}
@@ -28,13 +29,15 @@ class Heard:
         self.begun: dict[str, None] = {}
         """The objects whose step began and did not end well."""
         self.complete = False
+        self.outline = Outline()
 
     def take(self, line: str) -> None:
         """Take one line of stdout."""
         try:
             message = mapping(json.loads(line, parse_int=str, parse_float=str))
         except (ValueError, RecursionError):
-            return
+            message = {}
+        self.outline.take(message)
         kind = text(message.get("type"))
         if kind == "version":
             self.version = message.get("terraform", message.get("tofu"))

@@ -1,174 +1,171 @@
-"""Plans a stack, and makes a preview of the plan."""
+"""Previews a stack: decides which plans are needed, and which one the row shows.
 
-from collections.abc import Mapping
-from contextlib import ExitStack
+A plan that did not refresh holds the state's old values, and a provider's update sends the whole object. Applied, it
+would reset what was changed by hand, also in ``ignore_changes``. So a pending row is always the refreshing plan's.
+"""
+
+import shlex
+from collections import Counter
 from dataclasses import dataclass, field, replace
-from pathlib import Path
 
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.json_trees import Tree, loaded, text
-from sluiceway.adapters.opentofu.approval import stated_by, target_of
-from sluiceway.adapters.opentofu.code.states import workspace_of
-from sluiceway.adapters.opentofu.errors import failure
-from sluiceway.adapters.opentofu.initialising import ReadyStack, initialise
-from sluiceway.adapters.opentofu.messages import Heard
-from sluiceway.adapters.opentofu.plan import notes
-from sluiceway.adapters.opentofu.plan.changes import Planned, planned_changes
-from sluiceway.adapters.opentofu.plan.secrets import Secrets
-from sluiceway.adapters.opentofu.reporting import report_diagnostics
-from sluiceway.adapters.opentofu.saved_plan import SavedPlan, lineage_in, lineage_of
-from sluiceway.adapters.opentofu.tools import json_of
-from sluiceway.adapters.private_files import digest_of, new_file
-from sluiceway.adapters.unreadable import Unreadable
-from sluiceway.model.changes import Diff
-from sluiceway.model.reasons import unreadable
-from sluiceway.model.results import Failure, ToolDiff
-from sluiceway.model.sealing import Seals
+from sluiceway.adapters.opentofu.drift import drifted, is_only_a_repair
+from sluiceway.adapters.opentofu.errors import StepFailed, failure
+from sluiceway.adapters.opentofu.plan.outline import DESTRUCTIVE
+from sluiceway.adapters.opentofu.planning import Planner, PlanRun, planning
+from sluiceway.adapters.opentofu.row import preview_of
+from sluiceway.adapters.opentofu.saved_plan import SavedPlan
+from sluiceway.model.changes import Change, Diff
+from sluiceway.model.hashing import diff_hash
+from sluiceway.model.reasons import Reason
+from sluiceway.model.results import DriftFound, Failure, ToolDiff
+from sluiceway.model.rows import field_paths
+from sluiceway.model.text import listed
 
-_NO_STATE = "the key for that is the state's lineage, and there is no state yet. SLUICEWAY_SEAL_KEY can stand in"
+_MOST = 3
+_ONLY_THE_STATE = "what the code changes was done outside it already: a deploy only brings the state up to date"
 
 
 @dataclass(frozen=True, slots=True)
-class Reading:
-    """A plan that was made and read. ``replayed``: its file is empty, because a recording answered."""
+class CheckedPreview(Preview):
+    """What a preview alone would show, with the result of the drift check that the same plans gave."""
 
-    saved: SavedPlan
-    tree: Tree = field(repr=False)
-    secrets: Secrets = field(repr=False)
-    changes: list[Planned]
-    replayed: bool
+    result: DriftFound | Failure = field(default_factory=DriftFound)
 
 
-def preview(place: Workplace, *, keep: bool) -> Preview | Failure:
+def preview(place: Workplace, *, keep: bool) -> Preview:
     """Return what a deploy would change; with ``keep`` the plan file stays for it."""
-    ready = initialise(place)
-    if isinstance(ready, Failure):
-        return ready
-    reading = read_plan(ready, new_file(place.private, "plan"), refresh=False)
-    return reading if isinstance(reading, Failure) else preview_of(ready, reading, keep=keep)
+    with planning(place, keep=keep) as planner:
+        return _check_drift(planner) if place.checks_drift else _preview(planner)
 
 
-def read_plan(ready: ReadyStack, file: Path, *, refresh: bool) -> Reading | Failure:
-    """Plan into ``file``, and read it. A failure leaves no file."""
-    heard = Heard(ready.log, "60 seconds")
-    with ExitStack() as unless_read:
-        unless_read.callback(file.unlink, missing_ok=True)
-        try:
-            reading = _planned(ready, file, heard, refresh=refresh)
-        except Unreadable as error:
-            reading = Failure(error.reason)
-        # Not before: only the plan tells all that is secret.
-        report_diagnostics(ready, heard.diagnostics, shown=isinstance(reading, Reading))
-        if isinstance(reading, Reading):
-            unless_read.pop_all()
-        return reading
+def drift(place: Workplace, first: Preview) -> DriftFound | Failure:
+    """Return what changed outside the code, with the preview that takes the place of ``first``."""
+    if isinstance(first, CheckedPreview):
+        return first.result
+    # The caller did not announce the check. A plan that is kept has to outlast the check's own directory.
+    kept = first.plan if isinstance(first.plan, SavedPlan) else None
+    directory = (kept.file.parent if kept else place.private) / "drift"
+    directory.mkdir()
+    with planning(replace(place, private=directory), keep=kept is not None) as planner:
+        return _check_drift(planner).result
 
 
-def _planned(ready: ReadyStack, file: Path, heard: Heard, *, refresh: bool) -> Reading | Failure:
-    place, commands = ready.place, ready.commands
-    command = commands.plan(file, heard.take, refresh=refresh)
-    outcome = place.runner.run(command)
-    if heard.version is not None and (reason := commands.tool.unfit(heard.version)):
-        return Failure(reason)
-    if not succeeded(outcome):  # it may have written half a plan, which `show` would print without a word
-        return failure(command, outcome, heard.diagnostics)
-    digest = digest_of(file)
-    command = commands.show(file, heard.version)
-    outcome = place.runner.run(command)
-    if not succeeded(outcome):
-        return failure(command, outcome)
-    tree = loaded(json_of(outcome), f"stdout of {commands.tool.program} show")
-    secrets = Secrets(tree)
-    place.conceal(secrets.texts)
-    _check_whole(tree)
-    if reason := commands.tool.unfit(tree.get("terraform_version")):
-        return Failure(reason)
-    changes = planned_changes(tree, secrets, place.shows)
-    stated = stated_by(tree, changes, commands)
-    saved = SavedPlan(file, digest, refresh, tuple(it.change for it in changes), stated)
-    return Reading(saved, tree, secrets, changes, outcome.replayed)
+def _preview(planner: Planner) -> Preview:
+    place = planner.ready.place
+    # A deploy that was approved to change something expects to need the refreshing plan, and often no other.
+    expects_changes = place.approved not in ("", diff_hash(Diff(place.stack.id)))
+    if not expects_changes and not planner.code_differs():
+        planner.plain().report()
+        return _kept(planner, planner.plain(), preview_of(planner.plain()))
+
+    run = planner.refreshing
+    pending = preview_of(run)
+    if not pending.diff.changes:
+        return _kept(planner, run, pending if expects_changes else _as_upkeep(pending))
+    changed_outside = drifted(run)
+    if _refresh_made_a_difference(run) and pending.hash_with() != place.approved:
+        if not planner.code_differs():
+            return _kept(planner, planner.plain(), preview_of(planner.plain()))
+        pending = replace(pending, hindrance=_destroys_for_drift(planner))
+    if changed_outside:
+        note = f"this deploy also writes over what was changed outside the code: {_described(changed_outside)}"
+        pending = replace(pending, notes=(*pending.notes, note))
+    return _kept(planner, run, replace(pending, is_free_of_drift=not changed_outside))
 
 
-def _check_whole(plan: Tree) -> None:
-    """Raise :class:`Unreadable` unless this is a whole plan in a format that we know."""
-    if not text(plan.get("format_version")).startswith("1."):
-        raise Unreadable("format_version of the plan", "1.x")
-    if plan.get("errored") is not False:
-        raise Unreadable("errored of the plan", "false")
-    if plan.get("complete", True) is not True:
-        raise Unreadable("complete of the plan", "true")
-    for key in ("deferred_changes", "deferred_action_invocations"):
-        if plan.get(key):
-            raise Unreadable(f"{key} of the plan", "none: a part of the plan is put off")
+def _check_drift(planner: Planner) -> CheckedPreview:
+    place = planner.ready.place
+    try:
+        run = planner.refreshing
+    except StepFailed as error:
+        # A role that may read the state and not the objects still learns that the code is deployed.
+        if planner.keep or error.failure.reason.kind != "tool-error" or _code_differs(planner) is not False:
+            raise
+        return CheckedPreview(Diff(place.stack.id), planner.ready.notes, result=error.failure)
 
-
-def preview_of(ready: ReadyStack, reading: Reading, *, keep: bool) -> Preview | Failure:
-    """Return the preview of a plan. Its file goes, unless the preview is to ``keep`` it."""
-    place, saved = ready.place, reading.saved
-    with ExitStack() as unless_kept:
-        unless_kept.enter_context(saved)
-        key = (place.seal_key or _lineage(ready, reading)) if saved.changes else ""
-        if isinstance(key, Failure):
-            return key
-        if keep:
-            unless_kept.pop_all()
-    workspace = workspace_of(place.stack, _without_secret(ready))
-    told = notes.notes(reading.tree, reading.changes, workspace)
-    return Preview(
-        Diff(place.stack.id, saved.changes),
-        notes=(*ready.notes, *told),
-        plan=saved if keep else None,
-        shape=tuple(f"{it.op} {it.address}" for it in saved.changes),
-        seals=_seals(key, saved.stated, target_of(place.stack, workspace)),
+    repair, changed_outside, hindrance = preview_of(run), drifted(run), None
+    code_differs = bool(repair.diff.changes)
+    if not repair.diff.changes:
+        if planner.keep and run.heard.outline.has_drift and _code_differs(planner):
+            repair = _as_upkeep(repair)
+    elif repair.hash_with(changed_outside) == place.approved:
+        code_differs = not changed_outside or not is_only_a_repair(run)
+    elif _refresh_made_a_difference(run):
+        answer = _code_differs(planner)
+        code_differs = answer is not False
+        hindrance = _destroys_for_drift(planner) if answer else None
+    return CheckedPreview(
+        repair.diff if code_differs else Diff(place.stack.id),
+        shape=repair.shape,
+        seals=repair.seals,
+        hindrance=hindrance,
+        result=DriftFound(changed_outside, preview=_kept(planner, run, repair)),
     )
 
 
-def _without_secret(ready: ReadyStack) -> Mapping[str, str]:
-    """Return the environment as a note may name it: what an env file sets is never shown."""
-    place = ready.place
-    hidden = place.stack.env_file and place.environment.get("TF_WORKSPACE")
-    return {"TF_WORKSPACE": "$TF_WORKSPACE"} if hidden else place.environment
+def _code_differs(planner: Planner) -> bool | None:
+    """Tell whether the code differs from the state; None if it can't be planned without a refresh."""
+    try:
+        return planner.code_differs(is_quiet=True)
+    except StepFailed:
+        return None
 
 
-def _seals(key: str, stated: Mapping[str, str], target: str) -> Seals:
-    if stated and not key:
-        return Seals(None, _NO_STATE, target)
-    return Seals.keyed(key, stated, target)
+def _refresh_made_a_difference(run: PlanRun) -> bool:
+    """Tell whether the plain plan can differ from this refreshing one."""
+    return bool(run.reading.tree.get("resource_drift"))
 
 
-def _lineage(ready: ReadyStack, reading: Reading) -> str | Failure:
-    """Return the key of the seals: random, known to whoever can read the state, and to no reader of a row."""
-    place, commands = ready.place, ready.commands
-    lineage = lineage_in(reading.saved.file)
-    # Asked of the code as well, so that a replay, which has no plan file, runs the commands that were recorded.
-    if lineage is None or commands.modules[0].settings("encryption"):
-        command = commands.state()
+def _kept(planner: Planner, run: PlanRun, preview: Preview) -> Preview:
+    run.is_kept = planner.keep
+    return preview if planner.keep else replace(preview, plan=None)
+
+
+def _as_upkeep(preview: Preview) -> Preview:
+    return replace(preview, upkeep=True, notes=(*preview.notes, _ONLY_THE_STATE))
+
+
+def _destroys_for_drift(planner: Planner) -> Reason | None:
+    """Return why the row gets no hash, if only the refresh calls for a delete or a replace.
+
+    Scripts deploy the hash of a preview unattended, and expect no more of it than the code's changes.
+    """
+    destructive = Counter[tuple[str, str]](
+        (planned.change.op, str(planned.entry["address"]))
+        for planned in planner.refreshing.reading.changes
+        if planned.is_object and planned.change.op in DESTRUCTIVE
+    )
+    unasked = sorted(destructive - planner.plain().heard.outline.destructive)
+    if not unasked:
+        return None
+    actions = listed([f"{action} {address}" for action, address in unasked], _MOST)
+    return Reason(
+        "tool-error",
+        f"Because of changes outside the code, a deploy would {actions}",
+        f"Check `sluiceway drift {shlex.quote(planner.ready.place.stack.id)}` and deploy its hash with --repair-drift, "
+        "or change the code to match the objects.",
+        detail="conflict",
+        names={"object": unasked[0][1]},
+    )
+
+
+def _described(changes: tuple[Change, ...]) -> str:
+    paths = (listed(field_paths(change.changed_keys, change.edits), _MOST) or "deleted" for change in changes)
+    return listed([f"{change.address} ({what})" for change, what in zip(changes, paths, strict=True)], _MOST)
+
+
+def tool_diff(place: Workplace) -> ToolDiff:
+    """Show the preview's plan as the tool writes it. It hides what is marked; we add what we know to be secret."""
+    with planning(place) as planner:
+        run = planner.refreshing if planner.code_differs() else planner.plain()
+        if not run.refreshed:
+            run.report()
+        # The text has copies of a secret without their mark, also of one that is replaced. Only the JSON tells them.
+        differs = bool(run.reading.changes)
+        command = planner.ready.commands.show(run.file, run.heard.version, as_text=True)
         outcome = place.runner.run(command)
         if not succeeded(outcome):
-            return failure(command, outcome)
-        lineage = lineage_of(json_of(outcome))
-    elif reading.replayed:
-        # A recording holds every value in the clear, so there is nothing to guess.
-        return "" if notes.is_first(reading.tree) else "replayed"
-    if lineage is None:
-        return Failure(unreadable(f"stdout of {commands.tool.program} state pull", "a state with a lineage"))
-    place.conceal([lineage])
-    return lineage
-
-
-def tool_diff(place: Workplace) -> ToolDiff | Failure:
-    """Show the plan as the tool writes it. It hides what is marked; we add what we know to be secret."""
-    ready = initialise(place)
-    if isinstance(ready, Failure):
-        return ready
-    # The text has copies of a secret without their mark, the one that is being replaced too. Only the JSON tells them.
-    reading = read_plan(ready, new_file(place.private, "plan"), refresh=False)
-    if isinstance(reading, Failure):
-        return reading
-    reading.saved.file.unlink(missing_ok=True)
-    command = replace(ready.commands.plan_for_a_person(), shown=True)
-    outcome = place.runner.run(command)
-    if not succeeded(outcome):
-        return failure(command, outcome)
-    return ToolDiff(differs=b"\nNo changes. " not in b"\n" + outcome.stdout)
+            raise StepFailed(failure(command, outcome))
+        return ToolDiff(differs)

@@ -8,19 +8,23 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Self
 
-from sluiceway.adapters.json_trees import child, text
+from sluiceway.adapters.json_trees import child, items, mapping, text
 from sluiceway.model.changes import Change
 
 
 @dataclass(frozen=True, slots=True)
 class SavedPlan:
-    """What a deploy applies. ``digest`` is that of the file right after ``plan``; ``stated`` are its values."""
+    """What a deploy applies. ``digest`` is that of the file right after ``plan``.
+
+    ``stated`` are its values by address, and ``inputs`` the other values that an approval covers, by name.
+    """
 
     file: Path
     digest: str = field(repr=False)
     refreshed: bool
-    changes: tuple[Change, ...]
-    stated: Mapping[str, str] = field(repr=False)
+    changes: tuple[Change, ...] = ()
+    stated: Mapping[str, str] = field(default_factory=dict, repr=False)
+    inputs: Mapping[str, str] = field(default_factory=dict, repr=False)
 
     def __enter__(self) -> Self:
         return self
@@ -30,12 +34,42 @@ class SavedPlan:
 
 
 def lineage_in(file: Path) -> str | None:
-    """Return the lineage of the state that a plan starts from; None where the file is encrypted, or no plan's zip."""
+    """Return the lineage of the state that a plan starts from; None if the file is encrypted, or no plan's zip."""
+    if file.exists() and not file.stat().st_size:
+        return ""
+    state = _member(file, "tfstate")
+    return None if state is None else lineage_of(state)
+
+
+def changes_a_provider(file: Path, state: bytes) -> bool:
+    """Tell whether a plan gives an object another provider configuration than ``state`` has.
+
+    Without a refresh that is no change. It shows only in the plan's own copy of the state, unless that is encrypted.
+    """
+    planned = _providers(_member(file, "tfstate"))
+    return any(planned.get(address, providers) != providers for address, providers in _providers(state).items())
+
+
+def _providers(state: bytes | None) -> dict[str, set[str]]:
+    """Return the provider configurations of each resource in a state. With ``for_each`` its instances have them."""
     try:
-        if not file.stat().st_size:
-            return ""
+        resources = map(mapping, items(child(json.loads(state or b"{}"), "resources")))
+    except (ValueError, RecursionError):
+        return {}
+    return {
+        ascii([resource.get(key) for key in ("module", "type", "name")]): {
+            ascii((child(instance, "index_key"), child(instance, "provider") or resource.get("provider")))
+            for instance in items(resource.get("instances"))
+        }
+        for resource in resources
+        if resource.get("mode") == "managed"
+    }
+
+
+def _member(file: Path, name: str) -> bytes | None:
+    try:
         with zipfile.ZipFile(file) as archive:
-            return lineage_of(archive.read("tfstate"))
+            return archive.read(name)
     except (OSError, KeyError, EOFError, zipfile.BadZipFile, zlib.error):
         return None
 

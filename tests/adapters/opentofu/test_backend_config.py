@@ -4,11 +4,11 @@ import pytest
 from pydantic import ValidationError
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.opentofu.approval import target_of
 from sluiceway.adapters.opentofu.code.modules import Module
 from sluiceway.adapters.opentofu.code.states import location
 from sluiceway.adapters.opentofu.commands import Commands
 from sluiceway.adapters.opentofu.options import RootModuleOptions
+from sluiceway.adapters.opentofu.seal.approval import target_of
 from sluiceway.model.stacks import Stack
 from tests.fakes import FakeRunner
 from tests.messages.catalog import lay
@@ -31,7 +31,7 @@ def test_another_setting_is_another_state_init_and_approval(tmp_path):
         return (
             location(place, Module(place.directory, [".tf"])),
             Commands(place).home,
-            target_of(place.stack, "default"),
+            target_of(place.stack, "default", {}, []),
         )
 
     first = identity(key="a", bucket="b")

@@ -77,11 +77,15 @@ def test_a_deploy_applies_the_private_plan_in_its_workspace_and_leaves_no_file(t
         "TF_WORKSPACE": "other",
         "TF_CLI_ARGS": "-parallelism=2",
     }
-    row = tofu.deploy()
+    (tofu.world.root / "earlier").mkdir()
+    earlier = Tofu(tofu.world)
+    approved = preview_stack(replace(earlier.job(), private=tofu.world.root / "earlier"), NET).hash
+    row = deploy_stack(tofu.job(), NET, approve=lambda _row: Approved(approved), approved=approved)
     assert (row.outcome, row.done) == ("deployed", ("applied terraform_data.a",))
     assert tofu.does == ["version", "init", "plan", "show", "apply"]
+    assert "-refresh=false" not in tofu.asked[-3].argv
     seen = [command_environment(tofu.environment, command) for command in tofu.asked[1:]]
-    assert [it.get("TF_WORKSPACE") for it in seen] == [None, "prod", "prod", "prod"]
+    assert [it.get("TF_WORKSPACE") for it in seen] == ["prod"] * 4
     assert ["TF_CLI_ARGS" in it for it in seen] == [False, True, False, True]
     assert not [name for it in seen for name in it if name.startswith("TF_LOG")]
     assert all("-var-file=prod.tfvars" in command.argv for command in tofu.asked[1:])
@@ -152,19 +156,40 @@ def test_a_plan_that_is_not_understood_fails_and_is_removed(tofu, changed, kind)
     assert not Path(tofu.asked[-1].argv[-1]).exists()
 
 
-def test_one_init_serves_the_workspaces_of_a_directory_but_not_other_var_files(tofu):
-    stacks = [NET, replace(NET, id="b", options={**NET.options, "workspace": "b"}), replace(NET, id="c", options={})]
+def test_each_workspace_has_its_own_init_and_only_a_deploy_takes_the_lock(tofu):
+    stacks = [NET, replace(NET, id="b", options={**NET.options, "workspace": "b"})]
     job = tofu.job(*stacks)
-    assert [preview_stack(job, stack).state for stack in stacks] == ["pending"] * 3
-    first, second, third = (it.env["TF_DATA_DIR"] for it in tofu.asked if it.argv[1] == "plan")
-    assert first == second != third
-    assert tofu.does.count("init") == 2
+    assert [preview_stack(job, stack).state for stack in (*stacks, NET)] == ["pending"] * 3
+    assert [command.env["TF_WORKSPACE"] for command in tofu.asked if command.argv[1] == "init"] == ["prod", "b"]
+    assert all("-lock=false" in command.argv for command in tofu.asked if command.argv[1] == "plan")
+
+    deploy_stack(job, NET, approve=lambda row: Approved(row.hash))
+    plain, refreshing = [command.argv for command in tofu.asked if command.argv[1] == "plan"][-2:]
+    assert {"-refresh=false", "-lock=false"} <= set(plain)
+    assert "-lock-timeout=60s" in refreshing
+    assert f"-out={tofu.asked[-1].argv[-1]}" in refreshing
 
 
-def test_a_fetched_module_has_the_same_path_in_each_job(tofu):
-    (tofu.world.root / "net/main.tf").write_text('module "m" { source = "example.test/acme/m/aws" }')
-    tofu.preview()
-    assert {command.env["TF_DATA_DIR"] for command in tofu.asked[1:]} == {".terraform"}
+NO_CHANGE = '{"type":"change_summary","changes":{"add":0,"change":0,"remove":0,"operation":"plan"}}'
+
+
+@pytest.mark.parametrize(
+    ("messages", "is_shown"),
+    [
+        ([NO_CHANGE], False),
+        ([NO_CHANGE, '{"type":"outputs","outputs":{"o":{"action":"noop"}}}', '{"type":"resource_drift"}'], False),
+        ([], True),
+        ([NO_CHANGE, '{"type":"outputs","outputs":{"o":{"action":"update"}}}'], True),
+        ([NO_CHANGE, '{"type":"diagnostic","diagnostic":{"severity":"warning"}}'], True),
+        ([NO_CHANGE, '{"type":"planned_change","change":{"action":"new","resource":{"addr":"a.b"}}}'], True),
+        ([NO_CHANGE, '{"type":"of_a_later_version"}'], True),
+        ([NO_CHANGE, "no JSON"], True),
+        ([NO_CHANGE.replace('"add":0', '"later":1')], True),
+    ],
+)
+def test_show_is_left_out_only_if_the_messages_prove_that_there_is_nothing(tofu, messages, is_shown):
+    tofu.printed["plan"] = "\n".join([PRINTED["plan"].splitlines()[0], *messages])
+    assert (tofu.preview().state, "show" in tofu.does) == (("pending", True) if is_shown else ("in-sync", False))
 
 
 @pytest.mark.parametrize(("env_file", "is_shared"), [("TF_WORKSPACE=b", False), ("TOKEN=b", True), ("broken", False)])
@@ -185,17 +210,36 @@ def test_a_stack_that_is_previewed_alone_knows_its_neighbours(tofu, env_file, is
     )
 
 
-@pytest.mark.parametrize(("references", "counts"), [([], True), (["var.a"], True), (["terraform_data.b.id"], False)])
-def test_an_output_beside_an_object_counts_unless_a_refresh_could_move_it(tofu, references, counts):
+@pytest.mark.parametrize(("action", "is_listed"), [("update", True), ("delete", True), ("create", False)])
+def test_an_output_beside_an_object_is_on_the_row_and_in_the_hash(tofu, action, is_listed):
     def row(value):
-        plan = json.loads(PRINTED["show"]) | {"output_changes": {"o": {"actions": ["update"], "after": value}}}
-        plan["configuration"]["root_module"]["outputs"] = {"o": {"expression": {"references": references}}}
+        plan = json.loads(PRINTED["show"]) | {"output_changes": {"o": {"actions": [action], "after": value}}}
         tofu.printed["show"] = json.dumps(plan)
         return tofu.preview()
 
-    one, other = row("one"), row("other")
-    assert [it.address for it in one.changes] == ["terraform_data.a"]
-    assert (one.hash != other.hash) == counts
+    first, second = row("one"), row("other")
+    assert [change.address for change in first.changes] == ["output.o"] * is_listed + ["terraform_data.a"]
+    assert ("also adds output.o" in first.notes) != is_listed
+    assert first.hash != second.hash
+
+
+@pytest.mark.parametrize(("attribute", "counts"), [("size", True), ("last_backup", False)])
+def test_the_value_of_an_output_counts_unless_the_refresh_changed_what_it_reads(tofu, attribute, counts):
+    code = f'resource "terraform_data" "a" {{}}\noutput "o" {{ value = terraform_data.a.{attribute} }}'
+    (tofu.world.root / "net/main.tf").write_text(code)
+
+    def hash_with(value):
+        plan = json.loads(PRINTED["show"]) | {"output_changes": {"o": {"actions": ["update"], "after": value}}}
+        drift = {
+            "actions": ["update"],
+            "before": {"size": 1, "last_backup": 0},
+            "after": {"size": 1, "last_backup": value},
+        }
+        plan["resource_drift"] = [plan["resource_changes"][0] | {"change": drift}]
+        tofu.printed["show"] = json.dumps(plan)
+        return tofu.preview().hash
+
+    assert (hash_with("now") != hash_with("later")) == counts
 
 
 @pytest.mark.parametrize("lineage", ["", "of a state that was copied"])
@@ -229,11 +273,11 @@ output "p" { value = local.command }
         ("tail", "other", True),
         ("[1, 2]", "[2, 1]", True),
         ("==", "!=", True),
-        ("unused = 1", "unused = 2", False),
+        ("unused = 1", "unused = 2", True),
         ("b = x.y.id, c = [1, 2],", "c = [\n1,\n2,\n] # why\nb = x.y.id\n", False),
     ],
 )
-def test_an_approval_covers_the_code_behind_what_the_plan_leaves_open(tofu, old, new, counts):
+def test_with_an_unknown_argument_all_code_counts_but_not_its_layout(tofu, old, new, counts):
     def hash_of(code):
         (tofu.world.root / "net/main.tf").write_text(code)
         return tofu.preview().hash

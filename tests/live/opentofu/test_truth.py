@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from tests.live.opentofu.repo import TofuRepo, item
-from tests.live.repo import CANARY, SECRET
+from tests.live.repo import CANARY, SECRET, Answer
 
 pytestmark = pytest.mark.live
 
@@ -75,19 +75,93 @@ def test_a_deploy_does_what_its_row_shows_and_nothing_else(repo: TofuRepo) -> No
     assert repo.drift().row["state"] == "in-sync"
 
 
-def test_a_replace_that_only_the_drift_check_shows_needs_its_own_approval(repo: TofuRepo) -> None:
+def plans(answer: Answer) -> list[str]:
+    return ["plain" if "-refresh=false" in argv else "refreshing" for argv in answer.argv("plan")]
+
+
+def test_a_replace_that_only_drift_calls_for_needs_the_drift_checks_approval(repo: TofuRepo) -> None:
     repo.module(item("db", zone="north", size=1))
     repo.put_out()
-    repo.on_shelf("set", "db", zone="south")
     repo.module(item("db", zone="north", size=2))
+    before_drift = repo.preview().row["hash"]
+    repo.on_shelf("set", "db", zone="south")
 
-    plain, checked = repo.preview().row, repo.drift().row
-    assert (shown(plain), shown(checked)) == ({"db": ("update", {"size"})}, {"db": ("replace", {"size", "zone"})})
+    previewed, checked = repo.preview().row, repo.drift().row
+    assert shown(previewed) == shown(checked) == {"db": ("replace", {"size", "zone"})}
+    assert previewed.get("hash") is None
+    assert re.search("replace shelf_item.db.*sluiceway drift app.*--repair-drift", previewed["reason"]["text"])
 
-    assert repo.deploy(plain["hash"], "--repair-drift").row["outcome"] == "moved"
-    assert repo.items()["db"]["zone"] == "south"
-    assert repo.deploy(checked["hash"], "--repair-drift").row["outcome"] == "deployed"
-    assert repo.items()["db"]["zone"] == "north"
+    for arguments in ([before_drift], [checked["hash"]], [None], [before_drift, "--repair-drift"]):
+        refused = repo.deploy(*arguments)
+        assert (refused.code, refused.argv("apply")) == (1, [])
+    repaired = repo.deploy(checked["hash"], "--repair-drift")
+    assert (repaired.row["state"], plans(repaired), repo.items()["db"]["zone"]) == ("pending", ["refreshing"], "north")
+
+
+def test_a_deploy_keeps_ignored_values_and_shows_what_it_puts_back(repo: TofuRepo) -> None:
+    ignoring = "lifecycle { ignore_changes = [password] }"
+    repo.module(item("key", ignoring, password=CANARY, size=1), item("app", size=1))
+    repo.put_out()
+    repo.on_shelf("set", "key", password=SECRET, revision=7)
+    repo.on_shelf("set", "app", size=500)
+    quiet = repo.preview()
+    assert (quiet.row["state"], plans(quiet), quiet.argv("show")) == ("in-sync", ["plain"], [])
+    repo.module(item("key", ignoring, password=CANARY, size=2), item("app", size=1))
+
+    previewed = repo.preview()
+    assert shown(previewed.row) == {"key": ("update", {"size"}), "app": ("update", {"size"})}
+    assert "also writes over what was changed outside the code: shelf_item.app (size)" in previewed.notes
+    assert repo.drift().drift == {"shelf_item.app": ["size"]}
+    deployed = repo.deploy(previewed.row["hash"])
+
+    assert (deployed.row["outcome"], plans(deployed)) == ("deployed", ["refreshing"])
+    assert (repo.items()["key"]["password"], repo.items()["key"]["size"], repo.items()["app"]["size"]) == (SECRET, 2, 1)
+    clean = repo.drift()
+    assert (clean.row["state"], plans(clean), clean.argv("show")) == ("in-sync", ["refreshing"], [])
+
+    repo.on_shelf("remove", "app")
+    assert repo.deploy(previewed.row["hash"]).row["outcome"] == "in-sync"
+    repaired = repo.put_out("--repair-drift")
+    assert (repaired.row["state"], plans(repaired), repo.items()["app"]["size"]) == ("drift", ["refreshing"], 1)
+
+
+def test_drift_is_named_if_the_code_changes_the_same_path_or_its_value_is_unknown(repo: TofuRepo) -> None:
+    def module(size: int) -> None:
+        late = item("late", "tags = { revision = shelf_item.coded.revision }")
+        repo.module(item("coded", size=size), late)
+
+    module(1)
+    repo.put_out()
+    repo.on_shelf("set", "coded", size=99)
+    repo.on_shelf("set", "late", tags={"revision": "admin"})
+    module(2)
+
+    assert repo.drift().drift == {
+        "shelf_item.coded": ["size"],
+        "shelf_item.late": ["tags.revision"],
+    }
+
+
+def test_a_change_that_was_made_by_hand_already_only_updates_the_state(repo: TofuRepo) -> None:
+    repo.module(item("db", size=1), item("old"))
+    repo.put_out()
+    repo.on_shelf("set", "db", size=2)
+    repo.on_shelf("remove", "old")
+    repo.module(item("db", size=2))
+    before = repo.items()
+
+    assert "only brings the state up to date" in repo.preview().notes
+    assert repo.deploy(None).row["outcome"] == "deployed"
+    assert (repo.items(), list(repo.state()), repo.state()["shelf_item.db"]["size"]) == (before, ["shelf_item.db"], 2)
+
+
+def test_a_change_of_the_provider_alone_is_pending(repo: TofuRepo) -> None:
+    providers = [f'provider "shelf" {{\n alias = "{name}"\n dir = "{repo.machine / name}"\n}}' for name in "ab"]
+    repo.module(*providers, item("db", "provider = shelf.a"))
+    repo.put_out()
+    repo.module(*providers, item("db", "provider = shelf.b"))
+
+    assert repo.preview().changes == {"shelf_item.db": "create"}
 
 
 def test_another_value_than_the_approved_one_is_not_deployed(repo: TofuRepo) -> None:
@@ -119,4 +193,8 @@ def test_outputs_alone_are_pending_until_the_state_has_them(repo: TofuRepo) -> N
         repo.write("app/main.tf", f'output "url" {{ value = "{value}" }}')
         assert repo.put_out().row["outcome"] == "deployed"
         assert value in repo.state_file.read_text()
+    repo.write("app/main.tf", f'output "url" {{\n value = "{value}"\n sensitive = true\n}}')
+    assert repo.put_out().changes == {"output.url": "update"}
+    repo.write("app/main.tf", "")
+    assert repo.put_out().changes == {"output.url": "delete"}
     assert repo.preview().row["state"] == "in-sync"

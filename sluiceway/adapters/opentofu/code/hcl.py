@@ -1,33 +1,25 @@
-"""Reads the outline of HCL: blocks, attributes, and the texts in each expression. Nothing is evaluated.
+"""Reads the outline of HCL: blocks, attributes, and the tokens of each expression. Nothing is evaluated.
 
-It never fails, and takes linear time. What the tools would refuse gives some outline; they tell what is wrong.
+It never fails, and takes linear time. Code that the tools would refuse gives some outline; they report the error.
 """
 
-import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
-_TOKEN = re.compile(
-    r"""(?P<skip>[^\S\n]++|(?:\#|//)[^\n]*+|/\*(?:.*?\*/|.*))
-      | (?P<heredoc><<-?(?P<marker>[^\W\d][\w-]*+)\r?\n)
-      | (?P<word>\w[\w-]*+)
-      | .""",
-    re.VERBOSE | re.DOTALL,
-)
-_IN_QUOTES = re.compile(r'\\.|\$\$\{|%%\{|[$%]\{|["\n]')
-_ESCAPE = re.compile(r'\\(?:u[0-9A-Fa-f]{4}|U000[0-9A-Fa-f]{5}|[nrt"\\])|\$\$\{|%%\{')
-_ESCAPED = {r"\n": "\n", r"\r": "\r", r"\t": "\t", r"\"": '"', "\\\\": "\\", "$${": "${", "%%{": "%{"}
+from sluiceway.adapters.opentofu.code.lexer import Kind, Token, scan, starts_template, unescape
+
 _OPENING, _CLOSING = frozenset("([{"), frozenset(")]}")
 
 
-class Quoted(str):
-    """A token that is a text, without its quotes and escapes. An interpolation stands in it as it is written."""
+class Quoted(str):  # noqa: SLOT000 - a subclass of str can't have slots with data
+    """A string or a heredoc, without its quotes and escapes. An interpolation appears in it as it is written."""
 
-    __slots__ = ()
+    tokens: tuple[Token, ...] = ()
+    """The template with its quotes. Empty for a string that does not come from HCL's native syntax."""
 
 
 Expression = tuple[str, ...]
-"""The tokens of an expression: words, signs and :class:`Quoted` texts."""
+"""The words, signs and :class:`Quoted` strings of an expression. Commas separate the items of an object."""
 
 
 @dataclass(slots=True)
@@ -38,33 +30,42 @@ class Block:
     labels: tuple[str, ...] = ()
     attributes: dict[str, Expression] = field(default_factory=dict, repr=False)
     blocks: list["Block"] = field(default_factory=list, repr=False)
+    is_complete: bool = True
+    """Of a file's body: whether the outline holds every token."""
 
     def of(self, *types: str) -> list["Block"]:
-        """Return the blocks of these types that stand right in this one."""
+        """Return the blocks of these types that are directly inside this one."""
         return [block for block in self.blocks if block.type in types]
 
     def text(self, name: str) -> str:
-        """Return an attribute that is one text or one word, such as ``true``; else nothing."""
+        """Return an attribute that is one string or one word, such as ``true``; else nothing."""
         tokens = self.attributes.get(name, ())
         return tokens[0] if len(tokens) == 1 else ""
 
+    def all_blocks(self) -> Iterator["Block"]:
+        """Yield this block and all blocks inside it, in the order of the file."""
+        pending = [self]
+        while pending:
+            block = pending.pop()
+            yield block
+            pending += reversed(block.blocks)
+
     def all_attributes(self) -> Iterator[tuple[str, Expression]]:
-        """Yield the attributes of this block and of all inside it."""
-        waiting = [self]
-        while waiting:
-            block = waiting.pop()
+        """Yield the attributes of this block and of all blocks inside it."""
+        for block in self.all_blocks():
             yield from block.attributes.items()
-            waiting += reversed(block.blocks)
 
 
 def parse(text: str) -> Block:
     """Return the body of a file."""
-    opened = [Block()]
+    body = Block()
+    opened = [body]
     head: list[str] = []
     tokens = tokens_of(text)
     for token in tokens:
-        sign = "" if isinstance(token, Quoted) else token
+        sign = _sign(token)
         if sign == "=" and len(head) == 1:
+            body.is_complete &= head[0] not in opened[-1].attributes
             opened[-1].attributes[head[0]], sign = _expression(tokens)
         elif sign == "{":
             opened.append(Block(head[0] if head else "", tuple(head[1:])))
@@ -72,73 +73,99 @@ def parse(text: str) -> Block:
         elif sign not in ("\n", "}"):
             head.append(token)
             continue
+        elif head:
+            body.is_complete = False
         if sign == "}" and len(opened) > 1:
             opened.pop()
+        elif sign == "}":
+            body.is_complete = False
         head = []
-    return opened[0]
+    body.is_complete &= not head and len(opened) == 1
+    return body
+
+
+def _sign(token: str) -> str:
+    return "" if isinstance(token, Quoted) else token
 
 
 def _expression(tokens: Iterator[str]) -> tuple[Expression, str]:
     """Return the expression that comes next, and the sign that ended it."""
-    found: list[str] = []
-    depth = 0
+    expression: list[str] = []
+    brackets: list[str] = []
+    previous, starts_line = "", False
     for token in tokens:
-        sign = "" if isinstance(token, Quoted) else token
-        if not depth and sign in ("\n", "}"):
-            return tuple(found), sign
-        depth = max(0, depth + (sign in _OPENING) - (sign in _CLOSING))
-        if sign != "\n":
-            found.append(token)
-    return tuple(found), ""
+        sign = _sign(token)
+        if not brackets and sign in ("\n", "}"):
+            return tuple(expression), sign
+        if sign == "\n":
+            starts_line = True
+            continue
+        if previous == "{" and sign == "for":
+            brackets[-1] = "for"
+        if starts_line and brackets[-1] == "{" and previous not in ("{", ",") and sign not in ("}", ","):
+            expression.append(",")
+        if sign in _OPENING:
+            brackets.append(sign)
+        elif sign in _CLOSING and brackets:
+            brackets.pop()
+        expression.append(token)
+        previous, starts_line = sign, False
+    return tuple(expression), ""
 
 
 def tokens_of(text: str) -> Iterator[str]:
-    """Yield the words, signs, line ends and texts of ``text``."""
-    at = int(text.startswith("\ufeff"))
-    while found := _TOKEN.match(text, at):
-        at = found.end()
-        if found["heredoc"]:
-            end, at = _heredoc_end(text, found)
-            yield Quoted(text[found.end() : end])
-        elif found[0] == '"':
-            at = _closing_quote(text, at) + 1
-            yield Quoted(_ESCAPE.sub(_unescaped, text[found.end() : at - 1]))
-        elif not found["skip"]:
-            yield found[0]
+    """Yield the words, signs, line ends and strings of ``text``."""
+    template: list[Token] = []
+    depth = start = 0
+    for token, end in scan(text):
+        if not template and not starts_template(token):
+            yield token.text
+            continue
+        if not template:
+            start = end
+        template.append(token)
+        depth += (token.kind == "open") - (token.kind == "close")
+        if not depth:
+            yield _quoted(text[start : end - len(token.text)], template)
+            template = []
+    if template:
+        yield _quoted(text[start:], template)
 
 
-def _unescaped(escape: re.Match[str]) -> str:
-    return _ESCAPED.get(escape[0]) or chr(int(escape[0].lstrip("\\uU"), 16))
+def _quoted(content: str, template: list[Token]) -> Quoted:
+    quoted = Quoted(unescape(content) if template[0].text == '"' else content)
+    quoted.tokens = tuple(template)
+    return quoted
 
 
-def _heredoc_end(text: str, start: re.Match[str]) -> tuple[int, int]:
-    """Return where the last line of a heredoc begins and ends."""
-    at = start.end()
-    while at < len(text):
-        end = text.find("\n", at)
-        end = len(text) if end < 0 else end
-        if text[at:end].strip() == start["marker"]:
-            return at, end
-        at = end + 1
-    return len(text), len(text)
+def flatten(expression: Expression) -> list[Token]:
+    """Return the tokens of an expression, including those inside its templates."""
+    tokens: list[Token] = []
+    for part in expression:
+        if not isinstance(part, Quoted):
+            tokens.append(Token(_kind_of(part), part))
+        elif part.tokens:
+            tokens += part.tokens
+        else:
+            tokens += [Token("open", '"'), *(token for token, _ in scan(part, is_template=True)), Token("close", '"')]
+    return tokens
 
 
-def _closing_quote(text: str, at: int) -> int:
-    """Return where the text that goes on at ``at`` ends. Its interpolations may hold texts of their own."""
-    inside = ['"']
-    while found := _IN_QUOTES.search(text, at) if inside[-1] == '"' else _TOKEN.match(text, at):
-        at, sign = found.end(), found[0]
-        if inside[-1] == '"':
-            if sign in ('"', "\n"):
-                inside.pop()
-            elif sign in ("${", "%{"):
-                inside.append("{")
-        elif found["heredoc"]:
-            at = _heredoc_end(text, found)[1]
-        elif sign in ('"', "{"):
-            inside.append(sign)
-        elif sign == "}":
-            inside.pop()
-        if not inside:
-            return at - 1
-    return len(text)
+def _kind_of(text: str) -> Kind:
+    if text in _OPENING:
+        return "open"
+    if text in _CLOSING:
+        return "close"
+    return "word" if len(text) > 1 or text.isalnum() or text == "_" or not text.isascii() else "sign"
+
+
+def closing_indexes(tokens: list[Token]) -> dict[int, int]:
+    """Map the index of each opening token to that of its closing one, or to the end if it has none."""
+    closing: dict[int, int] = {}
+    opened: list[int] = []
+    for index, token in enumerate(tokens):
+        if token.kind == "open":
+            opened.append(index)
+        elif token.kind == "close" and opened:
+            closing[opened.pop()] = index
+    return closing | dict.fromkeys(opened, len(tokens))

@@ -22,6 +22,12 @@ _LABELS = {
     "provider": 1,
     "resource": 2,
     "data": 2,
+    "ephemeral": 2,
+    "action": 2,
+    "check": 1,
+    "import": 0,
+    "moved": 0,
+    "removed": 0,
 }
 _IN_TERRAFORM = {"backend": 1, "cloud": 0, "state_store": 1, "encryption": 0}
 """How many labels the blocks have that we look for: JSON does not tell a block from an attribute."""
@@ -38,7 +44,7 @@ class Module:
     def files(self) -> dict[str, str]:
         """The text of each file by its name, in the order in which the tools read them: overrides last."""
         names = code_files(names_in(self.directory), self._suffixes)
-        names.sort(key=lambda name: f"_{name.removesuffix('.json').rpartition('.')[0]}".endswith("_override"))
+        names.sort(key=is_override)
         return {name: text_of(self.directory / name) for name in names}
 
     def bodies(self, *words: str) -> Iterator[Block]:
@@ -83,6 +89,11 @@ def is_local(source: str) -> bool:
     return f"{source}/".startswith(("./", "../")) and "\0" not in source and "${" not in source and source.isprintable()
 
 
+def is_override(name: str) -> bool:
+    """Tell whether a file's blocks are merged into those of the other files."""
+    return f"_{name.removesuffix('.json').rpartition('.')[0]}".endswith("_override")
+
+
 def names_in(directory: Path) -> list[str]:
     """Return the names of the files in a directory, sorted; none where it can't be read."""
     try:
@@ -100,9 +111,10 @@ def code_files(names: Sequence[str], suffixes: Sequence[str]) -> list[str]:
 
 
 def text_of(file: Path) -> str:
-    """Return the text of a file; nothing where it can't be read, which the tool will tell."""
+    """Return the text of a file with its own line ends; nothing if it can't be read, which the tool will report."""
     try:
-        return file.read_text("utf-8-sig", "replace") if file.is_file() and file.stat().st_size <= LARGEST else ""
+        is_readable = file.is_file() and file.stat().st_size <= LARGEST
+        return file.read_bytes().decode("utf-8-sig", "replace") if is_readable else ""
     except (OSError, ValueError):
         return ""
 
@@ -121,43 +133,66 @@ def body_of(text: str, *, is_json: bool) -> Block:
     return _block("", (), _loaded(text), _LABELS) if is_json else hcl.parse(text)
 
 
+class _Pairs(tuple[tuple[str, Any], ...]):
+    """A JSON object. The tools read every value of a key that appears twice."""
+
+    __slots__ = ()
+
+
+class _Sign(str):
+    """A token that is no string."""
+
+    __slots__ = ()
+
+
 def _loaded(text: str) -> Any:
     try:
-        return json.loads(text, parse_int=str, parse_float=str)
+        return json.loads(text, object_pairs_hook=_Pairs, parse_int=str, parse_float=str)
     except (ValueError, RecursionError):
-        return {}
+        return _Pairs()
 
 
-def _block(kind: str, labels: tuple[str, ...], node: Any, inner: dict[str, int]) -> Block:
+def _pairs(node: Any) -> Iterator[tuple[str, Any]]:
+    """Yield the properties of an object, or of each object in a list: the tools accept both at every level."""
+    for element in node if isinstance(node, list) else [node]:
+        if isinstance(element, _Pairs):
+            yield from element
+
+
+def _block(kind: str, labels: tuple[str, ...], node: Any, label_counts: dict[str, int]) -> Block:
     block = Block(kind, labels)
-    for name, value in node.items() if isinstance(node, dict) else ():
-        if name in inner:
-            below = _IN_TERRAFORM if name == "terraform" else {}
-            block.blocks += [_block(name, found, body, below) for found, body in _labelled(value, inner[name])]
+    attributes: dict[str, list[str]] = {}
+    for name, value in _pairs(node):
+        if name in label_counts:
+            inner = _IN_TERRAFORM if name == "terraform" else {}
+            block.blocks += [_block(name, names, body, inner) for names, body in _labelled(value, label_counts[name])]
         else:
-            block.attributes[name] = tuple(_tokens(value))
+            attributes.setdefault(name, []).extend(_tokens(value))
+    block.attributes = {name: tuple(tokens) for name, tokens in attributes.items()}
     return block
 
 
 def _labelled(node: Any, count: int) -> Iterator[tuple[tuple[str, ...], Any]]:
-    """Yield the labels and the body of each block. At each level JSON may have a list of them."""
-    for each in node if isinstance(node, list) else [node]:
-        if not count:
-            yield (), each
-        elif isinstance(each, dict):
-            for label, rest in each.items():
-                yield from (((label, *labels), body) for labels, body in _labelled(rest, count - 1))
+    """Yield the labels and the body of each block."""
+    if not count:
+        yield from (((), body) for body in (node if isinstance(node, list) else [node]))
+        return
+    for label, rest in _pairs(node):
+        yield from (((label, *labels), body) for labels, body in _labelled(rest, count - 1))
 
 
 def _tokens(value: Any) -> Iterator[str]:
-    waiting = [value]
-    while waiting:
-        node = waiting.pop()
-        if isinstance(node, dict):
-            waiting += reversed([part for key, child in node.items() for part in (key, ("=",), child)])
+    """Yield a JSON value as the tokens of the same value in the native syntax."""
+    pending = [value]
+    while pending:
+        node = pending.pop()
+        if isinstance(node, _Sign):
+            yield str(node)
+        elif isinstance(node, _Pairs):
+            parts = [part for key, child in node for part in (key, _Sign("="), child, _Sign(","))]
+            pending += reversed([_Sign("{"), *parts[:-1], _Sign("}")])
         elif isinstance(node, list):
-            waiting += reversed(node)
-        elif isinstance(node, tuple):
-            yield from node
+            parts = [part for child in node for part in (child, _Sign(","))]
+            pending += reversed([_Sign("["), *parts[:-1], _Sign("]")])
         else:
             yield Quoted(node) if isinstance(node, str) else json.dumps(node)

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from sluiceway.adapters.json_trees import Tree, canonical, child, holds_true, items, mapping, text
+from sluiceway.adapters.json_trees import Tree, canonical, child, holds_true, mapping, text
 from sluiceway.adapters.opentofu.plan.attributes import Changed, Sides, changed, replace_paths
 from sluiceway.adapters.opentofu.plan.secrets import ObjectSecrets, Secrets
 from sluiceway.adapters.unreadable import UnknownStep, Unreadable
@@ -37,16 +37,21 @@ class Planned:
     entry: Tree = field(default_factory=dict, repr=False)
     paths: tuple[Changed, ...] = ()
 
+    @property
+    def is_object(self) -> bool:
+        """Whether it changes an object, and is no output or action."""
+        return "type" in self.entry
+
+    @property
+    def is_output(self) -> bool:
+        """Whether it changes an output of the root module."""
+        return bool(self.entry) and not self.is_object
+
 
 def planned_changes(plan: Tree, secrets: Secrets, shows: Callable[[str], bool]) -> list[Planned]:
     """Return all that applying ``plan`` does. Raises :class:`Unreadable` and :class:`UnknownStep`."""
-    found = [it for entry in managed(plan, "resource_changes") if (it := _object(entry, secrets, shows))]
-    outputs = list(_outputs(plan))
-    # Beside changes of objects outputs follow, and only the approval covers them. Alone, other stacks wait for them.
-    if found:
-        at = min(range(len(found)), key=lambda at: found[at].change.address)
-        found[at] = replace(found[at], stated=found[at].stated + "".join(sorted(_stated_by_code(outputs, plan))))
-    return [*(found or outputs), *_actions(plan)]
+    objects = (_object(entry, secrets, shows) for entry in managed(plan, "resource_changes"))
+    return [*filter(None, objects), *_outputs(plan), *_actions(plan)]
 
 
 def managed(plan: Tree, key: str) -> Iterator[Tree]:
@@ -146,22 +151,30 @@ def _shown(it: Changed, key: str, secrets: ObjectSecrets) -> ShownValue | None:
 
 
 def _stated(entry: Tree, op: Op, paths: tuple[Changed, ...]) -> str:
-    """Return the values that an approval covers. The rest of an update is computed, and a refresh moves it."""
-    sides = Sides.of(entry["change"])
-    values: list[Any] = [child(entry["change"].get("importing"), key) for key in ("id", "identity")]
+    """Return the values that an approval covers. The rest of an update is what the refresh read, and stays as it is."""
+    change, sides = entry["change"], Sides.of(entry["change"])
+    # The steps tell the order of a replace.
+    values: list[Any] = [entry.get("provider_name"), change["actions"]]
+    values += [child(change.get("importing"), key) for key in ("id", "identity")]
     if op in ("create", "replace"):
-        values += [sides.after, _unknowns(sides.unknown)]
+        # Without unset attributes, which another version of the provider may not have.
+        attributes = {name: value for name, value in mapping(sides.after).items() if value is not None}
+        values += [attributes, _unknowns(sides.unknown), _unknowns(sides.is_marked)]
     if op in ("delete", "replace"):
         values += [child(sides.before, "id")]  # the approval is for this object, not for the next one of its name
     if op == "update":
-        values += sorted(canonical([it.path, it.sides.after, _unknowns(it.sides.unknown)]) for it in paths)
-    return canonical(values)
+        values += sorted(canonical(_new_side(changed), keep_null=True) for changed in paths)
+    return canonical(values, keep_null=True)
+
+
+def _new_side(changed: Changed) -> list[Any]:
+    return [changed.path, changed.sides.after, _unknowns(changed.sides.unknown), _unknowns(changed.sides.is_marked)]
 
 
 def _unknowns(node: Any) -> Any:
     """Return a tree of unknowns without the empty parts, which each tool writes in its own way."""
     if isinstance(node, dict):
-        return {key: _unknowns(it) for key, it in node.items()} if holds_true(node) else None
+        return {key: marks for key, inner in node.items() if (marks := _unknowns(inner))} or None
     if isinstance(node, list):
         return list(map(_unknowns, node)) if holds_true(node) else None
     return node or None
@@ -178,17 +191,8 @@ def _outputs(plan: Tree) -> Iterator[Planned]:
             raise UnknownStep(address, steps)
         if _STEPS[steps] != "none":
             sides = Sides.of(change)
-            stated = canonical([sides.after, _unknowns(sides.unknown), sides.is_marked is True])
+            stated = canonical([sides.after, _unknowns(sides.unknown), sides.is_marked is True], keep_null=True)
             yield Planned(Change(address, "output", name, _STEPS[steps]), stated, {"change": change})
-
-
-def _stated_by_code(outputs: list[Planned], plan: Tree) -> Iterator[str]:
-    """Yield what the code says of changed outputs. Not a value that comes from an object: a refresh may move that."""
-    declared = child(child(plan.get("configuration"), "root_module"), "outputs")
-    for it in outputs:
-        references = items(child(child(child(declared, it.change.name), "expression"), "references"))
-        if all(text(name).startswith("var.") for name in references):
-            yield canonical([it.change.address, it.change.op]) + it.stated
 
 
 def _actions(plan: Tree) -> Iterator[Planned]:

@@ -1,0 +1,1 @@
+"""What ``init`` installs and writes: providers, modules and the lock file."""

@@ -1,0 +1,1 @@
+"""What an approval of a root module covers."""
