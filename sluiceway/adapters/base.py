@@ -22,6 +22,7 @@ __all__ = [
     "ChecksNeighbours",
     "ChecksPath",
     "ChecksVersionInPreview",
+    "EmbedsFiles",
     "FileProblem",
     "FindsStacks",
     "JobSteps",
@@ -35,6 +36,7 @@ __all__ = [
     "Sighting",
     "SuggestsValues",
     "Waits",
+    "Warns",
     "Workplace",
     "working_directory",
 ]
@@ -176,6 +178,8 @@ class Proposal:
     ``explained`` are lines on the options, which the file holds once for all stacks. ``applications`` are the names of
     what it deploys: where another tool has one of them too, that is said. With a reason in ``left_out`` it is no
     stack, and only named in a comment; ``ignore`` is a glob that keeps it from being found all the same.
+    ``notices`` are sentences that ``init`` prints, each once. One on a proposal that is left out also says that the
+    repo uses the tool: if there is no stack at all, the workflow is set up for that tool.
     """
 
     path: str
@@ -187,6 +191,7 @@ class Proposal:
     applications: frozenset[str] = frozenset()
     left_out: str = ""
     ignore: str = ""
+    notices: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -224,6 +229,15 @@ class Proposes(Protocol):
 
     def propose(self, root: Path) -> list[Proposal]:
         """Return the stacks that the files below ``root`` look like. Starts no tool."""
+        ...
+
+
+@runtime_checkable
+class EmbedsFiles(Protocol):
+    """An adapter whose code deploys files that look like another tool's stack: ``init`` leaves those out. Optional."""
+
+    def embedded_files(self, root: Path) -> Mapping[str, str]:
+        """Return those files and directories, each with the path of the code that reads it, relative to ``root``."""
         ...
 
 
@@ -267,6 +281,15 @@ class ChecksJobs(Protocol):
 
     def check_job(self, runner: str, steps: Sequence[Mapping[str, Any]]) -> str:
         """Return what a job with these steps lacks on ``runner``, one of GitHub's own, and what to do; else empty."""
+        ...
+
+
+@runtime_checkable
+class Warns(Protocol):
+    """An adapter that tells what may keep a valid stack from working: warnings of ``sluiceway check``. Optional."""
+
+    def warnings(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> list[FileProblem]:
+        """Return what the stack lacks in ``environment``, which includes its ``envFile``. Starts no tool."""
         ...
 
 

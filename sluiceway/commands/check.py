@@ -2,18 +2,25 @@
 
 import os
 import sys
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from functools import cache
 from pathlib import Path
 
+from sluiceway.adapters.base import Warns
+from sluiceway.adapters.registry import find_adapter
 from sluiceway.commands.arguments import Arguments, Exit, Format, UsageProblem
 from sluiceway.commands.output import Output
 from sluiceway.commands.project import Problems, Project, annotate_problems, open_project
+from sluiceway.config.discovery import key_path
+from sluiceway.config.document import Finding, problems_of
+from sluiceway.config.reading import read
 from sluiceway.git_checkout import default_branch, top_of
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import number
+from sluiceway.processes.env_files import EnvFileProblem, Variables, read_env_file
 from sluiceway.reports.lines import line
 from sluiceway.reports.text import problem_lines
 from sluiceway.workflows import Stacks, WorkflowReport, check_workflows
@@ -29,7 +36,9 @@ def run(args: Arguments, output: Output) -> int:
         problems = ()
     workflows = _workflows(args, project)
     problems += workflows.problems
-    warnings = (*((*project.warnings, *project.remarks) if project else ()), *workflows.warnings)
+    warnings = workflows.warnings
+    if project:
+        warnings = (*project.warnings, *project.remarks, *_adapter_warnings(args, project), *warnings)
     if args.github:
         with JobLog(sys.stderr, github=True) as log:
             annotate_problems(log, args, "error", problems)
@@ -40,6 +49,22 @@ def run(args: Arguments, output: Output) -> int:
         lines.append(line(f"No problems in {number(len(stacks), 'stack')}." if stacks else project.why_no_stacks()))
     output.report(args.format, lines, lambda form: _render(form, problems, stacks))
     return Exit.USAGE if problems else Exit.DONE
+
+
+def _adapter_warnings(args: Arguments, project: Project) -> Iterator[Problem]:
+    """Yield what the adapters warn of. A stack whose env file can't be read here is skipped: it may hold the rest."""
+    indexes = {entry.stack.id: entry.index for entry in project.config.entries}
+    reading = cache(lambda: read(project.root, find_adapter))  # only for the lines of warnings
+    for stack in project.stacks:
+        adapter: object = find_adapter(stack.tool)
+        if stack.id not in indexes or not isinstance(adapter, Warns):
+            continue
+        variables = read_env_file(project.root / stack.env_file) if stack.env_file else Variables()
+        if isinstance(variables, EnvFileProblem):
+            continue
+        for warning in adapter.warnings(stack, project.root, {**args.environ, **variables}):
+            key = ("stacks", indexes[stack.id], *key_path(warning.key))
+            yield from problems_of([Finding(reading().position(key), key, warning.problem)], reading().file)
 
 
 def _workflows(args: Arguments, project: Project | None) -> WorkflowReport:

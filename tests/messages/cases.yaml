@@ -468,6 +468,13 @@ problems:
       net/main.tf: ""
       db/main.tf: ""
 
+  - says: "A partial backend:"
+    files:
+      sluiceway.yaml: |
+        stacks:
+          - {path: net, tool: opentofu}
+      net/main.tf: "terraform {\n  backend \"s3\" {}\n}\n"
+
 unseen: # and why no case can show it
   "the others were not searched": it takes 200,000 directories
   "as in the colours of a terminal": said of manifests; sluiceway.yaml is refused for it before it is parsed

@@ -33,6 +33,13 @@ def _result_of(step: Callable[[], _Result]) -> _Result | Failure:
         return Failure(error.reason)
 
 
+def _explained(place: Workplace, result: _Result | Failure) -> _Result | Failure:
+    """Add the settings that a partial backend lacks to a failure of ``init``."""
+    from sluiceway.adapters.opentofu.code.states import with_missing_settings
+
+    return with_missing_settings(place, result) if isinstance(result, Failure) else result
+
+
 class OpenTofuAdapter:
     """``tool: opentofu`` or ``tool: terraform``. The two differ in little more than the program's name."""
 
@@ -57,6 +64,12 @@ class OpenTofuAdapter:
 
         return check_tool(stack, earlier)
 
+    def warnings(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> list[FileProblem]:
+        """Return a warning if the stack's backend lacks a required setting."""
+        from sluiceway.adapters.opentofu.code.files import warnings
+
+        return warnings(stack, root, environment)
+
     def check_version(self, runner: Runner, root: Path) -> Reason | None:
         """Return why the tool can't be used, or None: it can't be started, prints no version, or is too old."""
         tool = TOOLS[self.tool]
@@ -79,7 +92,7 @@ class OpenTofuAdapter:
         """Return what a deploy would change. No object is read if the code equals the state."""
         from sluiceway.adapters.opentofu.preview import preview
 
-        return _result_of(lambda: preview(place, keep=keep))
+        return _explained(place, _result_of(lambda: preview(place, keep=keep)))
 
     def drift(self, place: Workplace, preview: Preview) -> DriftFound | CannotCheck | Failure:
         """Return what a refreshing plan would put back, and that plan's preview in the place of ``preview``."""
@@ -91,7 +104,7 @@ class OpenTofuAdapter:
         """Show the plan as the tool writes it for a person."""
         from sluiceway.adapters.opentofu.preview import tool_diff
 
-        return _result_of(lambda: tool_diff(place))
+        return _explained(place, _result_of(lambda: tool_diff(place)))
 
     def deploy(self, place: Workplace, plan: Plan, *, repair_drift: bool = False) -> Deployed | Failure:  # noqa: ARG002
         """Apply exactly ``plan``. It has refreshed, so it also repairs."""
@@ -111,11 +124,17 @@ class OpenTofuAdapter:
 
         return propose(root, self.tool)
 
-    def job_steps(self, top: Path, paths: Sequence[str]) -> JobSteps:  # noqa: ARG002
+    def embedded_files(self, root: Path) -> dict[str, str]:
+        """Return the manifests and charts that modules read, each with the path of such a module."""
+        from sluiceway.adapters.opentofu.code.proposals import embedded_files
+
+        return embedded_files(root, self.tool)
+
+    def job_steps(self, top: Path, paths: Sequence[str]) -> JobSteps:
         """Return the steps that give a GitHub job the tool, and an example of credentials."""
         from sluiceway.adapters.opentofu.job_steps import steps_for
 
-        return steps_for(self.tool)
+        return steps_for(self.tool, top, paths)
 
     def check_job(self, runner: str, steps: Sequence[Mapping[str, Any]]) -> str:
         """Return why a GitHub job ends up without the tool; empty where it may have it."""

@@ -1,22 +1,25 @@
 """What a GitHub job needs for OpenTofu or Terraform, which GitHub's runners don't have."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import JobSteps
-from sluiceway.adapters.opentofu.tools import TOOLS
+from sluiceway.adapters.opentofu.code.versions import Choice, Version, choose
+from sluiceway.adapters.opentofu.tools import TOOLS, Tool
+from sluiceway.model.text import visible
 
 _INSTALL = {
     "opentofu": """\
-# Name the version that you use. The action's wrapper would change what the tool prints.
+# <about> The action's wrapper would change what the tool prints.
 - uses: opentofu/setup-opentofu@a1320f892987e89d278cc92dc5adc984fb93aca4 # v2.0.2
-  with: {tofu_version: 1.12.6, tofu_wrapper: false}
+  with: {tofu_version: <version>, tofu_wrapper: false}
 """,
     "terraform": """\
-# Name the version that you use. The action's wrapper would change what the tool prints.
+# <about> The action's wrapper would change what the tool prints.
 - uses: hashicorp/setup-terraform@dfe3c3f87815947d99a8997f908cb6525fc44e9e # v4.0.1
-  with: {terraform_version: 1.15.5, terraform_wrapper: false}
+  with: {terraform_version: <version>, terraform_wrapper: false}
 """,
 }
 _CREDENTIALS = """\
@@ -26,12 +29,33 @@ _CREDENTIALS = """\
 """
 _MAY_BRING_IT = re.compile(r"tofu|terraform|\b(?:tenv|tfenv|tfswitch)\b", re.IGNORECASE)
 _WITH_TERRAFORM = "ubuntu-22.04"
+_MAX_NAMED = 3
 
 
-def steps_for(tool: str) -> JobSteps:
-    """Return the step that installs ``tool``, and an example of credentials."""
-    to_do = f"For {TOOLS[tool].name}, give the job `dashboard` the credentials of the backends and providers."
-    return JobSteps(_INSTALL[tool], _CREDENTIALS, to_do=to_do)
+def steps_for(tool: str, top: Path, paths: Sequence[str]) -> JobSteps:
+    """Return the step that installs the version that the root modules at ``paths`` ask for, and example credentials."""
+    choice = choose(tool, top, paths)
+    about = f"This version fits {choice.origin}." if choice.origin else "Name the version that you use."
+    install = _INSTALL[tool].replace("<about>", about).replace("<version>", _dotted(choice.version))
+    return JobSteps(install, _CREDENTIALS, to_do=" ".join(_to_do(TOOLS[tool], choice)))
+
+
+def _to_do(tool: Tool, choice: Choice) -> Iterator[str]:
+    yield f"For {tool.name}, give the job `dashboard` the credentials of the backends and providers."
+    version = _dotted(choice.version)
+    if choice.version < tool.floor:
+        yield (
+            f"The job installs {version}, as {choice.origin} asks, but Sluiceway needs {_dotted(tool.floor)} or newer: "
+            "upgrade the repo and the workflow."
+        )
+    if choice.misfits:
+        more = f" and {len(choice.misfits) - _MAX_NAMED} more" if choice.misfits[_MAX_NAMED:] else ""
+        names = visible(", ".join(choice.misfits[:_MAX_NAMED]))
+        yield f"Version {version} does not fit {names}{more}: agree on one, or install a version manager such as tenv."
+
+
+def _dotted(version: Version) -> str:
+    return ".".join(map(str, version))
 
 
 def lacks(tool: str, runner: str, steps: Sequence[Mapping[str, Any]]) -> str:

@@ -60,6 +60,9 @@ _TO_DO = (
     "For Pulumi, set the secret PULUMI_ACCESS_TOKEN, or the variable PULUMI_BACKEND_URL and the secret "
     "PULUMI_CONFIG_PASSPHRASE, and give the job `dashboard` the providers' credentials."
 )
+_NO_STACKS = (
+    "Once each stack has its Pulumi.NAME.yaml, `sluiceway init --force` adds the steps for the programs' languages."
+)
 _RUNNERS_WITH_IT = ("ubuntu-22.04", "ubuntu-24.04")
 
 
@@ -74,7 +77,8 @@ def job_steps(top: Path, paths: Sequence[str]) -> JobSteps:
     """Return the steps for the projects at ``paths``. Packages come before the login: their scripts don't get it."""
     projects = {path: project for path in sorted(set(paths)) if (project := read_project(top / path))}
     languages = dict.fromkeys(step for project in projects.values() for step in _language_steps(project, top))
-    return JobSteps("".join([_PULUMI, *languages, *map(_install_step, projects)]), _LOGIN, to_do=_TO_DO)
+    install = "".join([_PULUMI, *languages, *map(_install_step, projects)])
+    return JobSteps(install, _LOGIN, to_do=_TO_DO if paths else f"{_TO_DO} {_NO_STACKS}")
 
 
 def _language_steps(project: Project, top: Path) -> Iterator[str]:

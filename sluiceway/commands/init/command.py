@@ -11,7 +11,7 @@ from pathlib import Path
 from sluiceway.adapters.base import JobSteps
 from sluiceway.commands.arguments import Arguments, Exit, UsageProblem
 from sluiceway.commands.init.config_text import config_text
-from sluiceway.commands.init.proposals import Proposed, proposed
+from sluiceway.commands.init.proposals import Proposed, proposed, tools_in_use
 from sluiceway.commands.init.workflow_text import ACTION, BRANCH, job_steps, workflow_text
 from sluiceway.commands.output import Output, write_whole
 from sluiceway.config.file import NAMES
@@ -81,10 +81,10 @@ class Target:
 
 def _paths(proposals: Proposed, below: str) -> dict[str, list[str]]:
     """Return the paths of each tool's stacks, from the top of the checkout."""
-    paths: dict[str, list[str]] = {}
+    paths: dict[str, list[str]] = {tool: [] for tool in tools_in_use(proposals)}
     for tool, one in proposals:
         if not one.left_out:
-            paths.setdefault(tool, []).append(Path(below, one.path).as_posix())
+            paths[tool].append(Path(below, one.path).as_posix())
     return paths
 
 
@@ -141,6 +141,8 @@ def _say_what_was_written(output: Output, targets: Sequence[Target], proposals: 
     count = sum(not one.left_out for _tool, one in proposals)
     left_out = f"; {shown} says what was left out, and why" if count < len(proposals) else ""
     output.text(f"\n{number(count, 'stack')} found{left_out}.\n")
+    for notice in dict.fromkeys(notice for _tool, proposal in proposals for notice in proposal.notices):
+        output.text(f"{visible(notice)}\n")
     first = "look through" if count else "declare your stacks in"
     output.text(f"Next: {first} {shown}, then run `sluiceway preview{at}`. It changes nothing.\n")
     if not repository and any(one.options.get("prune") for _tool, one in proposals if not one.left_out):

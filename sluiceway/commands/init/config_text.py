@@ -10,10 +10,10 @@ from typing import Any
 
 import yaml
 
-from sluiceway.adapters.base import Proposal
+from sluiceway.adapters.base import FindsStacks, Proposal
 from sluiceway.adapters.layout import SAMPLES
-from sluiceway.commands.init.proposals import Proposed, ignored, usual_values
-from sluiceway.model.show_values import USUAL
+from sluiceway.adapters.registry import find_adapter
+from sluiceway.commands.init.proposals import USUAL_TOOL, Proposed, ignored, tools_in_use, usual_values
 from sluiceway.model.text import visible
 
 _WIDTH = 118
@@ -26,6 +26,13 @@ _NO_STACKS = """\
 #   - path: app # a directory of manifests, a kustomization, or one file
 #     tool: kubectl
 #     options: {namespace: shop, prune: true}
+stacks: []
+"""
+_NO_STACKS_OF_TOOL = """\
+# Nothing here is ready to be a stack. Declare one like this, in place of the line below:
+# stacks:
+#   - path: infra
+{name}#     tool: {tool}
 stacks: []
 """
 _SETTINGS = """\
@@ -58,16 +65,25 @@ def config_text(proposals: Proposed, repository: str) -> str:
     """Return the file: the stacks with their options explained once, what is left out and why, and the settings."""
     kept = [(tool, one) for tool, one in proposals if not one.left_out]
     explained = _comment(dict.fromkeys(line for _tool, one in kept for line in one.explained))
-    stacks = f"{explained}stacks:\n" + "\n".join(_entry(tool, one) for tool, one in kept) if kept else _NO_STACKS
+    stacks = f"{explained}stacks:\n" + "\n".join(_entry(tool, one) for tool, one in kept)
+    tools = tools_in_use(proposals)
     left_out = _comment(_left_out([one for _tool, one in proposals if one.left_out]))
     globs = [{"glob": glob, "reason": SAMPLES} for glob in ignored(proposals)]
     ignore = "ignore:\n" + textwrap.indent(_dumped(globs), "  ") if globs else ""
-    values = usual_values(proposals) if kept else list(USUAL)
+    values = usual_values(proposals)
     shown = _SHOWN + textwrap.indent(yaml.safe_dump(values), "    ") if values else ""
     name = f"repository: {repository}\n" if repository else "# repository: OWNER/NAME\n"
-    prunes = not kept or any(one.options.get("prune") for _tool, one in kept)
-    parts = [_HEAD, _REPOSITORY + name if prunes else "", stacks, left_out, ignore, _SETTINGS, shown]
-    return "\n".join(filter(None, parts))
+    prunes = any(one.options.get("prune") for _tool, one in kept) if kept else tools[0] == USUAL_TOOL
+    parts = [_HEAD, _REPOSITORY + name if prunes else "", stacks if kept else _no_stacks(tools[0]), left_out, ignore]
+    return "\n".join(filter(None, [*parts, _SETTINGS, shown]))
+
+
+def _no_stacks(tool: str) -> str:
+    """Return an empty list of stacks, with an example for ``tool``."""
+    if tool == USUAL_TOOL:
+        return _NO_STACKS
+    name = "#     name: prod\n" if isinstance(find_adapter(tool), FindsStacks) else ""
+    return _NO_STACKS_OF_TOOL.format(name=name, tool=visible(tool))
 
 
 def _dumped(items: list[dict[str, Any]]) -> str:

@@ -1,9 +1,10 @@
 """Collects the stacks that the adapters propose, and leaves out those that ``check`` would refuse."""
 
+from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
 
-from sluiceway.adapters.base import FindsStacks, Proposal, Proposes, SuggestsValues
+from sluiceway.adapters.base import EmbedsFiles, FindsStacks, Proposal, Proposes, SuggestsValues
 from sluiceway.adapters.layout import SAMPLES, and_above, samples_above
 from sluiceway.adapters.registry import find_adapter, known_tools
 from sluiceway.config.keys import repo_path
@@ -13,27 +14,87 @@ from sluiceway.model.stacks import Stack
 
 Proposed = list[tuple[str, Proposal]]
 """Proposals, each with its tool."""
+USUAL_TOOL = "kubectl"
+"""For a repo that shows no sign of any tool."""
 
 
 def proposed(root: Path) -> Proposed:
     """Return the stacks that the files look like and what is left out, by path; one path is one tool's."""
-    found = _searched(root)
-    programs = {one.path: tool for tool, one in found if not one.left_out and one.path != "."}
-    for tool in known_tools():
-        adapter = find_adapter(tool)
-        taken = {one.path for _tool, one in found if not one.left_out}
-        proposals: list[Proposal] = adapter.propose(root) if isinstance(adapter, Proposes) else []
-        found += [
-            (tool, replace(_within(one, programs), left_out=one.left_out or _refused(root, tool, one)))
-            for one in proposals
-            if one.path not in taken
+    adapters: dict[str, object] = {tool: find_adapter(tool) for tool in known_tools()}
+    embedding = {tool: adapter for tool, adapter in adapters.items() if isinstance(adapter, EmbedsFiles)}
+    proposals = _searched(root)
+    projects = {proposal.path: tool for tool, proposal in proposals if proposal.left_out and proposal.path != "."}
+    # Programs and root modules come first, because they may deploy the manifests that lie in their directories.
+    proposals += _proposed_by(embedding, root, proposals)
+    programs = {proposal.path: tool for tool, proposal in proposals if not proposal.left_out and proposal.path != "."}
+    others = _proposed_by({tool: adapters[tool] for tool in adapters if tool not in embedding}, root, proposals)
+    if any(not proposal.left_out for _tool, proposal in others):
+        others = _without_embedded(others, root, embedding)
+        others = [(tool, _within(proposal, projects | programs)) for tool, proposal in others]
+    proposals = _without_samples(root, proposals + others)
+    proposals = _without_parts_of(projects, proposals)
+    return _related(sorted(proposals, key=lambda pair: pair[1].path))
+
+
+def tools_in_use(proposals: Proposed) -> list[str]:
+    """Return the tools of the stacks. If there is none, return the tools whose files were left out."""
+    for tools in (
+        {tool for tool, proposal in proposals if not proposal.left_out},
+        {tool for tool, proposal in proposals if proposal.notices},
+        {tool for tool, proposal in proposals if isinstance(find_adapter(tool), EmbedsFiles)},
+    ):
+        if tools:
+            return sorted(tools)
+    return [USUAL_TOOL]
+
+
+def _proposed_by(adapters: Mapping[str, object], root: Path, earlier: Proposed) -> Proposed:
+    """Return what ``adapters`` propose at paths that are not an earlier stack's."""
+    proposals: Proposed = []
+    for tool, adapter in adapters.items():
+        taken = {proposal.path for _tool, proposal in (*earlier, *proposals) if not proposal.left_out}
+        proposals += [
+            (tool, replace(proposal, left_out=proposal.left_out or _refused(root, tool, proposal)))
+            for proposal in (adapter.propose(root) if isinstance(adapter, Proposes) else [])
+            if proposal.path not in taken
         ]
-    return _related(sorted(_without_samples(root, found), key=lambda pair: pair[1].path))
+    return proposals
+
+
+def _without_embedded(proposals: Proposed, root: Path, adapters: Mapping[str, EmbedsFiles]) -> Proposed:
+    """Leave out the stacks whose files another tool's code reads: two owners would undo each other's deploys."""
+    reasons = {
+        path: f"read by the {tool} code in {reader}, which probably deploys it"
+        for tool, adapter in adapters.items()
+        for path, reader in adapter.embedded_files(root).items()
+    }
+    below = {parent: reason for path, reason in reasons.items() for parent in and_above(path)}
+
+    def left_out(proposal: Proposal) -> str:
+        return proposal.left_out or (below if proposal.options.get("recursive") else reasons).get(proposal.path, "")
+
+    return [(tool, replace(proposal, left_out=left_out(proposal))) for tool, proposal in proposals]
+
+
+def _without_parts_of(projects: Mapping[str, str], proposals: Proposed) -> Proposed:
+    """Leave out the stacks if all lie in or directly above ``projects`` that have no stack: they are their inputs."""
+    parents = {and_above(path)[1]: path for path in projects}
+    parents.pop(".", None)
+
+    def project_of(path: str) -> str | None:
+        return next((parent for parent in and_above(path) if parent in projects), parents.get(path))
+
+    stacks = [(tool, proposal) for tool, proposal in proposals if not proposal.left_out]
+    is_program = any(isinstance(find_adapter(tool), (FindsStacks, EmbedsFiles)) for tool in dict(stacks))
+    if is_program or not all(project_of(proposal.path) for _tool, proposal in stacks):
+        return proposals
+    reason = "files in or beside a project that has no stack yet, and whose program may deploy them"
+    return [(tool, replace(proposal, left_out=proposal.left_out or reason)) for tool, proposal in proposals]
 
 
 def usual_values(proposals: Proposed) -> list[str]:
     """Return what ``dashboard.showValues`` usually has for the tools of these stacks."""
-    adapters: list[object] = [find_adapter(tool) for tool, one in proposals if not one.left_out]
+    adapters: list[object] = [find_adapter(tool) for tool in tools_in_use(proposals)]
     return list(dict.fromkeys(it for one in adapters if isinstance(one, SuggestsValues) for it in one.usual_values()))
 
 
@@ -44,14 +105,17 @@ def _searched(root: Path) -> Proposed:
         explained = (f"Stacks of {it.tool} are found without an entry too. With one, a missing tool or login fails.",)
         left_out = "" if it.is_stack else f"files of {it.tool} that make no stack; `sluiceway check` says why"
         proposal = Proposal(it.path, {}, name=it.seen.name, explained=explained, left_out=left_out)
-        if it.is_stack and (wrong := _refused(root, it.tool, proposal)):
+        if not it.is_stack:
+            notice = f"Some files of {it.tool} make no stack: `sluiceway check` says what they lack."
+            proposal = replace(proposal, notices=(notice,))
+        elif wrong := _refused(root, it.tool, proposal):
             proposal = replace(proposal, unsure=f"`sluiceway check` names a file of it that {wrong}")
         found.append((it.tool, proposal))
     return found
 
 
 def _within(proposal: Proposal, programs: dict[str, str]) -> Proposal:
-    """Say of a stack that lies in the directory of a found one that it may be a part of that."""
+    """Warn that a stack in the directory of a program or a root module may be a part of that."""
     path = next((path for path in and_above(proposal.path) if path in programs), None)
     if path is None:
         return proposal
@@ -76,7 +140,7 @@ def _refused(root: Path, tool: str, proposal: Proposal) -> str:
 def _without_samples(root: Path, found: Proposed) -> Proposed:
     """Leave out tests, docs and examples, unless the repo has nothing else."""
     above = {one.path: samples_above(root, one.path) for _tool, one in found}
-    if all(one.left_out or above[one.path] for _tool, one in found):
+    if all((one.left_out and not one.notices) or above[one.path] for _tool, one in found):
         return found
     return [(tool, _sample(tool, one, above[one.path]) if above[one.path] else one) for tool, one in found]
 

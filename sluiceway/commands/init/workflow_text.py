@@ -11,13 +11,12 @@ import yaml
 
 from sluiceway.adapters.base import JobSteps, SetsUpJobs
 from sluiceway.adapters.registry import find_adapter
+from sluiceway.commands.init.proposals import USUAL_TOOL
 
 ACTION = "YOUR.ORG/sluiceway@main"
 """What stands in the template for the repository that holds the action. No account can have a dot in its name."""
 BRANCH = "main"
 """What stands in the template for the default branch."""
-_USUAL_TOOL = "kubectl"
-"""For a repo in which no stack is found: that of the example in its ``sluiceway.yaml``."""
 
 _ABOUT_PREVIEWS = (
     "The two jobs below show in a comment what merging a pull request would deploy (docs/pull-requests.md of "
@@ -40,7 +39,7 @@ _PATTERN = re.compile(r"[!+?*\[\]\\]")
 
 def job_steps(top: Path, paths: Mapping[str, Sequence[str]]) -> dict[str, JobSteps]:
     """Return what a job needs for each tool, given its stacks' ``paths``; a reminder where an adapter doesn't say."""
-    adapters = {tool: find_adapter(tool) for tool in sorted(paths or [_USUAL_TOOL])}
+    adapters = {tool: find_adapter(tool) for tool in sorted(paths or [USUAL_TOOL])}
     return {
         tool: adapter.job_steps(top, paths.get(tool, ()))
         if isinstance(adapter, SetsUpJobs)

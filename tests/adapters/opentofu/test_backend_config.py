@@ -5,10 +5,12 @@ from pydantic import ValidationError
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.opentofu.code.modules import Module
-from sluiceway.adapters.opentofu.code.states import location
+from sluiceway.adapters.opentofu.code.states import location, with_missing_settings
 from sluiceway.adapters.opentofu.commands import Commands
 from sluiceway.adapters.opentofu.options import RootModuleOptions
 from sluiceway.adapters.opentofu.seal.approval import target_of
+from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
 from tests.fakes import FakeRunner
 from tests.messages.catalog import lay
@@ -37,6 +39,21 @@ def test_another_setting_is_another_state_init_and_approval(tmp_path):
     first = identity(key="a", bucket="b")
     assert first == identity(bucket="b", key="a")
     assert not set(first) & set(identity(key="other", bucket="b"))
+
+
+@pytest.mark.parametrize(
+    ("options", "detail", "added"),
+    [
+        ({}, None, ", and the s3 backend lacks bucket and key"),
+        ({"backendConfig": {"key": "k"}}, None, ", and the s3 backend lacks bucket"),
+        ({"backendConfig": {"key": "k", "bucket": "b"}}, None, ""),
+        ({}, "state-unreadable", ""),
+    ],
+)
+def test_a_failed_init_names_the_missing_settings(tmp_path, options, detail, added):
+    failure = Failure(Reason("preparation-failed", "init failed", "Read the log.", detail=detail, exit_code=1))
+    reason = with_missing_settings(workplace(tmp_path, **options), failure).reason
+    assert (reason.what, "backendConfig" in reason.next_step) == (f"init failed{added}", bool(added))
 
 
 @pytest.mark.parametrize(

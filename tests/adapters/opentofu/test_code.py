@@ -55,6 +55,40 @@ def test_a_push_concerns_a_stack_through_modules_var_files_links_and_files(tmp_p
     )
 
 
+ALL_MODULES = ("modules/db/**", "modules/net/**", "other/**", "shared/**")
+BELOW_MODULES = ("modules/**", "modules/db/**", "modules/net/**", "shared/**")
+
+
+@pytest.mark.parametrize(
+    ("source", "expected"),
+    [
+        ('"../modules/${var.kind}"', BELOW_MODULES),
+        ('"${path.module}/../modules/${local.kind}"', BELOW_MODULES),
+        ('format("../modules/%s", var.unset)', BELOW_MODULES),
+        ('"../modules/${local.fixed}"', ("modules/db/**", "shared/**")),
+        ('var.kind == "net" ? "../modules/net" : ("../other")', ("modules/net/**", "other/**")),
+        ("var.unset", ALL_MODULES),
+        ("var.path", ALL_MODULES),
+        ("lower(local.circle)", ALL_MODULES),
+        ('"${var.registry}/net/aws"', ()),
+        ('"git::https://git.example/${var.unset}"', ()),
+    ],
+)
+def test_a_source_with_a_variable_claims_all_that_it_can_be(tmp_path, source, expected):
+    files = {
+        "net/main.tf": f'module "m" {{ source = {source} }}\nvariable "kind" {{ default = "net" }}\n'
+        'locals {\n kind = var.kind\n fixed = "db"\n circle = local.circle\n}',
+        "net/terraform.tfvars": 'path = "../other"\nregistry = "example.test/acme"',
+        "modules/net/main.tf": "",
+        "modules/db/main.tf": 'module "m" { source = "../../shared" }',
+        "shared/main.tf": "",
+        "other/main.tf": "",
+        "docs/index.md": "",
+    }
+    lay(files, tmp_path)
+    assert opentofu.reads(stack("net"), tmp_path) == expected
+
+
 def test_secrets_are_known_before_the_tool_runs(tmp_path):
     marked = "".join(f'variable "{name}" {{ sensitive = true }}\n' for name in "abcd")
     files = {
@@ -73,8 +107,12 @@ A, B = stack("a"), stack("b")
 WITH_FILES = stack("a", varFiles=["a"]), stack("b", varFiles=["b"])
 WITH_BACKENDS = stack("a", backendConfigFiles=["a"]), stack("b", backendConfigFiles=["b"])
 APART = A, stack("b", "db")
-BY_VARIABLE = backend("s3", 'key = "${local.env}/state"') + "locals {\n env = var.env\n}\n"
-BY_FUNCTION = backend("s3", "key = lower(var.env)")
+BUCKET = 'bucket = "b"\n'
+AS_JSON = '{"terraform":{"backend":{"s3":{"key":"k","bucket":"b"}}}}'
+GCS = {"net/a.tf": backend("gcs")}
+TAGGED = 'terraform {{\n cloud {{\n organization = "o"\n workspaces {{ tags = ["{}"] }}\n }}\n}}'
+BY_VARIABLE = backend("s3", BUCKET + 'key = "${local.env}/state"') + "locals {\n env = var.env\n}\n"
+BY_FUNCTION = backend("s3", BUCKET + "key = lower(var.env)")
 SETTINGS = {"net/a": 'env = "a"\nkey = "a"\nsize = 1', "net/b": 'env = "b"\nkey = "b"'}
 SAME_SETTINGS = {"net/a": SETTINGS["net/a"], "net/b": 'env = "a"\nkey = "a"\nregion = "x"'}
 
@@ -87,20 +125,26 @@ SAME_SETTINGS = {"net/a": SETTINGS["net/a"], "net/b": 'env = "a"\nkey = "a"\nreg
         ((A, stack("b", workspace="b")), {"net/a.tf": ""}, False),
         ((A, replace(B, env_file="TF_WORKSPACE")), {"net/a.tf": ""}, False),
         ((A, replace(B, env_file="TF_HTTP_ADDRESS")), {"net/a.tf": backend("http")}, False),
-        ((A, replace(B, env_file="TF_HTTP_PASSWORD")), {"net/a.tf": backend("http")}, True),
-        (WITH_BACKENDS, {"net/a.tf": backend("s3"), **SETTINGS}, False),
-        (WITH_BACKENDS, {"net/a.tf": backend("s3"), **SAME_SETTINGS}, True),
+        ((A, replace(B, env_file="TF_HTTP_PASSWORD")), {"net/a.tf": backend("http", 'address = "a"')}, True),
+        (APART, dict.fromkeys(("net/a.tf", "db/a.tf"), backend("s3")), False),
+        (APART, dict.fromkeys(("net/a.tf", "db/a.tf"), backend("s3", BUCKET)), False),
+        (APART, {"net/a.tf": TAGGED.format("net"), "db/a.tf": TAGGED.format("db")}, False),
+        (APART, dict.fromkeys(("net/a.tf", "db/a.tf"), TAGGED.format("net")), True),
+        ((stack("a", backendConfig={"bucket": "b"}), stack("b", backendConfig={"bucket": "b"})), GCS, True),
+        ((stack("a", backendConfig={"bucket": "a"}), stack("b", backendConfig={"bucket": "b"})), GCS, False),
+        (WITH_BACKENDS, {"net/a.tf": backend("s3", BUCKET), **SETTINGS}, False),
+        (WITH_BACKENDS, {"net/a.tf": backend("s3", BUCKET), **SAME_SETTINGS}, True),
         (WITH_FILES, {"net/a.tf": BY_VARIABLE, **SETTINGS}, False),
         (WITH_FILES, {"net/a.tf": BY_VARIABLE, **SAME_SETTINGS}, True),
         (WITH_FILES, {"net/a.tf": BY_FUNCTION, **SETTINGS}, False),
         (WITH_FILES, {"net/a.tf": BY_FUNCTION, **SAME_SETTINGS}, True),
         (APART, {"net/a.tf": "", "db/a.tf": ""}, False),
         (APART, {"net/a.tf": "", "db/a.tf": backend("local", 'path = "../net/terraform.tfstate"')}, True),
-        (APART, dict.fromkeys(("net/a.tf", "db/a.tf"), backend("s3", 'key = "copied"')), True),
-        (APART, dict.fromkeys(("net/a.tf", "db/a.tf"), backend("s3", "key = basename(path.cwd)")), False),
+        (APART, dict.fromkeys(("net/a.tf", "db/a.tf"), backend("s3", BUCKET + 'key = "copied"')), True),
+        (APART, dict.fromkeys(("net/a.tf", "db/a.tf"), backend("s3", BUCKET + "key = basename(path.cwd)")), False),
         (
             APART,
-            {"net/a.tf": backend("s3", 'key = "k"'), "db/a.tf.json": '{"terraform":{"backend":{"s3":{"key":"k"}}}}'},
+            {"net/a.tf": backend("s3", BUCKET + 'key = "k"'), "db/a.tf.json": AS_JSON},
             True,
         ),
     ],

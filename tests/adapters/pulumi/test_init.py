@@ -9,6 +9,7 @@ import yaml
 from sluiceway.adapters.pulumi.job_steps import job_steps
 from sluiceway.config.discovery import discover
 from tests.adapters.kubectl.test_proposals import app
+from tests.adapters.opentofu.test_init import Initialised
 from tests.commands.test_init import begun
 from tests.fakes import lay_out, pulumi_project
 
@@ -33,6 +34,19 @@ def test_manifests_in_a_project_may_be_the_programs(tmp_path):
     lay_out(tmp_path, pulumi_project("infra", "dev") | {"infra/k8s/b.yaml": app("b")})
     assert begun(tmp_path) == {"infra": "pulumi", "infra/k8s": "kubectl"}
     assert "# Lies in infra, and pulumi may deploy it from there" in (tmp_path / "sluiceway.yaml").read_text()
+
+
+def test_projects_without_stack_files_get_pulumis_login_and_no_kubeconfig(tmp_path):
+    manifests = {f"{path}/all.yaml": app(path[0]) for path in ("web/k8s", "crds", "examples/a")}
+    repo = Initialised(tmp_path, pulumi_project("web") | pulumi_project("crds/go") | manifests)
+    assert repo.stacks == {}
+    assert all("PULUMI_ACCESS_TOKEN" in text and "KUBECONFIG" not in text for text in (repo.printed, repo.workflow))
+    assert ("Pulumi.NAME.yaml" in repo.printed, "kubectl" in repo.comments) == (True, False)
+
+
+def test_manifests_apart_from_a_project_without_stack_files_are_a_stack(tmp_path):
+    lay_out(tmp_path, pulumi_project("infra") | {"k8s/b.yaml": app("b")})
+    assert begun(tmp_path) == {"k8s": "kubectl"}
 
 
 @pytest.mark.parametrize(

@@ -2,12 +2,15 @@
 
 import os
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 
 from sluiceway.adapters.base import FileProblem
 from sluiceway.adapters.opentofu.code.hcl import Quoted
 from sluiceway.adapters.opentofu.code.modules import LARGEST, Module, code_files, names_in
+from sluiceway.adapters.opentofu.code.sources import possible_modules
+from sluiceway.adapters.opentofu.code.states import partial_backend
+from sluiceway.adapters.opentofu.code.terragrunt import UNIT_FILES
 from sluiceway.adapters.opentofu.tools import TOOLS
 from sluiceway.model.stacks import Stack
 
@@ -30,6 +33,16 @@ def check_tool(stack: Stack, earlier: Sequence[Stack]) -> list[FileProblem]:
     return [FileProblem("tool", problem)]
 
 
+def warnings(stack: Stack, root: Path, environment: Mapping[str, str]) -> list[FileProblem]:
+    """Return a warning if the backend lacks a setting. That is no error: the job that previews may give it."""
+    module = Module(root / stack.path, TOOLS[stack.tool].suffixes)
+    partial = partial_backend(stack, module, environment)
+    if partial is None:
+        return []
+    warning = f"{partial.description}, so the preview fails unless its job sets {partial.variable}: {partial.remedy}"
+    return [FileProblem("options", warning)]
+
+
 def _check_code(stack: Stack, root: Path) -> Iterator[FileProblem]:
     suffixes, names = TOOLS[stack.tool].suffixes, names_in(root / stack.path)
     if files := [root / stack.path / name for name in code_files(names, suffixes)]:
@@ -40,7 +53,7 @@ def _check_code(stack: Stack, root: Path) -> Iterator[FileProblem]:
     remedy = "name the directory of a root module"
     if code_files(names, TOOLS["opentofu"].suffixes):
         remedy = "its *.tofu files need tool: opentofu"
-    elif "terragrunt.hcl" in names:
+    elif UNIT_FILES.intersection(names):
         remedy = "Terragrunt is not supported"
     yield FileProblem("path", f"{stack.path} holds no file of code ({wanted}): {remedy}")
 
@@ -70,7 +83,9 @@ def reads(stack: Stack, root: Path) -> tuple[str, ...]:
 def _read(stack: Stack, root: Path) -> Iterator[Path]:
     directory = root / stack.path
     yield from (directory / name for option in _FILE_OPTIONS for name in stack.options.get(option, ()))
-    for module in Module(directory, TOOLS[stack.tool].suffixes).with_local_modules():
+    modules, searched = possible_modules(stack, root)
+    yield from searched
+    for module in modules:
         yield module.directory
         yield from (path for name in names_in(module.directory) if (path := module.directory / name).is_symlink())
         for name in _upwards(module):

@@ -7,6 +7,7 @@ import hashlib
 import os
 import re
 from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
@@ -15,6 +16,7 @@ from sluiceway.adapters.opentofu.code.modules import Module, settings_in
 from sluiceway.adapters.opentofu.code.variables import flags_in, given
 from sluiceway.adapters.opentofu.tools import TOOLS
 from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
 
 _PLACES = {
@@ -28,11 +30,91 @@ _PLACES = {
 }
 """The settings and variables that say where a backend keeps a state. Of any other backend all of them count."""
 
+_REQUIRED = {
+    "s3": ("bucket", "key"),
+    "gcs": ("bucket",),
+    "azurerm": ("storage_account_name", "container_name", "key"),
+    "http": ("address",),
+    "consul": ("path",),
+    "kubernetes": ("secret_suffix",),
+    "oss": ("bucket",),
+    "cos": ("bucket",),
+    "oci": ("bucket", "namespace"),
+    "remote": ("organization",),
+    "cloud": ("organization",),
+}
+"""The settings without which a backend has no place for a state. Regions and credentials have too many sources."""
+_FROM_ENVIRONMENT = {"http": "TF_HTTP_ADDRESS", "cloud": "TF_CLOUD_ORGANIZATION"}
+"""The variables that can stand in for a backend's only required setting."""
+
 _REFERENCE = re.compile(r"\b(?:var|local)\.[\w-]+")
 _INTERPOLATED = re.compile(r"\$\{\s*+((?:var|local)\.[\w-]++)\s*+\}")
 _DEEPEST = 8
 _LONGEST = 4096
 """How many references are followed one behind the other, and how long a text may get by that."""
+
+
+@dataclass(frozen=True, slots=True)
+class PartialBackend:
+    """A backend of type ``kind`` that is not given the required settings in ``missing``."""
+
+    kind: str
+    missing: tuple[str, ...]
+
+    @property
+    def description(self) -> str:
+        """What is missing, as a clause."""
+        *others, last = self.missing
+        block = "cloud block" if self.kind == "cloud" else f"{self.kind} backend"
+        return f"the {block} lacks {', '.join(others)}{' and ' if others else ''}{last}"
+
+    @property
+    def variable(self) -> str:
+        """The environment variable that can complete the backend."""
+        return _FROM_ENVIRONMENT.get(self.kind, "TF_CLI_ARGS_init")
+
+    @property
+    def remedy(self) -> str:
+        """How to complete the backend in the repo's files, as a clause."""
+        if self.kind == "cloud":  # it takes no -backend-config
+            return "add it to the block"
+        return "complete it with options.backendConfig or options.backendConfigFiles"
+
+
+def partial_backend(stack: Stack, module: Module, environment: Mapping[str, str]) -> PartialBackend | None:
+    """Return what the backend lacks after the stack's options and ``environment``; None if nothing, or if unsure."""
+    kind = backend_kind(module)
+    if kind not in _REQUIRED or environment.get(_FROM_ENVIRONMENT.get(kind, "")):
+        return None
+    settings = dict(_settings(stack, module, environment))
+    missing = tuple(name for name in _REQUIRED[kind] if _is_unset(settings.get(name, ())))
+    # A file that can't be read here may hold the rest, and if not, the tool names it.
+    files = [module.directory / name for name in _all_backend_arguments(stack, environment) if "=" not in name]
+    return PartialBackend(kind, missing) if missing and all(map(os.path.isfile, files)) else None
+
+
+def with_missing_settings(place: Workplace, failure: Failure) -> Failure:
+    """Add what a partial backend lacks to an unexplained failure of ``init``.
+
+    The tool is asked first: a replay lacks the environment that completed the backend when it was recorded.
+    """
+    reason = failure.reason
+    if reason.kind != "preparation-failed" or reason.exit_code is None or reason.detail is not None:
+        return failure
+    module = Module(place.directory, TOOLS[place.stack.tool].suffixes)
+    if partial := partial_backend(place.stack, module, place.environment):
+        next_step = f"{partial.remedy[0].upper()}{partial.remedy[1:]}, or set {partial.variable} in the job."
+        reason = replace(reason, what=f"{reason.what}, and {partial.description}", next_step=next_step)
+    return replace(failure, reason=reason)
+
+
+def _is_unset(value: Expression) -> bool:
+    return not "".join(value) or (value == ("null",) and not isinstance(value[0], Quoted))
+
+
+def backend_kind(module: Module) -> str:
+    """Return the type of a module's backend; ``cloud`` for a cloud block."""
+    return (*module.backend.labels, module.backend.type)[0] if module.backend else "local"
 
 
 def workspace_of(stack: Stack, environment: Mapping[str, str]) -> str:
@@ -56,7 +138,7 @@ def clash(place: Workplace) -> Reason | None:
             "preparation-failed",
             f"{stack.id} has the same backend and workspace as {named}, so a deploy of one would take over the "
             "other's objects",
-            "Give each its own workspace, or its own backendConfigFiles.",
+            "Give each its own workspace, or its own backendConfig or backendConfigFiles.",
             detail="state-shared",
             names={"stack": sharing[0]},
         )
@@ -75,9 +157,8 @@ def _state(place: Workplace, stack: Stack) -> str:
 
 def backend_of(stack: Stack, module: Module, environment: Mapping[str, str]) -> tuple[str, dict[str, str]]:
     """Return the type of a stack's backend, and its settings as far as they can be worked out."""
-    kind = (*module.backend.labels, module.backend.type)[0] if module.backend else "local"
     values = _Values(stack, module, environment)
-    return kind, {name: values.settled(value) for name, value in _settings(stack, module, environment)}
+    return backend_kind(module), {name: values.settled(value) for name, value in _settings(stack, module, environment)}
 
 
 def location(place: Workplace, module: Module) -> str:
@@ -93,6 +174,8 @@ def location(place: Workplace, module: Module) -> str:
 
 def _described(stack: Stack, root: Path, environment: Mapping[str, str]) -> object:
     module = Module(root / stack.path, TOOLS[stack.tool].suffixes)
+    if partial_backend(stack, module, environment):
+        return stack.id
     kind, settings = backend_of(stack, module, environment)
     workspace = workspace_of(stack, environment)
     if kind == "local":
@@ -102,6 +185,8 @@ def _described(stack: Stack, root: Path, environment: Mapping[str, str]) -> obje
         return os.path.realpath(module.directory / ascii(path)[1:-1])
     settings |= {f"${name}": value for name, value in environment.items()}
     counted = _PLACES[kind].split() if kind in _PLACES else sorted(settings)
+    if kind == "cloud" and workspace == "default":
+        counted += ["tags", "project", "$TF_CLOUD_PROJECT"]  # without a name, these select the workspace
     return kind, workspace, [(name, settings[name]) for name in counted if name in settings]
 
 
@@ -113,10 +198,14 @@ def _settings(stack: Stack, module: Module, environment: Mapping[str, str]) -> I
         yield name, value
         if name == "workspaces":  # a block, which JSON writes as an attribute
             yield "name", value
-    flags = [value for flag, value in flags_in(environment, "TF_CLI_ARGS_init") if flag == "-backend-config" and value]
-    for text in (*flags, *backend_arguments(stack)):
+    for text in _all_backend_arguments(stack, environment):
         name, equals, setting = text.partition("=")
         yield from [(name, (Quoted(setting),))] if equals else settings_in(module.directory / text).items()
+
+
+def _all_backend_arguments(stack: Stack, environment: Mapping[str, str]) -> list[str]:
+    flags = [value for flag, value in flags_in(environment, "TF_CLI_ARGS_init") if flag == "-backend-config" and value]
+    return [*flags, *backend_arguments(stack)]
 
 
 class _Values:

@@ -1,0 +1,73 @@
+"""The local modules that a stack may call, also through a ``source`` that holds a variable or a local."""
+
+import os
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+
+from sluiceway.adapters.opentofu.code.expressions import UNKNOWN, Scope
+from sluiceway.adapters.opentofu.code.hcl import Expression
+from sluiceway.adapters.opentofu.code.modules import Module, code_files, is_local
+from sluiceway.adapters.opentofu.code.variables import given
+from sluiceway.adapters.opentofu.tools import TOOLS
+from sluiceway.adapters.source_tree import directories
+from sluiceway.model.stacks import Stack
+
+
+def possible_modules(stack: Stack, root: Path) -> tuple[list[Module], set[Path]]:
+    """Return the stack's root module with all that it may call, and the directories in which a variable picks one.
+
+    A job can set any variable, so ``../modules/${var.kind}`` may be every module below ``../modules``. A source of
+    which not even the start is known may be every module of the repo.
+    """
+    suffixes = TOOLS[stack.tool].suffixes
+    root_module = Module(root / stack.path, suffixes)
+    root = Path(os.path.realpath(root))
+    modules = {os.path.realpath(root_module.directory): root_module}
+    searched: set[Path] = set()
+    waiting = [root_module]
+    while waiting:
+        caller = waiting.pop()
+        for source in _possible_sources(caller, stack if caller is root_module else None):
+            start, unknown, _ = source.partition(UNKNOWN)
+            called = [caller.directory / source] if is_local(source) else []
+            if unknown and (parent := _parent(caller, start, root)) and parent not in searched:
+                searched.add(parent)
+                called = [parent / path for path, names in directories(parent) if code_files(names, suffixes)]
+            for directory in map(os.path.realpath, called):
+                if directory not in modules:
+                    modules[directory] = Module(Path(directory), suffixes)
+                    waiting.append(modules[directory])
+    return list(modules.values()), searched - {root}
+
+
+def module_sources(module: Module, variables: Mapping[str, Expression], root: str = ".") -> list[str]:
+    """Return what the sources of a module's calls can be with these ``variables``."""
+    sources = [block.attributes["source"] for block in module.blocks("module") if "source" in block.attributes]
+    if all(len(source) == 1 and "{" not in source[0] for source in sources):
+        return [str(source[0]) for source in sources]
+    scope = Scope.of(module, variables, root)
+    return [string for source in sources for string in scope.strings(source)]
+
+
+def _possible_sources(module: Module, stack: Stack | None) -> Iterator[str]:
+    """Yield the sources of a module. ``stack`` is None for a called module, whose variables are not worked out."""
+    open_sources = module_sources(module, {}, "." if stack else UNKNOWN)
+    if stack is not None and any(UNKNOWN in source for source in open_sources):
+        from_files = module_sources(module, dict(given(stack, module, {})))
+        yield from from_files
+        # The files' values say whether a source that begins with a variable is a path at all.
+        if not stack.env_file and not any(map(is_local, set(from_files).difference(open_sources))):
+            open_sources = [source for source in open_sources if not source.startswith(UNKNOWN)]
+    yield from open_sources
+
+
+def _parent(caller: Module, start: str, root: Path) -> Path | None:
+    """Return the directory of the repo that holds every source beginning with ``start``; None for a remote one."""
+    if not start.strip("."):
+        return root
+    if not is_local(start):
+        return None
+    parent = Path(os.path.realpath(caller.directory / start.rpartition("/")[0]))
+    if root.is_relative_to(parent):
+        return root
+    return parent if parent.is_relative_to(root) else None
