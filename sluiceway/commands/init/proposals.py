@@ -8,7 +8,7 @@ from sluiceway.adapters.base import EmbedsFiles, FindsStacks, Proposal, Proposes
 from sluiceway.adapters.layout import SAMPLES, and_above, samples_above
 from sluiceway.adapters.registry import find_adapter, known_tools
 from sluiceway.config.keys import repo_path
-from sluiceway.config.search import Search
+from sluiceway.config.search import Found, Search
 from sluiceway.model.globs import glob_of
 from sluiceway.model.stacks import Stack
 
@@ -78,40 +78,42 @@ def _without_embedded(proposals: Proposed, root: Path, adapters: Mapping[str, Em
 
 def _without_parts_of(projects: Mapping[str, str], proposals: Proposed) -> Proposed:
     """Leave out the stacks if all lie in or directly above ``projects`` that have no stack: they are their inputs."""
-    parents = {and_above(path)[1]: path for path in projects}
-    parents.pop(".", None)
+    parents = {and_above(path)[1] for path in projects} - {"."}
 
-    def project_of(path: str) -> str | None:
-        return next((parent for parent in and_above(path) if parent in projects), parents.get(path))
+    def is_part(path: str) -> bool:
+        return path in parents or not projects.keys().isdisjoint(and_above(path))
 
     stacks = [(tool, proposal) for tool, proposal in proposals if not proposal.left_out]
-    is_program = any(isinstance(find_adapter(tool), (FindsStacks, EmbedsFiles)) for tool in dict(stacks))
-    if is_program or not all(project_of(proposal.path) for _tool, proposal in stacks):
+    is_program = any(isinstance(find_adapter(tool), (FindsStacks, EmbedsFiles)) for tool, _proposal in stacks)
+    if is_program or not all(is_part(proposal.path) for _tool, proposal in stacks):
         return proposals
     reason = "files in or beside a project that has no stack yet, and whose program may deploy them"
     return [(tool, replace(proposal, left_out=proposal.left_out or reason)) for tool, proposal in proposals]
 
 
 def usual_values(proposals: Proposed) -> list[str]:
-    """Return what ``dashboard.showValues`` usually has for the tools of these stacks."""
+    """Return what ``dashboard.showValues`` usually has for the tools in use."""
     adapters: list[object] = [find_adapter(tool) for tool in tools_in_use(proposals)]
-    return list(dict.fromkeys(it for one in adapters if isinstance(one, SuggestsValues) for it in one.usual_values()))
+    suggesting = [adapter for adapter in adapters if isinstance(adapter, SuggestsValues)]
+    return list(dict.fromkeys(glob for adapter in suggesting for glob in adapter.usual_values()))
 
 
 def _searched(root: Path) -> Proposed:
     """Return the stacks that are found without an entry. They get one, so that a job that can't preview them fails."""
-    found: Proposed = []
-    for it in Search(root, known_tools(), find_adapter).everywhere:
-        explained = (f"Stacks of {it.tool} are found without an entry too. With one, a missing tool or login fails.",)
-        left_out = "" if it.is_stack else f"files of {it.tool} that make no stack; `sluiceway check` says why"
-        proposal = Proposal(it.path, {}, name=it.seen.name, explained=explained, left_out=left_out)
-        if not it.is_stack:
-            notice = f"Some files of {it.tool} make no stack: `sluiceway check` says what they lack."
-            proposal = replace(proposal, notices=(notice,))
-        elif wrong := _refused(root, it.tool, proposal):
-            proposal = replace(proposal, unsure=f"`sluiceway check` names a file of it that {wrong}")
-        found.append((it.tool, proposal))
-    return found
+    results = Search(root, known_tools(), find_adapter).everywhere
+    return [(result.tool, _from_search(root, result)) for result in results]
+
+
+def _from_search(root: Path, result: Found) -> Proposal:
+    tool = result.tool
+    explained = (f"Stacks of {tool} are found without an entry too. With one, a missing tool or login fails.",)
+    proposal = Proposal(result.path, {}, name=result.seen.name, explained=explained)
+    if not result.is_stack:
+        left_out = f"files of {tool} that make no stack; `sluiceway check` says why"
+        notice = f"Some files of {tool} make no stack: `sluiceway check` says what they lack."
+        return replace(proposal, left_out=left_out, notices=(notice,))
+    problem = _refused(root, tool, proposal)
+    return replace(proposal, unsure=f"`sluiceway check` names a file of it that {problem}") if problem else proposal
 
 
 def _within(proposal: Proposal, programs: dict[str, str]) -> Proposal:
@@ -137,12 +139,16 @@ def _refused(root: Path, tool: str, proposal: Proposal) -> str:
     return problems[0].problem if problems else ""
 
 
-def _without_samples(root: Path, found: Proposed) -> Proposed:
+def _without_samples(root: Path, proposals: Proposed) -> Proposed:
     """Leave out tests, docs and examples, unless the repo has nothing else."""
-    above = {one.path: samples_above(root, one.path) for _tool, one in found}
-    if all((one.left_out and not one.notices) or above[one.path] for _tool, one in found):
-        return found
-    return [(tool, _sample(tool, one, above[one.path]) if above[one.path] else one) for tool, one in found]
+    above = {proposal.path: samples_above(root, proposal.path) for _tool, proposal in proposals}
+    in_use = (proposal for _tool, proposal in proposals if proposal.notices or not proposal.left_out)
+    if all(above[proposal.path] for proposal in in_use):
+        return proposals
+    return [
+        (tool, _sample(tool, proposal, above[proposal.path]) if above[proposal.path] else proposal)
+        for tool, proposal in proposals
+    ]
 
 
 def ignored(proposals: Proposed) -> list[str]:

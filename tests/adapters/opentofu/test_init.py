@@ -288,6 +288,11 @@ def test_dependencies_make_no_circle_and_odd_names_stay_text(tmp_path):
     assert "allows no circle" in repo.comments
 
 
+def test_a_path_that_no_file_can_have_is_skipped(tmp_path):
+    code = backend("local", r'path = "\ud800"') + r'locals { a = file("./\ud800/a.yaml") }'
+    assert list(Initialised(tmp_path, {"net/a.tf": code, "k8s/all.yaml": app("a")}).stacks) == ["k8s", "net"]
+
+
 def test_a_module_that_is_called_through_a_variable_is_no_root(tmp_path):
     caller = 'variable "kind" { default = "db" }\nmodule "m" { source = "../parts/${var.kind}" }'
     files = {"net/a.tf": s3("net") + caller, "parts/db/a.tf": "", f"parts/db/{LOCK}": ""}

@@ -26,7 +26,10 @@ def embedded_paths(modules: Mapping[str, Module], root: Path) -> dict[str, str]:
     root = Path(os.path.realpath(root))
     # Modules that share a pattern share the search for it.
     searches = {
-        _search(module.directory, pattern): key for key, module in modules.items() for pattern in set(_patterns(module))
+        _search(module.directory, pattern): key
+        for key, module in modules.items()
+        for pattern in set(_patterns(module))
+        if pattern.replace(UNKNOWN, "").isprintable()
     }
     return {
         path.relative_to(root).as_posix(): key

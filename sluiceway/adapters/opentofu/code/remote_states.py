@@ -119,7 +119,7 @@ def _state(kind: str, settings: Mapping[str, Expression], scope: Scope, director
         (scope.string(settings[name]) or None) if name in settings else default
         for name, default in _SETTINGS.get(kind, {}).items()
     ]
-    if not values or values[-1] is None:
+    if not values or values[-1] is None or not values[-1].isprintable():
         return None
     name = os.path.realpath(directory / values[-1]) if kind == "local" else values[-1].strip("/")
     return _State(kind, (*values[:-1], name))
