@@ -57,7 +57,7 @@ class Scope:
         signs = list(_outer_signs(tokens))
         if [sign for _, sign in signs] == ["{", "}"]:  # the tokens of a JSON file have no braces
             tokens = tokens[1:-1]
-        # Line ends are not among the tokens, so an entry ends where the next key begins.
+        # The tokens of JSON have no commas either, so an entry ends where the next key begins.
         starts = [index - 1 for index in _assignments(tokens)]
         values = (tokens[start + 2 : end] for start, end in zip(starts, [*starts[1:], len(tokens)], strict=False))
         return {str(tokens[start]): split(value, ",")[0] for start, value in zip(starts, values, strict=False)}
