@@ -19,7 +19,7 @@ from sluiceway.commands.output import Output
 from sluiceway.commands.progress import LogProgress, Progress, TerminalProgress
 from sluiceway.commands.project import Project, annotate_problems, open_project
 from sluiceway.job_log.log import JobLog
-from sluiceway.job_log.masking import Concealed, without_logins
+from sluiceway.job_log.masking import Concealed, MaybeSecret, without_logins
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.show_values import ShowValues
@@ -121,7 +121,10 @@ class CommandContext:
             found = read_env_file(root / stack.env_file)
             if isinstance(found, EnvFileProblem):
                 return Failure(_bad_env_file(stack.env_file, found))
-            self.concealed.add(found.values())
+            # A root module's variable may be part of an address. Its adapter knows which of them are sensitive.
+            self.concealed.add(
+                MaybeSecret(value) if name.startswith("TF_VAR_") else value for name, value in found.items()
+            )
             added = found
         environment = tool_environment(self.args.environ, added, root=root, directory=working_directory(stack, root))
         self._environments[stack.id] = environment

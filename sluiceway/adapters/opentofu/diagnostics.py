@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
-from sluiceway.adapters.json_trees import mapping, text
+from sluiceway.adapters.json_trees import child, mapping, text
 
 _PLAIN = re.compile(r"^(Error|Warning)(?:: | (?=refreshing state))(.*)\n?", re.MULTILINE)
 _PLAIN_PLACE = re.compile(r"^  on (.{1,300}?) line ([0-9]{1,9})\b", re.MULTILINE)
@@ -21,6 +21,8 @@ class Diagnostic:
     address: str = ""
     file: str = ""
     line: str = ""
+    function: str = ""
+    """The function whose call failed."""
 
 
 def json_diagnostic(said: dict[str, Any]) -> Diagnostic:
@@ -28,7 +30,8 @@ def json_diagnostic(said: dict[str, Any]) -> Diagnostic:
     place = mapping(said.get("range"))
     severity, summary, detail, address = (text(said.get(key)) for key in ("severity", "summary", "detail", "address"))
     file, line = text(place.get("filename")), text(mapping(place.get("start")).get("line"))
-    return Diagnostic(severity, summary, detail, address, file, line)
+    function = text(child(child(said.get("snippet"), "function_call"), "called_as"))
+    return Diagnostic(severity, summary, detail, address, file, line, function)
 
 
 def plain_diagnostics(stderr: str) -> Iterator[Diagnostic]:

@@ -55,6 +55,36 @@
   what: The state is locked by another run
   next: Wait for that run. If it died, free the lock with `{tool} force-unlock ID`; the job log has the ID and its holder.
 
+- id: no-credentials
+  pattern: No valid credential sources found
+  detail: denied
+  what: "{tool} found no credentials for AWS"
+  next: Give the job credentials, for example AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY or a role that it assumes first.
+
+- id: credentials-refused
+  pattern: '[^\n]*?validating provider credentials: [^\n]{0,200}?StatusCode: 40[13]\b'
+  detail: denied
+  what: AWS does not accept the job's credentials
+  next: They are wrong or have expired. Renew them, and run it again.
+
+- id: lock-denied
+  pattern: 'Error acquiring the state lock\n.*?(?:StatusCode: 403\b|AccessDenied)'
+  detail: denied
+  what: The job's credentials may not lock the state, so nothing was applied
+  next: A deploy needs to write the state and its lock. Run it with a role that may; a preview only reads.
+
+- id: state-denied
+  pattern: '(?:Error (?:refreshing|loading)(?: the)? state|Failed to (?:get existing workspaces|load state)).*?StatusCode: 403\b'
+  detail: denied
+  what: The job's credentials may not read the state
+  next: Allow them to list the backend's bucket and to read the state's object. The job log names the refused call.
+
+- id: denied
+  pattern: '.*?(?:StatusCode: 403\b|api error (?:AccessDenied|UnauthorizedOperation)|, AccessDeniedException:)'
+  detail: denied
+  what: The job's credentials lack a permission{at}
+  next: The job log names the refused call. Allow it, or use another role.
+
 - id: stale
   pattern: Saved plan is stale|Saved plan does not match the given state
   moved: true

@@ -57,7 +57,7 @@ def initialised(place: Workplace) -> Iterator[ReadyStack]:
     commands = Commands(place, lambda: log.sieve)
     secret, plain = known_values(place.stack, commands.modules, place.environment)
     place.conceal(secret)
-    log = Log(place.relay, plain | secret)
+    log = Log(place.relay, plain | secret, place.spare)
     if reason := commands.forbidden_flags() or states.clash(place):
         raise StepFailed(Failure(reason))
     ready, lock_file = ReadyStack(place, commands, log), LockFile(place.directory, commands.home.parent)

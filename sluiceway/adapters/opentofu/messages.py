@@ -11,7 +11,6 @@ from sluiceway.adapters.json_trees import mapping, text
 from sluiceway.adapters.opentofu.diagnostics import Diagnostic, json_diagnostic
 from sluiceway.adapters.opentofu.log import Log
 from sluiceway.adapters.opentofu.plan.outline import Outline
-from sluiceway.model.text import visible
 
 _DOING = {"create": "creating", "update": "updating", "delete": "deleting"}
 _DONE = {"create": "created", "update": "updated", "delete": "deleted"}
@@ -62,13 +61,13 @@ class Heard:
             parts = mapping(hook.get("action")).get("addr"), "for", mapping(trigger.get("resource")).get("addr")
             address = " ".join(map(text, (*parts, trigger.get("trigger_event"))))
             self.finished.append(("invoke", address))
-            self._log.say(f"{visible(address)}: invoked")
+            self._log.progress(address, "invoked")
         elif action not in _DONE or not address:
             return
         elif kind == "apply_complete":
             self.finished.append((action, address))
             self.begun.pop(address, None)
-            self._log.say(f"{visible(address)}: {_DONE[action]}")
+            self._log.progress(address, _DONE[action])
         elif kind in ("apply_start", "apply_progress"):
             self.begun[address] = None
-            self._log.say(f"{visible(address)}: {'still ' * (kind == 'apply_progress')}{_DOING[action]}")
+            self._log.progress(address, f"{'still ' * (kind == 'apply_progress')}{_DOING[action]}")

@@ -7,6 +7,7 @@ from pathlib import Path
 
 from sluiceway.adapters.opentofu.code.hcl import Expression, Quoted, tokens_of
 from sluiceway.adapters.opentofu.code.modules import Module, names_in, settings_in
+from sluiceway.job_log.masking import MaybeSecret
 from sluiceway.model.stacks import Stack
 
 _SECRET_NAME = re.compile(r"(?:passw(?:or)?d|passphrase|secret|token|(?:private|access|api|secret)_?key)(?:_wo)?$")
@@ -76,7 +77,7 @@ def known_values(stack: Stack, modules: list[Module], environment: Mapping[str, 
         stated += settings_in(modules[0].directory / name).items()
     for name, value in stated:
         secret.update(_written_secrets(name, value))
-    return set(map(str, secret)), set(map(str, plain))
+    return set(map(str, secret)), set(map(MaybeSecret, plain - secret))
 
 
 def _texts(value: Expression) -> Iterator[str]:

@@ -1,18 +1,26 @@
 """The secret texts of a plan. A mark gets lost where a provider copies a value, so a text is secret wherever it is."""
 
+import re
 from collections.abc import Container, Iterator
 from functools import cached_property
 from typing import Any
 
-from sluiceway.adapters.json_trees import Tree, child, items, keys, mapping
-from sluiceway.job_log.masking import SHORTEST, Concealed
+from sluiceway.adapters.json_trees import Tree, child, holds_true, items, keys, mapping, text
+from sluiceway.job_log.masking import SHORTEST, Concealed, MaybeSecret
+from sluiceway.model.paths import Path
 
 _DISTINCT = 8
 """From this length on, a secret inside a longer key is no coincidence."""
 
+_SHORT_WORD = re.compile(r"[a-z]{1,7}")
+
 
 class Secrets:
-    """All texts at or below a mark of a plan, keys and values, and those of its sensitive variables."""
+    """All texts at or below a mark of a plan, keys and values, and those of its sensitive variables.
+
+    Some providers mark every value, even ``prod``. Such a short word is a :class:`MaybeSecret`: inside a longer string
+    of another object it is a coincidence, unless a sensitive variable has it or a provider copied it without its mark.
+    """
 
     def __init__(self, plan: Tree) -> None:
         root = child(plan.get("configuration"), "root_module")
@@ -23,8 +31,14 @@ class Secrets:
             for node in (child(variable, "default"), child(child(plan.get("variables"), name), "value"))
         ]
         self._attributes = set[str | int](_attribute_names(root))
-        found = {text for node in _all_marked(plan) for text in self.texts_in(node)}
-        self.texts = {text for text in found.union(*map(_texts, variables)) if len(text) >= SHORTEST}
+        marked = {string for node in _all_marked(plan) for string in self.texts_in(node)}
+        given = {string for node in variables for string in _texts(node)}
+        words = set(filter(_SHORT_WORD.fullmatch, marked - given))
+        if words:
+            words.difference_update(_unmarked_copies(plan))
+        self.texts = {
+            MaybeSecret(string) if string in words else string for string in marked | given if len(string) >= SHORTEST
+        }
 
     def texts_in(self, marked: Any) -> Iterator[str]:
         """Return the texts of a marked node. One secret marks a whole set of blocks; its attributes stay public."""
@@ -54,6 +68,7 @@ class ObjectSecrets:
 
     def __init__(self, plan: Secrets, own: set[str]) -> None:
         self._plan, self._own = plan, own
+        self._own_words = [word for word in own if len(word) >= SHORTEST and _SHORT_WORD.fullmatch(word)]
 
     def in_key(self, key: str | int) -> bool:
         """Tell whether a path has to end above ``key``."""
@@ -63,7 +78,76 @@ class ObjectSecrets:
 
     def in_value(self, value: Any) -> bool:
         """Tell whether a scalar must not be shown."""
-        return isinstance(value, str) and (value in self._own or self._plan.anywhere.holds_secret(value))
+        if not isinstance(value, str):
+            return False
+        if value in self._own or value in self._plan.texts or self._plan.anywhere.holds_secret(value):
+            return True
+        return any(word in value for word in self._own_words)
+
+
+def state_secrets(state: Tree) -> set[str]:
+    """Return the texts that a state file marks, in its objects and in its outputs."""
+    outputs = mapping(state.get("outputs")).values()
+    nodes = [child(output, "value") for output in outputs if child(output, "sensitive") is True]
+    for resource in items(state.get("resources")):
+        for instance in items(child(resource, "instances")):
+            paths = items(child(instance, "sensitive_attributes"))
+            nodes += [_at_state_path(child(instance, "attributes"), path) for path in paths]
+    strings = {string for node in nodes for string in _state_texts(node)}
+    return {MaybeSecret(string) if _SHORT_WORD.fullmatch(string) else string for string in strings}
+
+
+def _at_state_path(node: Any, path: Any) -> Any:
+    """Return the node at a path of ``sensitive_attributes``."""
+    for step in items(path):
+        node, key = _untyped(node), text(_untyped(child(step, "value")))
+        if isinstance(node, list) and key.isdecimal() and not key[9:]:
+            node = child(node, int(key))
+        elif isinstance(node, dict):
+            node = child(node, key)
+    return node
+
+
+def _untyped(node: Any) -> Any:
+    """Return a value of a state without its type, which is stored beside it if the schema leaves the type open."""
+    return node["value"] if isinstance(node, dict) and node.keys() == {"value", "type"} else node
+
+
+def _state_texts(node: Any) -> Iterator[str]:
+    """Yield the values of a marked node, and its keys unless it is a list of blocks, whose keys are the provider's."""
+    node = _untyped(node)
+    if isinstance(node, list):
+        for element in node:
+            for member in element.values() if isinstance(element, dict) else [element]:
+                yield from _state_texts(member)
+    else:
+        yield from _texts(node)
+
+
+def _unmarked_copies(plan: Tree) -> Iterator[str]:
+    """Yield the marked texts that an object also has unmarked, at the same place of another attribute."""
+    objects = [(resource.get("values"), resource.get("sensitive_values")) for resource in prior_resources(plan)]
+    for entry in items(plan.get("resource_changes")):
+        change = mapping(child(entry, "change"))
+        objects += [(change.get(side), change.get(f"{side}_sensitive")) for side in ("before", "after")]
+    for values, marks in objects:
+        if holds_true(marks):
+            leaves = {leaf for name in keys(values) for leaf in _leaves(values[name], _marks_at(marks, name))}
+            yield from (string for path, string, is_marked in leaves if is_marked and (path, string, False) in leaves)
+
+
+def _leaves(node: Any, marks: Any, path: Path = ()) -> Iterator[tuple[Path, str, bool]]:
+    """Yield each key and value of a tree with its path, and whether it is marked."""
+    if isinstance(node, str):
+        yield path, node, marks is True
+    for key in keys(node):
+        if isinstance(key, str):
+            yield (*path, key), key, marks is True
+        yield from _leaves(node[key], _marks_at(marks, key), (*path, key))
+
+
+def _marks_at(marks: Any, key: str | int) -> Any:
+    return marks is True or child(marks, key)
 
 
 def _attribute_names(root: Any) -> Iterator[str]:

@@ -1,0 +1,61 @@
+"""What can be learnt about a stack's secrets after a command failed: the state's, and which attributes are marked."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import cached_property
+from typing import Any
+
+from sluiceway.adapters.exits import succeeded
+from sluiceway.adapters.json_trees import Tree, child, loaded, mapping
+from sluiceway.adapters.opentofu.commands import Commands
+from sluiceway.adapters.opentofu.plan.secrets import state_secrets
+from sluiceway.adapters.opentofu.tools import json_of
+from sluiceway.adapters.unreadable import Unreadable
+from sluiceway.processes import Command
+
+_SCHEMAS = {"resource": "resource_schemas", "data": "data_source_schemas"}
+
+
+class Hindsight:
+    """Asks the tool, each question at most once. A command that fails only leaves its question unanswered."""
+
+    def __init__(self, commands: Commands) -> None:
+        self._commands = commands
+        self._names: dict[tuple[str, str], frozenset[str] | None] = {("resource", "terraform_data"): frozenset()}
+
+    def state_secrets(self) -> set[str] | None:
+        """Return the strings that the state marks as sensitive, or None if it can't be read."""
+        state = self._ask(self._commands.state())
+        return None if state is None else state_secrets(state)
+
+    def sensitive_names(self, kind: str, resource_type: str) -> frozenset[str] | None:
+        """Return the attributes and blocks of a type that are or hold a sensitive one; None for an unknown type."""
+        if (kind, resource_type) not in self._names:
+            schemas = (child(child(provider, _SCHEMAS.get(kind, "")), resource_type) for provider in self._providers)
+            blocks = [child(schema, "block") for schema in schemas if schema]
+            names = frozenset(name for block in blocks for name in _sensitive_names(block))
+            self._names[kind, resource_type] = names if blocks else None
+        return self._names[kind, resource_type]
+
+    @cached_property
+    def _providers(self) -> list[Any]:
+        pull = self._commands.state()  # takes the same variables, for a backend or an encryption that needs them
+        argv = (pull.argv[0], "providers", "schema", "-json", *pull.argv[3:])
+        command = replace(pull, argv=argv, without=(*pull.without, "TF_CLI_ARGS_providers*"))
+        return list(mapping(child(self._ask(command), "provider_schemas")).values())
+
+    def _ask(self, command: Command) -> Tree | None:
+        outcome = self._commands.place.runner.run(replace(command, tried=True, newer=command.argv))
+        if not succeeded(outcome):
+            return None
+        try:
+            return loaded(json_of(outcome).strip() or b"{}", "stdout")  # a stack without a state prints nothing
+        except Unreadable:
+            return None
+
+
+def _sensitive_names(block: Any) -> Iterator[str]:
+    for name, member in (*mapping(child(block, "attributes")).items(), *mapping(child(block, "block_types")).items()):
+        nested = list(_sensitive_names(child(member, "nested_type") or child(member, "block")))
+        if nested or child(member, "sensitive") is True or child(member, "write_only") is True:
+            yield from (name, *nested)
