@@ -22,10 +22,17 @@ _CONDA_PACKAGES = {
     "helm": "kubernetes-helm",
     "kind": "kubernetes-kind",
     "tofu": "opentofu",
+    tools.AWS_PROVIDER: "terraform-provider-aws",
     **dict.fromkeys(tools.CONTROL_PLANE, "kubernetes-server"),
     **{name: name for name in ("etcd", "crane", "rclone", "terraform")},
 }
 """conda-forge's package for each program."""
+
+_PIP_LOCKS = {
+    tools.PULUMI_SDK: pulumi_home.SOURCE / "requirements.lock",
+    tools.MOTO: Path(__file__).parent / "providers" / "moto" / "requirements.lock",
+}
+"""The lock file of each tool that is a virtual environment."""
 
 
 def install(needed: Iterable[tuple[str, str]], *, only_build: bool = False, guess: bool = False) -> bool:
@@ -53,8 +60,8 @@ def _ways(name: str, wanted: str, *, only_build: bool, guess: bool) -> Iterator[
     if not only_build:
         if name == tools.PLUGIN:
             yield partial(_with_helm, wanted)
-        elif name == tools.PULUMI_SDK:
-            yield partial(_with_pip, wanted)
+        elif name in _PIP_LOCKS:
+            yield partial(_with_pip, name, wanted)
         elif tools.described(name).program in _CONDA_PACKAGES or (guess and name not in tools.TOOLS):
             yield partial(_from_conda_forge, name, wanted)
     if recipe := building.recipe_for(name, wanted):
@@ -81,8 +88,8 @@ def _with_helm(wanted: str) -> None:
     _run([str(helm.path), "plugin", "install", *source, *unsigned], HELM_PLUGINS=str(place))
 
 
-def _with_pip(wanted: str) -> None:
-    place, lock = _place(tools.PULUMI_SDK, wanted, "pypi"), pulumi_home.SOURCE / "requirements.lock"
+def _with_pip(name: str, wanted: str) -> None:
+    place, lock = _place(name, wanted, "pypi"), _PIP_LOCKS[name]
     _run([sys.executable, "-m", "venv", "--clear", str(place)])
     try:
         _run([str(place / "bin" / "pip"), "install", "--quiet", "--no-deps", "--require-hashes", "-r", str(lock)])

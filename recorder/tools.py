@@ -104,6 +104,14 @@ MIRROR = "terraform-providers"
 PULUMI_SDK = "pulumi-sdk"
 """A Python that has the package ``pulumi``. It runs the recorder's plugins for Pulumi."""
 
+AWS_PROVIDER = "provider-aws"
+"""HashiCorp's provider, for the live tests. conda-forge lays it out as a filesystem mirror of its own."""
+
+MOTO = "moto"
+"""A Python that has the package ``moto``, which stands in for AWS in the live tests."""
+
+_MOTO_VERSION = ("-I", "-c", "from importlib.metadata import version; print(version('moto'))")
+_MOTO = Tool("python", MOTO, _MOTO_VERSION, "PyPI: the package moto, in a virtual environment")
 _SDK_VERSION = ("-I", "-c", "from importlib.metadata import version; print(version('pulumi'))")
 _SDK = Tool("python", PULUMI_SDK, _SDK_VERSION, "PyPI: the package pulumi, in a virtual environment")
 _TOFU = Tool("tofu", "opentofu", ("version",), "https://opentofu.org/docs/intro/install/")
@@ -125,13 +133,14 @@ TOOLS: dict[str, Tool] = {
         Tool("terraform", "terraform", ("version",), "https://developer.hashicorp.com/terraform/install"),
         _TOFU,
         Tool("pulumi", "pulumi", ("version",), "https://www.pulumi.com/docs/install/"),
+        Tool(AWS_PROVIDER, AWS_PROVIDER, (), "conda-forge: the package terraform-provider-aws"),
         *(Tool(name, MIRROR, (), "its source, with Go: https://go.dev/doc/install") for name in PROVIDERS),
     )
-} | {"opentofu": _TOFU, PULUMI_SDK: _SDK}
+} | {"opentofu": _TOFU, PULUMI_SDK: _SDK, MOTO: _MOTO}
 """The tools that the recorder knows, by name."""
 
 FLOORS = {PLUGIN: PLUGIN_WANTED, "etcd": ">=3.5.0", "kwok": ">=0.7.0", "kind": ">=0.33.0", "crane": ">=0.20.0"}
-FLOORS |= {"rclone": ">=1.65.0", PULUMI_SDK: "3.272.0", **PROVIDERS}
+FLOORS |= {"rclone": ">=1.65.0", PULUMI_SDK: "3.272.0", AWS_PROVIDER: "6.46.0", MOTO: "5.2.7", **PROVIDERS}
 """What is wanted of the tools that help to record, whose versions ``versions.yaml`` does not list."""
 
 
@@ -192,6 +201,8 @@ def version_of(name: str, path: Path, environment: Mapping[str, str] = os.enviro
         return None
     if name in PROVIDERS:
         return PROVIDERS[name] if os.access(executable, os.X_OK) else None
+    if name == AWS_PROVIDER:
+        return path.parents[1].name
     key = (str(executable), status.st_mtime_ns, status.st_size)
     if name in TOOLS:
         version = _said.get(key) or _ask_version(executable, TOOLS[name].arguments, environment)
@@ -251,6 +262,9 @@ def _places(tool: Tool, environment: Mapping[str, str]) -> Iterator[tuple[str, l
     folder = cache_directory(environment) / tool.folder
     if tool.program in PROVIDERS:
         yield str(folder), _existing([provider_path(tool.program, environment)])
+        return
+    if tool.program == AWS_PROVIDER:
+        yield str(folder), sorted(folder.glob("*/plugins/registry.terraform.io/hashicorp/aws/*/*/terraform-provider-*"))
         return
     if tool.program == PLUGIN:
         yield "HELM_PLUGINS", _plugins(environment.get("HELM_PLUGINS", ""))

@@ -73,6 +73,15 @@ def test_the_sdk_of_pulumi_is_installed_whole_or_not_at_all(machine: Machine, mo
     assert "--require-hashes" in machine.calls()[-1]
 
 
+def test_the_aws_provider_is_found_in_the_mirror_that_conda_forge_lays_out(machine: Machine) -> None:
+    wanted = tools.FLOORS[tools.AWS_PROVIDER]
+    package = f"$4/plugins/registry.terraform.io/hashicorp/aws/{wanted}/linux_amd64"
+    write_program(machine.bin / "micromamba", bringing(machine, package, "terraform-provider-aws", "no version"))
+
+    assert run("tools", "--install", "provider-aws").stdout.split()[:3] == ["provider-aws", wanted, f"v{wanted}"]
+    assert [call.split()[-1] for call in machine.calls()] == [f"terraform-provider-aws={wanted}"]
+
+
 def test_an_unknown_tool_is_not_installed_unless_it_is_named(machine: Machine) -> None:
     lists("mytool: [v4.2.0]")
     write_program(machine.bin / "micromamba", bringing(machine, "$4/bin", "mytool", "4.2.0"))

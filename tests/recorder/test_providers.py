@@ -39,6 +39,11 @@ def test_pulumi_needs_the_sdk_that_its_lock_file_holds() -> None:
     assert f"\npulumi=={tools.FLOORS['pulumi-sdk']} " in (pulumi_home.SOURCE / "requirements.lock").read_text()
 
 
+def test_the_lock_file_of_moto_has_the_version_that_is_wanted() -> None:
+    lock = pulumi_home.SOURCE.with_name("moto") / "requirements.lock"
+    assert f"\nmoto=={tools.FLOORS[tools.MOTO]} " in lock.read_text()
+
+
 def test_pulumi_gets_a_backend_of_files_and_its_plugins(tmp_path: Path) -> None:
     variables = pulumi_home.variables(tmp_path, Path("/bin/echo"))
     assert variables["PULUMI_BACKEND_URL"] == f"file://{tmp_path}/backend"
