@@ -132,7 +132,7 @@ def _unmarked_copies(plan: Tree) -> Iterator[str]:
         objects += [(change.get(side), change.get(f"{side}_sensitive")) for side in ("before", "after")]
     for values, marks in objects:
         if holds_true(marks):
-            leaves = {leaf for name in keys(values) for leaf in _leaves(values[name], _marks_at(marks, name))}
+            leaves = {leaf for name in keys(values) for leaf in _leaves(child(values, name), _marks_at(marks, name))}
             yield from (string for path, string, is_marked in leaves if is_marked and (path, string, False) in leaves)
 
 
