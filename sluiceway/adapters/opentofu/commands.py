@@ -122,7 +122,7 @@ class Commands:
             (self.tool.program, *words),
             place.directory,
             env,
-            without=(LOGGING, *tuning),
+            without=(*LOGGING, *tuning),
             placeholders=placeholders,
             sieve=self._sieve,
             tuning=tuning,

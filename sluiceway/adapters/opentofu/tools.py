@@ -12,7 +12,7 @@ from sluiceway.processes import Command, Outcome
 ALWAYS = {"TF_IN_AUTOMATION": "1", "CHECKPOINT_DISABLE": "1"}
 """Set for every command: no advice to run commands by hand, and no call home."""
 
-LOGGING = "TF_LOG*"
+LOGGING = ("TF_LOG*", "TF_TEMP_LOG_PATH")
 """Removed for every command: with these the tools write marked values to stderr, or to a file that stays."""
 
 LOCK_FILE = ".terraform.lock.hcl"
@@ -31,7 +31,7 @@ class Tool:
 
     def version_command(self, root: Path) -> Command:
         """Return the command that prints the version."""
-        return Command((self.program, "version", "-json"), root, ALWAYS, without=(LOGGING, "TF_CLI_ARGS*"))
+        return Command((self.program, "version", "-json"), root, ALWAYS, without=(*LOGGING, "TF_CLI_ARGS*"))
 
     def version_problem(self, outcome: Outcome) -> Reason | None:
         """Return why the tool that answered :meth:`version_command` so can't be used, or None."""

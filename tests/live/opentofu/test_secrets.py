@@ -39,10 +39,13 @@ def everywhere(repo: TofuRepo, *words: str) -> Answer:
     reports.mkdir(exist_ok=True)
     copies = [f"--output={form}={reports / form}" for form in FORMS]
     job = {"GITHUB_ACTIONS": "true", "GITHUB_STEP_SUMMARY": str(reports / "summary"), "TF_LOG": "trace"}
+    job["TF_TEMP_LOG_PATH"] = str(reports / "trace")
+    (reports / "trace").touch()
     answer = repo.run(*words, "--format=json", "--verbose", *copies, **job)
     for name in (*FORMS, "summary"):
         text = (reports / name).read_text(encoding="utf-8")
         assert ("app" in text, CANARY in text) == (True, False), name
+    assert (reports / "trace").read_bytes() == b""
     assert CANARY not in answer.err
     assert "::set-env" not in answer.out + answer.err
     return answer
