@@ -33,6 +33,7 @@ _TESTING = frozenset({"alltrue", "anytrue", "can", "contains", "endswith", "file
 _KEYWORDS = frozenset({"for", "in", "if", "null", "string", "number", "bool", "any"})
 _ARITHMETIC = frozenset("+-*/%")
 _FILE_FUNCTION = re.compile(r"templatefile|file(?:exists|set|md5|(?:base64)?(?:sha[0-9]+)?)")
+_FORMAT_VERB = re.compile(r"%[^A-Za-z%]*+[A-Za-z%]?")
 _GLOB = re.compile(r"\*\*/|[*?]+|\[[^\]]*+\]|\{[^}]*+\}")
 
 
@@ -167,6 +168,8 @@ class _Reader:
         function = self.tokens[index].text
         if function == "fileset":
             return set(map(_without_globs, self.arguments(index + 1, count=2)[1]))
+        if function == "format":
+            return {_FORMAT_VERB.sub(UNKNOWN, specification) for specification in self.arguments(index + 1, count=1)[0]}
         return set() if function in _TESTING else {UNKNOWN}
 
     def _reference(self, index: int) -> set[str]:
