@@ -1,5 +1,5 @@
 description: >-
-  The code changes an item's size, and someone changes its password and its size by hand. Only the password is drift.
+  The code changes an item's size, and someone changes its password and its size by hand. Both are drift.
 example: opentofu-shelf
 repository: octo-org/shop
 stacks: [{path: shop, tool: <tool>, options: {localState: true}}]

@@ -1,6 +1,6 @@
 description: >-
-  The code changes the size of a database that someone has moved to another zone. The preview shows an update; the
-  drift check shows that the repair replaces it.
+  The code changes the size of a database that someone has moved to another zone. Moving it back replaces it, so the
+  preview has no hash, and only the drift check's can be deployed.
 example: opentofu-shelf
 repository: octo-org/shop
 stacks: [{path: shop, tool: <tool>, options: {localState: true}}]

@@ -1,4 +1,4 @@
-description: Someone else's apply holds the lock. A preview waits a minute and fails, and so does a deploy.
+description: Someone else's apply holds the lock. A preview does not need it. A deploy waits a minute and fails.
 example: opentofu-basic
 repository: octo-org/shop
 stacks: [{path: shop, tool: <tool>, options: {localState: true}}]

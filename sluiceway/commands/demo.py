@@ -67,11 +67,11 @@ TOUR: Final = (
         tool="helm", repair_drift=True,
     ),
     Stop(
-        _PREVIEW, "drift-replaces", "preview", "OpenTofu: the code resizes a database. It looks like a plain update.",
-        "shop", tool="opentofu",
+        _PREVIEW, "drift-replaces", "preview", "OpenTofu: the code only resizes a database, but a deploy would do more.",
+        "shop", tool="opentofu", code=Exit.FAILED,
     ),
     Stop(
-        _DRIFT, "drift-replaces", "drift", "But someone moved it to another zone: moving it back would replace it.",
+        _DRIFT, "drift-replaces", "drift", "Someone moved it to another zone, and moving it back replaces it.",
         "shop", tool="opentofu",
     ),
     Stop(

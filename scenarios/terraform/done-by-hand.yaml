@@ -1,0 +1,1 @@
+../opentofu/done-by-hand.yaml

@@ -1,0 +1,1 @@
+../opentofu/puts-back.yaml
