@@ -183,7 +183,7 @@ def from_data(checkout: Checkout, chance: random.Random) -> str:
             ("", f"{data}[*].outputs.role[0]"),
             ("count = 1", f"{data}.0.outputs.role"),
             ("count = 1", f"one({data}.*.outputs).role"),
-            ('for_each = toset(["backend"])', f"{data}.backend.outputs.role"),
+            ('for_each = toset(["backend"])', f'{data}["backend"].outputs.role'),
             ('for_each = toset(["a"])', f'{data}[lower("A")].outputs.role'),
         )
     )

@@ -144,8 +144,8 @@ def _destroys_for_drift(planner: Planner) -> Reason | None:
     return Reason(
         "tool-error",
         f"Because of changes outside the code, a deploy would {actions}",
-        f"Check `sluiceway drift {shlex.quote(planner.ready.place.stack.id)}` and deploy its hash with --repair-drift, "
-        "or change the code to match the objects.",
+        f"To go ahead, check `sluiceway drift {shlex.quote(planner.ready.place.stack.id)}` and deploy its hash with "
+        "--repair-drift. Otherwise change the code to match the objects.",
         detail="conflict",
         names={"object": unasked[0][1]},
     )

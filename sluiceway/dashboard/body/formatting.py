@@ -24,7 +24,10 @@ _TYPED = tuple(
         (r"`sluiceway deploy [^`]{1,300}`", "a tick"),
         (r"`sluiceway drift` gives the hash of a deploy with --repair-drift", "with `drift.enabled` the row has a box"),
         (r"deploy the hash of `sluiceway drift [^`]{1,300}` with --repair-drift", "scan again and tick the row"),
-        (r"Check drift, and deploy with --repair-drift", "turn on `drift.enabled`, then tick the row"),
+        (
+            r"check `sluiceway drift [^`]{1,300}` and deploy its hash with --repair-drift",
+            "turn on `drift.enabled`, scan again and tick the row",
+        ),
         (r"`sluiceway drift`", "a scan with `drift.enabled`"),
     )
 )

@@ -20,7 +20,10 @@ _WITHOUT_VALUE = {"variable": ("description",), "output": ("description", "depen
 
 
 class Node(NamedTuple):
-    """A top-level block, by its type and labels, or only one ``attribute`` of it. A local is ``("local", name)``."""
+    """A top-level block, by its type and labels, or only one ``attribute`` of it.
+
+    A local is ``("local", name)``, and a provider has its alias as a second label.
+    """
 
     scope: Scope
     head: tuple[str, ...]
@@ -177,7 +180,8 @@ class Configuration:
                     for name, expression in block.attributes.items():
                         index.setdefault(("local", name), []).append(Block(attributes={name: expression}))
                 else:
-                    index.setdefault((str(block.type), *map(str, block.labels)), []).append(block)
+                    alias = (block.text("alias"),) if block.type == "provider" else ()
+                    index.setdefault(tuple(map(str, (block.type, *block.labels, *alias))), []).append(block)
         return self._indexes[module]
 
 

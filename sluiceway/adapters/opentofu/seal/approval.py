@@ -201,7 +201,7 @@ class Sealer:
             sources.setdefault(text(provider.get("name")), set()).add(text(provider.get("full_name")))
         unused = {name for name, full_names in sources.items() if used.isdisjoint(full_names)}
         nodes = self._configuration.nodes("provider")
-        return self._configuration.reach(node for node in nodes if self._is_open or node.head[-1] not in unused)
+        return self._configuration.reach(node for node in nodes if self._is_open or node.head[1] not in unused)
 
     def _providers_configured(self) -> dict[str, str]:
         """Return the providers' settings, without what only they take from the environment or from a data source."""
