@@ -67,7 +67,7 @@ TOUR: Final = (
         tool="helm", repair_drift=True,
     ),
     Stop(
-        _PREVIEW, "drift-replaces", "preview", "OpenTofu: the code only resizes a database, but a deploy would do more.",
+        _PREVIEW, "drift-replaces", "preview", "OpenTofu: the code resizes a database, but a deploy would do more.",
         "shop", tool="opentofu", code=Exit.FAILED,
     ),
     Stop(

@@ -42,6 +42,32 @@ def test_a_command_or_a_late_value_that_changed_does_not_go_out(repo: TofuRepo) 
     assert repo.deploy(approved).row["outcome"] == "deployed"
 
 
+SIGNED_IN = """
+variable "token" { ephemeral = true }
+variable "session" {}
+provider "shelf" { dir = "${var.session}/../shelf" }
+resource "terraform_data" "first" {
+  provisioner "local-exec" { command = "true ${var.token}" }
+}
+resource "shelf_item" "late" { name = terraform_data.first.id }
+"""
+
+
+def test_what_differs_from_job_to_job_is_left_out_and_named_on_the_row(repo: TofuRepo) -> None:
+    repo.environment["SLUICEWAY_SEAL_KEY"] = "a key of our own, long enough to be one"
+    repo.module(SIGNED_IN, 'variable "build" { default = 1 }')
+
+    previewed = repo.preview(TF_VAR_token="one", TF_VAR_session=str(repo.machine / "bin"))  # noqa: S106
+    assert "can't cover ephemeral values (var.token)" in previewed.notes
+    assert "only providers take from the environment or read (var.session)" in previewed.notes
+
+    other_job = {"TF_VAR_token": "two", "TF_VAR_session": str(repo.temporary)}
+    moved = repo.deploy(previewed.row["hash"], TF_VAR_build="2", **other_job)
+    assert "can differ from job to job: var.build from the environment." in moved.notes
+    assert "--repair-drift" not in moved.notes
+    assert repo.deploy(previewed.row["hash"], **other_job).row["outcome"] == "deployed"
+
+
 def test_diff_hides_the_copy_of_a_former_secret(repo: TofuRepo) -> None:
     repo.write("app/main.tf", 'variable "pw" { sensitive = true }\nresource "terraform_data" "a" { input = var.pw }')
     repo.write("app/copy.tf", 'resource "terraform_data" "b" { input = terraform_data.a.output }')

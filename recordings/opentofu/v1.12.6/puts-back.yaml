@@ -1,0 +1,188 @@
+format: 2
+scenario: puts-back
+description: Someone sets an ignored password and another item's size by hand, and then the code changes. The preview shows and deploys the size that is put back. The password stays, so the last drift check finds nothing.
+repository: octo-org/shop
+cluster: none
+versions: {opentofu: v1.12.6}
+digest: sha256:f4af97f509b53025f12bd01cf68dbfa6a8dbd4b40b688c9311855e23b30d6f3c
+steps:
+- preview: code-unchanged
+  files:
+    shop/main.tf: |
+      terraform {
+        required_providers {
+          shelf = { source = "example.test/acme/shelf" }
+        }
+      }
+
+      resource "shelf_item" "db" {
+        name     = "db"
+        zone     = "north" # can't be changed in place
+        size     = 10
+        password = "CANARY-credentials-password"
+      }
+
+      resource "shelf_item" "app" {
+        name = "app"
+        tags = { banner = "CANARY-app-banner", db = shelf_item.db.id }
+      }
+    shop/more.tf: |
+      resource "shelf_item" "key" {
+        name     = "key"
+        size     = 1
+        password = "CANARY-credentials-placeholder"
+        lifecycle { ignore_changes = [password] }
+      }
+    sluiceway.yaml: |
+      stacks:
+      - path: shop
+        tool: opentofu
+        options:
+          localState: true
+  commands:
+  - run: tofu version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: &version |
+      {
+        "terraform_version": "1.12.6",
+        "platform": "linux_amd64",
+        "provider_selections": {}
+      }
+  - run: tofu init -input=false -no-color
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: &init |2
+
+      Initializing the backend...
+
+      Initializing provider plugins...
+      - Finding latest version of example.test/acme/shelf...
+      - Installing example.test/acme/shelf v1.0.0...
+      - Installed example.test/acme/shelf v1.0.0 (unauthenticated)
+
+      OpenTofu has created a lock file .terraform.lock.hcl to record the provider
+      selections it made above. Include this file in your version control repository
+      so that OpenTofu can guarantee to make the same selections by default when
+      you run "tofu init" in the future.
+
+
+      Warning: Incomplete lock file information for providers
+
+      Due to your customized provider installation methods, OpenTofu was forced to
+      calculate lock file checksums locally for the following providers:
+        - example.test/acme/shelf
+
+      The current .terraform.lock.hcl file only includes checksums for linux_amd64,
+      so OpenTofu running on another platform will fail to install these providers.
+
+      To calculate additional checksums for another platform, run:
+        tofu providers lock -platform=linux_amd64
+      (where linux_amd64 is the platform to generate)
+
+      OpenTofu has been successfully initialized!
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"Plan: 0 to add, 0 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
+- preview: preview
+  files:
+    shop/more.tf: |
+      resource "shelf_item" "key" {
+        name     = "key"
+        size     = 2
+        password = "CANARY-credentials-placeholder"
+        lifecycle { ignore_changes = [password] }
+      }
+  commands:
+  - run: tofu version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: *version
+  - run: tofu init -input=false -no-color
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *init
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: &plan |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"shelf_item.key: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.key","module":"","resource":"shelf_item.key","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"key","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 0 to add, 1 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":1,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
+  - run: tofu plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: &plan-2 |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"shelf_item.app: Refreshing state... [id=item-app]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.app: Refresh complete [id=item-app]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.db: Refreshing state... [id=item-db]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.db: Refresh complete [id=item-db]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.key: Refreshing state... [id=item-key]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.key","module":"","resource":"shelf_item.key","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"key","resource_key":null},"id_key":"id","id_value":"item-key"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.key: Refresh complete [id=item-key]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.key","module":"","resource":"shelf_item.key","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"key","resource_key":null},"id_key":"id","id_value":"item-key"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.db: Drift detected (update)","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"update"},"type":"resource_drift"}
+      {"@level":"info","@message":"shelf_item.db: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.key: Drift detected (update)","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.key","module":"","resource":"shelf_item.key","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"key","resource_key":null},"action":"update"},"type":"resource_drift"}
+      {"@level":"info","@message":"shelf_item.key: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.key","module":"","resource":"shelf_item.key","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"key","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 0 to add, 2 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":2,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
+  - run: tofu show -json <plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: &show |
+      {"format_version":"1.2","terraform_version":"1.12.6","planned_values":{"root_module":{"resources":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://app"},"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner","db":"item-db"},"tags_all":{"banner":"CANARY-app-banner","db":"item-db"},"wait":null,"zone":null},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}}},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"sensitive_values":{"access":{},"password":true,"rule":[],"step":[]}},{"address":"shelf_item.key","mode":"managed","type":"shelf_item","name":"key","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"any":null,"id":"item-key","labels":null,"name":"key","password":"CANARY-credentials-by-hand","region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":2,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":null},"sensitive_values":{"access":{},"password":true,"rule":[],"step":[]}}]}},"resource_drift":[{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","change":{"actions":["update"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://db"},"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"after":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://db"},"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":500,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"after_unknown":{},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[]},"after_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[]}}},{"address":"shelf_item.key","mode":"managed","type":"shelf_item","name":"key","provider_name":"example.test/acme/shelf","change":{"actions":["update"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://key"},"any":null,"id":"item-key","labels":null,"name":"key","password":"CANARY-credentials-placeholder","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":1,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":null},"after":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://key"},"any":null,"id":"item-key","labels":null,"name":"key","password":"CANARY-credentials-by-hand","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":1,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":null},"after_unknown":{},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[]},"after_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[]}}}],"resource_changes":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","change":{"actions":["no-op"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://app"},"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner","db":"item-db"},"tags_all":{"banner":"CANARY-app-banner","db":"item-db"},"wait":null,"zone":null},"after":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://app"},"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner","db":"item-db"},"tags_all":{"banner":"CANARY-app-banner","db":"item-db"},"wait":null,"zone":null},"after_unknown":{},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}},"after_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}}}},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","change":{"actions":["update"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://db"},"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":500,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"after":{"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"after_unknown":{"access":true,"revision":true,"rule":[],"step":[]},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[]},"after_sensitive":{"access":{},"password":true,"rule":[],"step":[]}}},{"address":"shelf_item.key","mode":"managed","type":"shelf_item","name":"key","provider_name":"example.test/acme/shelf","change":{"actions":["update"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://key"},"any":null,"id":"item-key","labels":null,"name":"key","password":"CANARY-credentials-by-hand","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":1,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":null},"after":{"any":null,"id":"item-key","labels":null,"name":"key","password":"CANARY-credentials-by-hand","region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":2,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":null},"after_unknown":{"access":true,"revision":true,"rule":[],"step":[]},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[]},"after_sensitive":{"access":{},"password":true,"rule":[],"step":[]}}}],"prior_state":{"format_version":"1.0","terraform_version":"1.12.6","values":{"root_module":{"resources":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://app"},"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner","db":"item-db"},"tags_all":{"banner":"CANARY-app-banner","db":"item-db"},"wait":null,"zone":null},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}},"depends_on":["shelf_item.db"]},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://db"},"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":500,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[]}},{"address":"shelf_item.key","mode":"managed","type":"shelf_item","name":"key","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://key"},"any":null,"id":"item-key","labels":null,"name":"key","password":"CANARY-credentials-by-hand","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":1,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":null},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[]}}]}}},"configuration":{"provider_config":{"shelf":{"name":"shelf","full_name":"example.test/acme/shelf"}},"root_module":{"resources":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_config_key":"shelf","expressions":{"name":{"constant_value":"app"},"tags":{"references":["shelf_item.db.id","shelf_item.db"]}},"schema_version":0},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_config_key":"shelf","expressions":{"name":{"constant_value":"db"},"password":{"constant_value":"CANARY-credentials-password"},"size":{"constant_value":10},"zone":{"constant_value":"north"}},"schema_version":0},{"address":"shelf_item.key","mode":"managed","type":"shelf_item","name":"key","provider_config_key":"shelf","expressions":{"name":{"constant_value":"key"},"password":{"constant_value":"CANARY-credentials-placeholder"},"size":{"constant_value":2}},"schema_version":0}]}},"timestamp":"<time>","errored":false}
+- deploy: deploy
+  commands:
+  - run: tofu version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: *version
+  - run: tofu init -input=false -no-color
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *init
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *plan
+  - run: tofu plan -input=false -no-color -json -lock-timeout=60s -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *plan-2
+  - run: tofu show -json <plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *show
+  - run: tofu apply -input=false -no-color -json -lock-timeout=5m <plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"shelf_item.db: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.key: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.key","module":"","resource":"shelf_item.key","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"key","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.db: Modifying... [id=item-db]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"update","id_key":"id","id_value":"item-db"},"type":"apply_start"}
+      {"@level":"info","@message":"shelf_item.db: Modifications complete after <took> [id=item-db]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"update","id_key":"id","id_value":"item-db","elapsed_seconds":0},"type":"apply_complete"}
+      {"@level":"info","@message":"shelf_item.key: Modifying... [id=item-key]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.key","module":"","resource":"shelf_item.key","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"key","resource_key":null},"action":"update","id_key":"id","id_value":"item-key"},"type":"apply_start"}
+      {"@level":"info","@message":"shelf_item.key: Modifications complete after <took> [id=item-key]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.key","module":"","resource":"shelf_item.key","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"key","resource_key":null},"action":"update","id_key":"id","id_value":"item-key","elapsed_seconds":0},"type":"apply_complete"}
+      {"@level":"info","@message":"Apply complete! Resources: 0 added, 2 changed, 0 destroyed.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":2,"import":0,"remove":0,"forget":0,"operation":"apply"},"type":"change_summary"}
+      {"@level":"info","@message":"Outputs: 0","@module":"tofu.ui","@timestamp":"<time>","outputs":{},"type":"outputs"}
+- drift: drift
+  commands:
+  - run: tofu version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: *version
+  - run: tofu init -input=false -no-color
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *init
+  - run: tofu plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"shelf_item.app: Refreshing state... [id=item-app]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.app: Refresh complete [id=item-app]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.db: Refreshing state... [id=item-db]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.db: Refresh complete [id=item-db]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.key: Refreshing state... [id=item-key]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.key","module":"","resource":"shelf_item.key","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"key","resource_key":null},"id_key":"id","id_value":"item-key"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.key: Refresh complete [id=item-key]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.key","module":"","resource":"shelf_item.key","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"key","resource_key":null},"id_key":"id","id_value":"item-key"},"type":"refresh_complete"}
+      {"@level":"info","@message":"Plan: 0 to add, 0 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}

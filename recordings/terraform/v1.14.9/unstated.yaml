@@ -1,0 +1,148 @@
+format: 2
+scenario: unstated
+description: A file feeds an argument that is known only after the apply, a removed block has a provisioner, and an output goes. The same row has another hash after the file changed, and the same after a comment.
+repository: octo-org/shop
+cluster: none
+versions: {terraform: v1.14.9}
+digest: sha256:a5a88178a2d6579b640f99c8d68228a4cf4f563d2e0b948daea9fa6010913564
+steps:
+- preview: preview
+  files:
+    shop/main.tf: |
+      resource "terraform_data" "settings" {
+        input = { greeting = "CANARY-settings-greeting", pages = 2 }
+      }
+
+      resource "terraform_data" "login" {
+        input = sensitive("CANARY-credentials-token")
+      }
+    shop/more.tf: |
+      resource "terraform_data" "first" {}
+      resource "terraform_data" "late" {
+        input = "${terraform_data.first.id}:${file("role.txt")}"
+      }
+      removed {
+        from = terraform_data.old
+        lifecycle { destroy = true }
+        provisioner "local-exec" {
+          when    = destroy
+          command = "true"
+        }
+      }
+    shop/role.txt: |-
+      CANARY-reader
+    sluiceway.yaml: |
+      stacks:
+      - path: shop
+        tool: terraform
+        options:
+          localState: true
+  commands:
+  - run: terraform version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: &version |
+      {
+        "terraform_version": "1.14.9",
+        "platform": "linux_amd64",
+        "provider_selections": {},
+        "terraform_outdated": false
+      }
+  - run: terraform init -input=false -no-color
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: &init |
+      Initializing the backend...
+      Initializing provider plugins...
+      - terraform.io/builtin/terraform is built in to Terraform
+
+      Terraform has been successfully initialized!
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: &plan |
+      {"@level":"info","@message":"Terraform 1.14.9","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.14.9","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"terraform_data.first: Plan to create","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.first","module":"","resource":"terraform_data.first","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"first","resource_key":null},"action":"create"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.late: Plan to create","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.late","module":"","resource":"terraform_data.late","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"late","resource_key":null},"action":"create"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.old: Plan to delete","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.old","module":"","resource":"terraform_data.old","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"old","resource_key":null},"action":"delete","reason":"delete_because_no_resource_config"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 2 to add, 0 to change, 1 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":2,"change":0,"import":0,"remove":1,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
+      {"@level":"info","@message":"Outputs: 1","@module":"terraform.ui","@timestamp":"<time>","outputs":{"gone":{"sensitive":false,"action":"delete"}},"type":"outputs"}
+  - run: terraform plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: &plan-2 |
+      {"@level":"info","@message":"Terraform 1.14.9","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.14.9","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"terraform_data.login: Refreshing state... [id=<id-1>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.login","module":"","resource":"terraform_data.login","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"login","resource_key":null},"id_key":"id","id_value":"<id-1>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.login: Refresh complete [id=<id-1>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.login","module":"","resource":"terraform_data.login","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"login","resource_key":null},"id_key":"id","id_value":"<id-1>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.old: Refreshing state... [id=<id-2>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.old","module":"","resource":"terraform_data.old","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"old","resource_key":null},"id_key":"id","id_value":"<id-2>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.old: Refresh complete [id=<id-2>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.old","module":"","resource":"terraform_data.old","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"old","resource_key":null},"id_key":"id","id_value":"<id-2>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.settings: Refreshing state... [id=<id-3>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.settings","module":"","resource":"terraform_data.settings","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"settings","resource_key":null},"id_key":"id","id_value":"<id-3>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.settings: Refresh complete [id=<id-3>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.settings","module":"","resource":"terraform_data.settings","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"settings","resource_key":null},"id_key":"id","id_value":"<id-3>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.first: Plan to create","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.first","module":"","resource":"terraform_data.first","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"first","resource_key":null},"action":"create"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.late: Plan to create","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.late","module":"","resource":"terraform_data.late","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"late","resource_key":null},"action":"create"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.old: Plan to delete","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.old","module":"","resource":"terraform_data.old","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"old","resource_key":null},"action":"delete","reason":"delete_because_no_resource_config"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 2 to add, 0 to change, 1 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":2,"change":0,"import":0,"remove":1,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
+      {"@level":"info","@message":"Outputs: 1","@module":"terraform.ui","@timestamp":"<time>","outputs":{"gone":{"sensitive":false,"action":"delete"}},"type":"outputs"}
+  - run: terraform show -json <plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: &show |
+      {"format_version":"1.2","terraform_version":"1.14.9","planned_values":{"root_module":{"resources":[{"address":"terraform_data.first","mode":"managed","type":"terraform_data","name":"first","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"input":null,"output":null,"triggers_replace":null},"sensitive_values":{}},{"address":"terraform_data.late","mode":"managed","type":"terraform_data","name":"late","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"triggers_replace":null},"sensitive_values":{}},{"address":"terraform_data.login","mode":"managed","type":"terraform_data","name":"login","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-1>","input":"CANARY-credentials-token","output":"CANARY-credentials-token","triggers_replace":null},"sensitive_values":{"input":true}},{"address":"terraform_data.settings","mode":"managed","type":"terraform_data","name":"settings","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-3>","input":{"greeting":"CANARY-settings-greeting","pages":2},"output":{"greeting":"CANARY-settings-greeting","pages":2},"triggers_replace":null},"sensitive_values":{"input":{},"output":{}}}]}},"resource_changes":[{"address":"terraform_data.first","mode":"managed","type":"terraform_data","name":"first","provider_name":"terraform.io/builtin/terraform","change":{"actions":["create"],"before":null,"after":{"input":null,"output":null,"triggers_replace":null},"after_unknown":{"id":true},"before_sensitive":false,"after_sensitive":{}}},{"address":"terraform_data.late","mode":"managed","type":"terraform_data","name":"late","provider_name":"terraform.io/builtin/terraform","change":{"actions":["create"],"before":null,"after":{"triggers_replace":null},"after_unknown":{"id":true,"input":true,"output":true},"before_sensitive":false,"after_sensitive":{}}},{"address":"terraform_data.login","mode":"managed","type":"terraform_data","name":"login","provider_name":"terraform.io/builtin/terraform","change":{"actions":["no-op"],"before":{"id":"<id-1>","input":"CANARY-credentials-token","output":"CANARY-credentials-token","triggers_replace":null},"after":{"id":"<id-1>","input":"CANARY-credentials-token","output":"CANARY-credentials-token","triggers_replace":null},"after_unknown":{},"before_sensitive":{"input":true},"after_sensitive":{"input":true}}},{"address":"terraform_data.old","mode":"managed","type":"terraform_data","name":"old","provider_name":"terraform.io/builtin/terraform","change":{"actions":["delete"],"before":{"id":"<id-2>","input":null,"output":null,"triggers_replace":null},"after":null,"after_unknown":{},"before_sensitive":{},"after_sensitive":false},"action_reason":"delete_because_no_resource_config"},{"address":"terraform_data.settings","mode":"managed","type":"terraform_data","name":"settings","provider_name":"terraform.io/builtin/terraform","change":{"actions":["no-op"],"before":{"id":"<id-3>","input":{"greeting":"CANARY-settings-greeting","pages":2},"output":{"greeting":"CANARY-settings-greeting","pages":2},"triggers_replace":null},"after":{"id":"<id-3>","input":{"greeting":"CANARY-settings-greeting","pages":2},"output":{"greeting":"CANARY-settings-greeting","pages":2},"triggers_replace":null},"after_unknown":{},"before_sensitive":{"input":{},"output":{}},"after_sensitive":{"input":{},"output":{}}}}],"output_changes":{"gone":{"actions":["delete"],"before":1,"after":null,"after_unknown":false,"before_sensitive":false,"after_sensitive":false}},"prior_state":{"format_version":"1.0","terraform_version":"1.14.9","values":{"outputs":{"gone":{"sensitive":false,"value":1,"type":"number"}},"root_module":{"resources":[{"address":"terraform_data.login","mode":"managed","type":"terraform_data","name":"login","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-1>","input":"CANARY-credentials-token","output":"CANARY-credentials-token","triggers_replace":null},"sensitive_values":{"input":true}},{"address":"terraform_data.old","mode":"managed","type":"terraform_data","name":"old","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-2>","input":null,"output":null,"triggers_replace":null},"sensitive_values":{}},{"address":"terraform_data.settings","mode":"managed","type":"terraform_data","name":"settings","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-3>","input":{"greeting":"CANARY-settings-greeting","pages":2},"output":{"greeting":"CANARY-settings-greeting","pages":2},"triggers_replace":null},"sensitive_values":{"input":{},"output":{}}}]}}},"configuration":{"provider_config":{"terraform":{"name":"terraform","full_name":"terraform.io/builtin/terraform"}},"root_module":{"resources":[{"address":"terraform_data.first","mode":"managed","type":"terraform_data","name":"first","provider_config_key":"terraform","schema_version":0},{"address":"terraform_data.late","mode":"managed","type":"terraform_data","name":"late","provider_config_key":"terraform","expressions":{"input":{"references":["terraform_data.first.id","terraform_data.first"]}},"schema_version":0},{"address":"terraform_data.login","mode":"managed","type":"terraform_data","name":"login","provider_config_key":"terraform","expressions":{"input":{}},"schema_version":0},{"address":"terraform_data.settings","mode":"managed","type":"terraform_data","name":"settings","provider_config_key":"terraform","expressions":{"input":{"constant_value":{"greeting":"CANARY-settings-greeting","pages":2}}},"schema_version":0}]}},"relevant_attributes":[{"resource":"terraform_data.first","attribute":["id"]}],"timestamp":"<time>","applyable":true,"complete":true,"errored":false}
+- preview: other-file
+  files:
+    shop/role.txt: |-
+      CANARY-admin
+  commands:
+  - run: terraform version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: *version
+  - run: terraform init -input=false -no-color
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *init
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *plan
+  - run: terraform plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *plan-2
+  - run: terraform show -json <plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *show
+- preview: comment
+  files:
+    shop/more.tf: |
+      resource "terraform_data" "first" {}
+      resource "terraform_data" "late" {
+        input = "${terraform_data.first.id}:${file("role.txt")}"
+      }
+      removed { # no longer needed
+        from = terraform_data.old
+        lifecycle { destroy = true }
+        provisioner "local-exec" {
+          when    = destroy
+          command = "true"
+        }
+      }
+  commands:
+  - run: terraform version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: *version
+  - run: terraform init -input=false -no-color
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *init
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *plan
+  - run: terraform plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *plan-2
+  - run: terraform show -json <plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *show

@@ -1,0 +1,93 @@
+"""What the hash of a root module takes in and leaves out, in variations of a real plan (``update/``).
+
+``benchmarks/seal_opentofu.py`` holds the same against real deploys. Here is what the test provider can't show.
+"""
+
+import json
+
+import pytest
+
+from sluiceway.runs.deploy import Approved
+from tests.adapters.opentofu.test_runs import PRINTED, tofu  # noqa: F401 - a fixture
+
+# ruff: noqa: F811
+
+CALLER = 'data "aws_caller_identity" "me" {}\n'
+
+
+def arrange(tofu, code, *, role="preview", account="1", output=None):
+    """Have this code, and a plan in which the caller was read. The object's ``output`` is unknown."""
+    (tofu.world.root / "net/main.tf").write_text(CALLER + code)
+    plan = json.loads(PRINTED["show"])
+    values = {"account_id": account, "arn": role, "user_id": role}
+    caller = {"address": "data.aws_caller_identity.me", "mode": "data", "values": values}
+    plan["prior_state"]["values"]["root_module"]["resources"].append(caller)
+    if output is not None:
+        plan["output_changes"] = {"caller": {"actions": ["update" if role != "deploy" else "no-op"], "after": role}}
+    if output == "alone":
+        plan["resource_changes"] = []
+    tofu.printed["show"] = json.dumps(plan)
+
+
+@pytest.mark.parametrize(
+    ("use", "is_named"),
+    [("data.aws_caller_identity.me.account_id", False), ("jsonencode(data.aws_caller_identity.me)", True)],
+)
+def test_the_account_counts_and_the_role_does_not(tofu, use, is_named):
+    def row(**caller):
+        arrange(tofu, f'resource "terraform_data" "a" {{ output = {use} }}', **caller)
+        return tofu.preview()
+
+    assert row().hash == row(role="deploy").hash != row(account="2").hash
+    assert any("can't cover who is calling" in note for note in row().notes) == is_named
+
+
+OUTPUT = 'resource "terraform_data" "a" {}\noutput "caller" { value = data.aws_caller_identity.me.arn }'
+
+
+def test_an_output_with_the_caller_does_not_keep_an_object_from_being_deployed(tofu):
+    arrange(tofu, OUTPUT, output="beside")
+    approved = tofu.preview().hash
+    arrange(tofu, OUTPUT, role="deploy", output="beside")
+
+    assert tofu.deploy(lambda _row: Approved(approved)).outcome == "deployed"
+
+
+def test_an_output_with_the_caller_alone_moves_and_names_its_source(tofu):
+    arrange(tofu, OUTPUT, output="alone")
+    previewed = tofu.preview()
+    arrange(tofu, OUTPUT, role="another session", output="alone")
+
+    moved = tofu.deploy(lambda _row: Approved(previewed.hash))
+
+    assert moved.outcome == "moved"
+    assert "data.aws_caller_identity.me.arn" in previewed.notes[-1]
+    assert "can differ from job to job: data.aws_caller_identity.me.arn." in moved.notes[-2]
+
+
+@pytest.mark.parametrize(
+    ("body", "is_stated"),
+    [
+        ("input = local.other", True),
+        ("input = 1\ntriggers_replace = null", True),
+        ("input = 1\nsecret = local.other", False),
+        ("input = { password_wo = 1 }", False),
+        ("output = 1", False),
+        ('dynamic "output" {\ncontent {}\n}', False),
+        ('input = 1\nlifecycle {\nignore_changes = [x]\n}\nprovisioner "x" {}', True),
+    ],
+)
+def test_other_code_counts_only_if_the_plan_leaves_something_unstated(tofu, body, is_stated):
+    def hash_with(other):
+        arrange(tofu, f'resource "terraform_data" "a" {{\n{body}\n}}\nlocals {{ unrelated = {other} }}')
+        return tofu.preview().hash
+
+    assert (hash_with(1) == hash_with(2)) == is_stated
+
+
+def test_a_file_that_a_planned_value_names_counts(tofu):
+    def hash_with(content):
+        (tofu.world.root / "net/CANARY-2").write_text(content)
+        return tofu.preview().hash
+
+    assert hash_with("an archive") != hash_with("another archive")
