@@ -15,6 +15,9 @@ Sieve = Callable[[str], Sequence[Gap] | None]
 STDOUT_LIMIT_MIB = 128
 """At most this much of a tool's stdout is kept; more is a failure."""
 
+APPENDED = b"\n==> file <==\n"
+"""Precedes each of a command's ``appended`` files in its stdout."""
+
 
 @dataclass(frozen=True, slots=True)
 class Command:
@@ -62,6 +65,12 @@ class Command:
     """A time limit of its own, within the runner's."""
     look: int = 0
     """Of a command that polls, which round it belongs to, from 1. A recording keeps only the last round."""
+    appended: tuple[Path, ...] = ()
+    """Files that the tool writes. Each is added to stdout after ``APPENDED``, so that recordings hold it too."""
+    crash_code: int | None = None
+    """The exit code of a crash, after which the processes that the tool left behind are ended."""
+    former_env: Mapping[str, str] | None = None
+    """The ``env`` that older recordings have with ``formerly``, if it differs."""
 
     def is_given_up(self, outcome: "Outcome") -> bool:
         """Tell whether the command ended with an exit code above ``tried_above``, and nothing on stdout."""

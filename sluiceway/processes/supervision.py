@@ -16,7 +16,7 @@ from dataclasses import dataclass, field
 from functools import partial
 
 from sluiceway.processes import signals
-from sluiceway.processes.protocol import STDOUT_LIMIT_MIB, Command, End, Outcome
+from sluiceway.processes.protocol import APPENDED, STDOUT_LIMIT_MIB, Command, End, Outcome
 from sluiceway.processes.streams import MIB, DeferredRelay, LineSplitter, StderrBuffer, StdoutBuffer
 
 POLL = 0.05
@@ -196,7 +196,11 @@ class ProcessWatcher:
         return self._outcome()
 
     def _outcome(self) -> Outcome:
-        ended = self._cause or "exited"
+        for file in self._command.appended:
+            self._kept.feed(APPENDED)
+            with suppress(OSError), file.open("rb") as stream:
+                self._kept.feed(stream.read(STDOUT_LIMIT_MIB * MIB))
+        ended = self._cause or ("too-large" if self._kept.too_large else "exited")
         return Outcome(
             ended,
             exit_code=self._process.returncode,
@@ -279,7 +283,8 @@ class ProcessWatcher:
             self._signal(signal.SIGKILL)
         with suppress(subprocess.TimeoutExpired):
             self._process.wait(DRAIN)
-        if is_to_end or (self._process.returncode or 0) < 0:
+        exit_code = self._process.returncode or 0
+        if is_to_end or exit_code < 0 or exit_code == self._command.crash_code:
             _end_session(self._process.pid)
 
     def _signal(self, number: int) -> None:

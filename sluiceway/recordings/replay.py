@@ -3,7 +3,7 @@
 import re
 import threading
 import weakref
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -107,17 +107,24 @@ class Replay:
         )
 
     def take(
-        self, asked: Asked, stack_id: str = "", *, newer: int = 0, formerly: tuple[str, ...] = ()
+        self,
+        asked: Asked,
+        stack_id: str = "",
+        *,
+        newer: int = 0,
+        formerly: tuple[str, ...] = (),
+        former_env: Mapping[str, str] | None = None,
     ) -> RecordedCommand:
         """Return the first unused recorded command that equals ``asked``; raise :class:`RecordingError` if none.
 
         An older recording may lack the last ``newer`` words of the command, or all of it, or have it as ``formerly``.
         """
         older = replace(asked, argv=asked.argv[:-newer]) if newer else asked
+        former = replace(asked, argv=formerly, env=asked.env if former_env is None else former_env)
         with self._lock:
             number = (
                 self._older.answer(asked, stack_id)
-                or self._first_unused(asked, (asked.argv, older.argv, formerly))
+                or self._first_unused((asked, older, former))
                 or self._older.init_for(asked, self._used)
             )
             if number is not None:
@@ -131,10 +138,10 @@ class Replay:
         self.missing.append(text)
         raise RecordingError(text)
 
-    def _first_unused(self, asked: Asked, spellings: tuple[tuple[str, ...], ...]) -> int | None:
-        for argv in dict.fromkeys(spellings):
+    def _first_unused(self, spellings: tuple[Asked, ...]) -> int | None:
+        for wanted in spellings:
             for number, command in enumerate(self.step.commands, 1):
-                if number not in self._used and command.asked == replace(asked, argv=argv):
+                if number not in self._used and command.asked == wanted:
                     return number
         return None
 
@@ -159,7 +166,11 @@ class _Replayer:
     def start(self, command: Command) -> "_Replayed":
         places = Places(self.replay.root, self.private, command.placeholders, command.originals)
         recorded = self.replay.take(
-            Asked.of(command, places), self.stack_id, newer=len(command.newer), formerly=command.formerly
+            Asked.of(command, places),
+            self.stack_id,
+            newer=len(command.newer),
+            formerly=command.formerly,
+            former_env=command.former_env,
         )
         return _Replayed(self, command, recorded, places)
 

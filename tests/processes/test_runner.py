@@ -353,6 +353,27 @@ class TestLeftBehind:
                 assert running.wait().exit_code == -signal.SIGKILL
         assert is_gone(plugin)
 
+    def test_a_plugin_ends_with_a_tool_that_crashes(self, bench: Bench) -> None:
+        program = (
+            "import os, time\n"
+            "if plugin := os.fork(): print(plugin, flush=True); os._exit(2)\n"
+            "os.setpgid(0, 0); os.close(1); os.close(2); time.sleep(60)"
+        )
+        with bench.runner() as runner:
+            outcome = runner.run(replace(bench.command(program), crash_code=2))
+        assert is_gone(int(outcome.stdout))
+
+    def test_appended_files_follow_stdout_and_count_for_its_limit(
+        self, bench: Bench, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        files = (bench.directory / "missing", bench.directory / "log")
+        command = replace(bench.command("print(1); open('log', 'w').write('2')"), appended=files)
+        with bench.runner() as runner:
+            assert runner.run(command).stdout.split(protocol.APPENDED) == [b"1\n", b"", b"2"]
+            monkeypatch.setattr(protocol, "STDOUT_LIMIT_MIB", 1)
+            large = replace(bench.command("open('log', 'w').write('2' * 2**20)"), appended=files)
+            assert runner.run(large).ended == "too-large"
+
     def test_what_a_tool_leaves_running_is_left_alone_and_not_waited_for(
         self, bench: Bench, monkeypatch: pytest.MonkeyPatch
     ) -> None:
