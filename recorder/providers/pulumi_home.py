@@ -12,9 +12,11 @@ PASSPHRASE = "example"  # noqa: S105 - it opens the examples' marker values
 """What the secrets in the examples' stack files are encrypted with."""
 
 _PLUGINS = {
-    "resource-shelf-v1.0.0/pulumi-resource-shelf": "provider.py",
-    "language-python-v1.0.0/pulumi-language-python": "python_host.py",
+    "resource-shelf-v1.0.0/pulumi-resource-shelf": [str(SOURCE / "provider.py")],
+    "resource-pulumi-python-v1.0.0/pulumi-resource-pulumi-python": ["-m", "pulumi.dynamic"],
+    "language-python-v1.0.0/pulumi-language-python": [str(SOURCE / "python_host.py")],
 }
+"""The arguments of Python for each plugin. The second is the SDK's host for dynamic providers."""
 
 
 def variables(directory: Path, python: Path) -> dict[str, str]:
@@ -24,11 +26,11 @@ def variables(directory: Path, python: Path) -> dict[str, str]:
     """
     home, backend = directory / "pulumi-home", directory / "backend"
     backend.mkdir(exist_ok=True)
-    for name, source in _PLUGINS.items():
+    for name, arguments in _PLUGINS.items():
         plugin = home / "plugins" / name
         if not plugin.exists():
             plugin.parent.mkdir(parents=True, exist_ok=True)
-            command = shlex.join([str(python), "-I", "-u", "-W", "ignore", str(SOURCE / source)])
+            command = shlex.join([str(python), "-I", "-u", "-W", "ignore", *arguments])
             plugin.write_text(f'#!/bin/sh\nexec {command} "$@"\n', "utf-8")
             plugin.chmod(0o755)
     return {

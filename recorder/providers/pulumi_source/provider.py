@@ -13,6 +13,7 @@ from itertools import count, zip_longest
 from pathlib import Path
 from typing import Any
 
+import pulumi
 from pulumi.provider.experimental import provider as sdk
 from pulumi.provider.experimental.property_value import Computed, PropertyValue
 from pulumi.provider.experimental.server import main
@@ -26,6 +27,8 @@ INPUTS = {
     "token": TEXT | {"secret": True},
     "labels": {"type": "object", "additionalProperties": TEXT},
     "tags": {"type": "array", "items": TEXT},
+    "name": TEXT,  # `auto` becomes the resource's name with a random suffix
+    "box": {"$ref": "pulumi.json#/Any"},  # an asset or an archive, of which the item holds the content
 }
 OUTPUTS = INPUTS | {"length": {"type": "number"}, "revision": {"type": "number"}}
 SCHEMA = {
@@ -42,9 +45,21 @@ UNKNOWN = PropertyValue("04da6b54-80e4-46f7-96ec-b56ff0331ba9")
 def plain(value: Any) -> Any:
     """Return properties as JSON has them, without their marks."""
     value = value.value if isinstance(value, PropertyValue) else value
+    if isinstance(value, pulumi.Asset | pulumi.Archive):
+        return content(value)
     if isinstance(value, Mapping):
         return {key: plain(item) for key, item in value.items()}
     return [plain(item) for item in value] if isinstance(value, tuple) else value
+
+
+def content(asset: Any) -> Any:
+    """Return the text of an asset, or the texts in an archive by their names."""
+    if isinstance(asset, pulumi.StringAsset):
+        return asset.text
+    if isinstance(asset, pulumi.AssetArchive):
+        return plain(asset.assets)
+    path = Path(asset.path)
+    return {file.name: file.read_text("utf-8") for file in path.iterdir()} if path.is_dir() else path.read_text("utf-8")
 
 
 def wrapped(value: Any, *, secret: bool = False) -> Any:
@@ -110,9 +125,13 @@ class Shelf(sdk.Provider):
         return sdk.GetSchemaResponse(json.dumps(SCHEMA))
 
     async def check(self, request: Any) -> Any:
-        """Refuse properties that an item does not have."""
+        """Refuse properties that an item does not have, and make up a name if asked to."""
         wrong = [sdk.CheckFailure(key, "is no property of an Item") for key in request.new_inputs if key not in INPUTS]
-        return sdk.CheckResponse(inputs=request.new_inputs, failures=wrong)
+        inputs = dict(request.new_inputs)
+        if plain(inputs.get("name")) == "auto":
+            random_name = PropertyValue(f"{request.name}-{request.random_seed.hex()[:7]}")
+            inputs["name"] = request.old_inputs.get("name", random_name)
+        return sdk.CheckResponse(inputs=inputs, failures=wrong)
 
     async def diff(self, request: Any) -> Any:
         """Compare the new inputs with the item as it was last seen."""

@@ -9,6 +9,7 @@ import runpy
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
+from pathlib import Path
 from typing import Any
 
 import grpc
@@ -28,7 +29,8 @@ class Host(LanguageServer):
 
 
 def program() -> None:
-    """Run the program."""
+    """Run the program, which may import the modules beside it."""
+    sys.path.insert(0, str(Path.cwd()))
     runpy.run_path("__main__.py", run_name="__main__")
 
 
