@@ -4,7 +4,7 @@ description: A secret of the stack file changes. Its new ciphertext is from `pul
 repository: octo-org/shop
 cluster: none
 versions: {pulumi: v3.274.1}
-digest: sha256:8bffd489a9f0c8e7bee7c1f98e233a356c4a7ef82333c5f064a99d43f2b6b72d
+digest: sha256:6602295dc720bf8e465ebc0f52241618665ab81342464d2c36a2b30087d78be8
 steps:
 - preview: preview
   files:
@@ -41,15 +41,191 @@ steps:
     env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
     stdout: |
       v3.274.1
-  - run: pulumi preview --json --non-interactive --color=never --stack=dev --save-plan=<plan>
+  - run: pulumi preview --json --non-interactive --color=never --stack=dev --save-plan=<plan> --event-log=<plan-events> --show-sames --show-replacement-steps
     in: <root>/shop
-    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    env: {PULUMI_DEBUG_COMMANDS: 'true', PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'false', PULUMI_SKIP_UPDATE_CHECK: 'true'}
     stdout: |
+      {
+          "config": {
+              "shop:password": "[secret]"
+          },
+          "steps": [
+              {
+                  "op": "same",
+                  "urn": "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev",
+                  "oldState": {
+                      "urn": "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev",
+                      "custom": false,
+                      "type": "pulumi:pulumi:Stack",
+                      "outputs": {
+                          "region": "north"
+                      },
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  },
+                  "newState": {
+                      "urn": "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev",
+                      "custom": false,
+                      "type": "pulumi:pulumi:Stack",
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  },
+                  "detailedDiff": null
+              },
+              {
+                  "op": "same",
+                  "urn": "urn:pulumi:dev::shop::shelf:index:Item::app",
+                  "provider": "urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>",
+                  "oldState": {
+                      "urn": "urn:pulumi:dev::shop::shelf:index:Item::app",
+                      "custom": true,
+                      "id": "app-1",
+                      "type": "shelf:index:Item",
+                      "inputs": {
+                          "labels": {
+                              "tier": "web"
+                          },
+                          "text": "CANARY-app-banner"
+                      },
+                      "outputs": {
+                          "labels": {
+                              "tier": "web"
+                          },
+                          "length": 17,
+                          "revision": 1,
+                          "text": "CANARY-app-banner"
+                      },
+                      "parent": "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev",
+                      "dependencies": [
+                          "urn:pulumi:dev::shop::shelf:index:Item::db"
+                      ],
+                      "provider": "urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>",
+                      "propertyDependencies": {
+                          "labels": [],
+                          "text": []
+                      },
+                      "additionalSecretOutputs": [
+                          "token"
+                      ],
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  },
+                  "newState": {
+                      "urn": "urn:pulumi:dev::shop::shelf:index:Item::app",
+                      "custom": true,
+                      "type": "shelf:index:Item",
+                      "inputs": {
+                          "labels": {
+                              "tier": "web"
+                          },
+                          "text": "CANARY-app-banner"
+                      },
+                      "parent": "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev",
+                      "dependencies": [
+                          "urn:pulumi:dev::shop::shelf:index:Item::db"
+                      ],
+                      "provider": "urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>",
+                      "propertyDependencies": {
+                          "labels": [],
+                          "text": []
+                      },
+                      "additionalSecretOutputs": [
+                          "token"
+                      ],
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  },
+                  "detailedDiff": null
+              },
+              {
+                  "op": "update",
+                  "urn": "urn:pulumi:dev::shop::shelf:index:Item::db",
+                  "provider": "urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>",
+                  "oldState": {
+                      "urn": "urn:pulumi:dev::shop::shelf:index:Item::db",
+                      "custom": true,
+                      "id": "db-1",
+                      "type": "shelf:index:Item",
+                      "inputs": {
+                          "shelf": "north",
+                          "token": "[secret]"
+                      },
+                      "outputs": {
+                          "length": 0,
+                          "revision": 1,
+                          "shelf": "north",
+                          "token": "[secret]"
+                      },
+                      "parent": "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev",
+                      "provider": "urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>",
+                      "propertyDependencies": {
+                          "shelf": [],
+                          "token": []
+                      },
+                      "additionalSecretOutputs": [
+                          "token"
+                      ],
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  },
+                  "newState": {
+                      "urn": "urn:pulumi:dev::shop::shelf:index:Item::db",
+                      "custom": true,
+                      "type": "shelf:index:Item",
+                      "inputs": {
+                          "shelf": "north",
+                          "token": "[secret]"
+                      },
+                      "parent": "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev",
+                      "provider": "urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>",
+                      "propertyDependencies": {
+                          "shelf": [],
+                          "token": []
+                      },
+                      "additionalSecretOutputs": [
+                          "token"
+                      ],
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  },
+                  "diffReasons": [
+                      "token"
+                  ],
+                  "detailedDiff": {
+                      "token": {
+                          "kind": "update",
+                          "inputDiff": false
+                      }
+                  }
+              }
+          ],
+          "duration": 0,
+          "changeSummary": {
+              "same": 2,
+              "update": 1
+          }
+      }
+
+      ==> file <==
       {"sequence":0,"timestamp":0,"preludeEvent":{"config":{"shop:password":"[secret]"}}}
       {"sequence":0,"timestamp":0,"diagnosticEvent":{"prefix":"debug: ","message":"Registering config [password]\n","color":"never","severity":"debug"}}
       {"sequence":0,"timestamp":0,"diagnosticEvent":{"prefix":"debug: ","message":"Registering resource [app]\n","color":"never","severity":"debug"}}
       {"sequence":0,"timestamp":0,"diagnosticEvent":{"prefix":"debug: ","message":"Registering resource [db]\n","color":"never","severity":"debug"}}
       {"sequence":0,"timestamp":0,"diagnosticEvent":{"prefix":"debug: ","message":"config already registered password\n\n","color":"never","severity":"debug"}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::shop::pulumi:providers:shelf::default","type":"pulumi:providers:shelf","old":{"type":"pulumi:providers:shelf","urn":"urn:pulumi:dev::shop::pulumi:providers:shelf::default","custom":true,"id":"<id-1>","parent":"","inputs":{},"outputs":{},"provider":""},"new":{"type":"pulumi:providers:shelf","urn":"urn:pulumi:dev::shop::pulumi:providers:shelf::default","custom":true,"id":"","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::shop::pulumi:providers:shelf::default","type":"pulumi:providers:shelf","old":{"type":"pulumi:providers:shelf","urn":"urn:pulumi:dev::shop::pulumi:providers:shelf::default","custom":true,"id":"<id-1>","parent":"","inputs":{},"outputs":{},"provider":""},"new":{"type":"pulumi:providers:shelf","urn":"urn:pulumi:dev::shop::pulumi:providers:shelf::default","custom":true,"id":"<id-1>","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
       {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","type":"pulumi:pulumi:Stack","old":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","id":"","parent":"","inputs":{},"outputs":{"region":"north"},"provider":""},"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
       {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","type":"pulumi:pulumi:Stack","old":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","id":"","parent":"","inputs":{},"outputs":{"region":"north"},"provider":""},"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","id":"","parent":"","inputs":{},"outputs":{"region":"north"},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
       {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","type":"pulumi:pulumi:Stack","old":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","id":"","parent":"","inputs":{},"outputs":{"region":"north"},"provider":""},"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","id":"","parent":"","inputs":{},"outputs":{"region":"north"},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
@@ -59,6 +235,131 @@ steps:
       {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"update","urn":"urn:pulumi:dev::shop::shelf:index:Item::db","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::shop::shelf:index:Item::db","custom":true,"id":"db-1","parent":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","inputs":{"shelf":"north","token":{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"}},"outputs":{"length":0,"revision":1,"shelf":"north","token":{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"}},"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::shop::shelf:index:Item::db","custom":true,"id":"db-1","parent":"urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev","inputs":{"shelf":"north","token":{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"}},"outputs":{"length":0,"revision":"04da6b54-80e4-46f7-96ec-b56ff0331ba9","shelf":"north","token":{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"}},"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"diffs":["token"],"detailedDiff":{"token":{"diffKind":"update","inputDiff":false}},"logical":true,"provider":"urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>"},"planning":true}}
       {"sequence":0,"timestamp":0,"summaryEvent":{"maybeCorrupt":false,"durationSeconds":0,"resourceChanges":{"same":2,"update":1},"PolicyPacks":{},"isPreview":true,"result":"succeeded"}}
       {"sequence":0,"timestamp":0,"cancelEvent":{}}
+
+      ==> file <==
+      {
+          "manifest": {
+              "time": "<time>",
+              "magic": "294a449188e3da4517a05ae33e5c1307bbafa419a82735db7986e01d5ec6b1c0",
+              "version": "v3.274.1"
+          },
+          "config": {
+              "shop:password": {
+                  "secure": "v1:0sty91sfT8raE7pL:/rfJCIzv0ifZFYg7XDwLDDOt/lA2BNd6R3GcLMeG9jeG8BIpOvT6wWGs"
+              }
+          },
+          "resourcePlans": {
+              "urn:pulumi:dev::shop::pulumi:providers:shelf::default": {
+                  "goal": {
+                      "type": "pulumi:providers:shelf",
+                      "name": "default",
+                      "custom": true,
+                      "inputDiff": {},
+                      "outputDiff": {},
+                      "protect": false,
+                      "customTimeouts": {}
+                  },
+                  "steps": [
+                      "same"
+                  ],
+                  "state": {},
+                  "seed": "<seed>"
+              },
+              "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev": {
+                  "goal": {
+                      "type": "pulumi:pulumi:Stack",
+                      "name": "shop-dev",
+                      "custom": false,
+                      "inputDiff": {},
+                      "outputDiff": {},
+                      "protect": false,
+                      "customTimeouts": {}
+                  },
+                  "steps": [
+                      "same"
+                  ],
+                  "state": {
+                      "region": "north"
+                  },
+                  "seed": "<seed>"
+              },
+              "urn:pulumi:dev::shop::shelf:index:Item::app": {
+                  "goal": {
+                      "type": "shelf:index:Item",
+                      "name": "app",
+                      "custom": true,
+                      "inputDiff": {},
+                      "outputDiff": {},
+                      "parent": "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev",
+                      "protect": false,
+                      "dependencies": [
+                          "urn:pulumi:dev::shop::shelf:index:Item::db"
+                      ],
+                      "provider": "urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>",
+                      "propertyDependencies": {
+                          "labels": [],
+                          "text": []
+                      },
+                      "additionalSecretOutputs": [
+                          "token"
+                      ],
+                      "customTimeouts": {}
+                  },
+                  "steps": [
+                      "same"
+                  ],
+                  "state": {
+                      "labels": {
+                          "tier": "web"
+                      },
+                      "length": 17,
+                      "revision": 1,
+                      "text": "CANARY-app-banner"
+                  },
+                  "seed": "<seed>"
+              },
+              "urn:pulumi:dev::shop::shelf:index:Item::db": {
+                  "goal": {
+                      "type": "shelf:index:Item",
+                      "name": "db",
+                      "custom": true,
+                      "inputDiff": {
+                          "updates": {
+                              "token": {
+                                  "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270",
+                                  "ciphertext": "<ciphertext>"
+                              }
+                          }
+                      },
+                      "outputDiff": {},
+                      "parent": "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev",
+                      "protect": false,
+                      "provider": "urn:pulumi:dev::shop::pulumi:providers:shelf::default::<id-1>",
+                      "propertyDependencies": {
+                          "shelf": [],
+                          "token": []
+                      },
+                      "additionalSecretOutputs": [
+                          "token"
+                      ],
+                      "customTimeouts": {}
+                  },
+                  "steps": [
+                      "update"
+                  ],
+                  "state": {
+                      "length": 0,
+                      "revision": "04da6b54-80e4-46f7-96ec-b56ff0331ba9",
+                      "shelf": "north",
+                      "token": {
+                          "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270",
+                          "ciphertext": "<ciphertext>"
+                      }
+                  },
+                  "seed": "<seed>"
+              }
+          }
+      }
   - run: pulumi config --json --show-secrets --non-interactive --color=never --stack=dev
     in: <root>/shop
     env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
@@ -182,4 +483,14 @@ steps:
               ],
               "metadata": {}
           }
+      }
+  - run: pulumi config --json --show-secrets --non-interactive --color=never --stack=dev --config-file=<secrets.json>
+    in: <root>/shop
+    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: |
+      {
+        "sluiceway:secret0": {
+          "value": "\"CANARY-credentials-rotated\"",
+          "secret": true
+        }
       }

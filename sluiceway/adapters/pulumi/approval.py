@@ -1,166 +1,181 @@
-"""What an approval covers: the new inputs, the config, and the program behind what a preview does not print."""
+"""What an approval covers: the new inputs and options, the config, and the project behind what a preview leaves out."""
 
-import hashlib
 import os
 import re
-from collections.abc import Iterable, Iterator, Sequence
-from pathlib import Path
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from typing import Any
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.json_trees import canonical, child, items, mapping, text
-from sluiceway.adapters.pulumi.changes import Planned
-from sluiceway.adapters.pulumi.events import Step, Stream, type_and_name
-from sluiceway.adapters.pulumi.projects import PROJECT_FILES, Project
-from sluiceway.adapters.pulumi.properties import SIGNATURE, is_withheld
-from sluiceway.adapters.pulumi.state import Config
-from sluiceway.model.paths import ancestors, write_path
+from sluiceway.adapters.input_files import digest_of_files
+from sluiceway.adapters.json_trees import canonical, child, loaded, mapping, text
+from sluiceway.adapters.pulumi.changes import DYNAMIC_CODE, Planned
+from sluiceway.adapters.pulumi.context import Context
+from sluiceway.adapters.pulumi.decryption import stack_outputs
+from sluiceway.adapters.pulumi.events import Step, Stream, is_provider, type_and_name
+from sluiceway.adapters.pulumi.path_mentions import calls_functions
+from sluiceway.adapters.pulumi.planned_values import PlannedValues, printed_values
+from sluiceway.adapters.pulumi.project_files import FileCollector, ProjectFiles, parsed_programs
+from sluiceway.adapters.pulumi.properties import SIGNATURE, is_hidden, is_marked, texts
+from sluiceway.adapters.pulumi.random_names import RandomNames
+from sluiceway.adapters.pulumi.resource_options import ResourceOptions
+from sluiceway.adapters.pulumi.unstated import Unstated, find_unstated
+from sluiceway.adapters.unreadable import Unreadable
+from sluiceway.model.order import sorted_unique
+from sluiceway.model.text import listed
 
-_SOURCES = {
-    "nodejs": (".ts", ".tsx", ".mts", ".cts", ".js", ".mjs", ".cjs"),
-    "bun": (".ts", ".tsx", ".mts", ".cts", ".js", ".mjs", ".cjs"),
-    "python": (".py",),
-    "go": (".go",),
-    "dotnet": (".cs", ".fs", ".vb"),
-    "java": (".java", ".kt", ".scala"),
-    "yaml": ("Main.yaml", "Main.json"),
-}
-"""How the files of a program end, by its runtime."""
-_GENERATED = frozenset({"node_modules", "bin", "obj", "build", "dist", "target", "sdks", "vendor"})
-"""Directories that one job may have and another not."""
-
-_NAMING = re.compile(r"(?:name|bucket|identifier|id|prefix)\Z", re.IGNORECASE)
-_SUFFIX = re.compile(r"[0-9a-f]{7,8}(?=(?:\.fifo)?\Z)")
-_WORD = re.compile(r"[^\W_]+")
+_STACK_REFERENCE = "pulumi:pulumi:StackReference"
+_MOST_NAMED = 3
 
 
-class RandomNames:
-    """The names that providers make up for new objects (``web-5f3a1c9``), anew in each preview.
+@dataclass(frozen=True, slots=True)
+class Coverage:
+    """What is sealed of each change, by its address, and what the row says about the limits of that."""
 
-    No approval could hold if they counted. The saved plan keeps their seeds, so a deploy uses those of its preview.
-    """
+    stated: Mapping[str, str] = field(default_factory=dict, repr=False)
+    notes: tuple[str, ...] = ()
+    files: ProjectFiles | None = field(default=None, repr=False)
+    files_digest: str = field(default="", repr=False)
 
-    def __init__(self, changes: Iterable[Planned], config: Config) -> None:
-        has_pattern = "pattern" in config.values.get("pulumi:autonaming", "")
-        new = (it.step for it in changes if it.change.op in ("create", "replace"))
-        self._words = {word for step in new for word in _made_up(step, has_pattern=has_pattern)}
-
-    def without(self, value: str) -> str:
-        """Return a text without what is made up. Other resources have the name within an address or a policy."""
-        return _WORD.sub(lambda word: "*" if word[0] in self._words else word[0], value) if self._words else value
-
-    def are_in(self, value: object) -> bool:
-        """Tell whether a value holds such a name."""
-        return isinstance(value, str) and self.without(value) != value
-
-
-def _made_up(step: Step, *, has_pattern: bool) -> Iterator[str]:
-    """Yield the words of a new object's name that its provider may have added to the name in the program."""
-    inputs, own = mapping(step.new.get("inputs")), _WORD.findall(type_and_name(step.urn)[1].lower())
-    defaults = set(map(text, items(inputs.get("__defaults"))))
-    names = [text(it) for key, it in inputs.items() if key in defaults or _NAMING.search(key)]
-    for name in (*names, text(child(inputs.get("metadata"), "name"))):
-        words = _WORD.findall(name.removesuffix(".fifo"))
-        if has_pattern and own and "".join(own) in "".join(words).lower():
-            yield from (word for word in words if word.lower() not in own)
-        elif suffix := _SUFFIX.search(name):
-            # A provider may shorten the name, and drop what its service does not allow.
-            start = "".join(_WORD.findall(name[: suffix.start()].lower()))
-            if start and "".join(own).startswith(start):
-                yield words[-1]
+    def files_changed(self, context: Context) -> bool:
+        """Tell whether a sealed file or the stack file was edited since the preview."""
+        if self.files is None:
+            return False
+        return _digest_with_stack_file(self.files, self.files.digest(), context) != self.files_digest
 
 
 class Sealer:
-    """Writes down what a preview states of its changes. The texts hold values."""
+    """Writes down what a preview was made from. The strings hold values."""
 
-    def __init__(self, place: Workplace, project: Project, config: Config, names: RandomNames) -> None:
-        self._place, self._project, self._config, self._names = place, project, config, names
+    def __init__(
+        self, place: Workplace, context: Context, values: PlannedValues, options: ResourceOptions, names: RandomNames
+    ) -> None:
+        self._place, self._context, self._values, self._options, self._names = place, context, values, options, names
         roots = sorted({str(place.root.resolve()), str(place.root.absolute())}, key=len, reverse=True)
         self._checkout = re.compile(rf"(?<![\w./-])(?:{'|'.join(map(re.escape, roots))})(?![\w.-])")
 
-    def stated(self, changes: Sequence[Planned], stream: Stream) -> dict[str, str]:
-        """Return what is sealed of each change, by its address. What belongs to the whole row goes with the first."""
-        stated = {it.change.address: canonical(self._of(it)) for it in changes}
-        if stated:
-            providers = {type_and_name(it.urn)[0].partition(":")[0] for it in stream.closed if not it.is_component}
-            outputs = root.new.get("outputs") if (root := stream.root) else None
-            is_open = not is_withheld(outputs) and all(map(self._is_open, changes))
-            whole = [self._steady(outputs), self._settings(providers), "" if is_open else self._program()]
-            stated[min(stated)] += canonical(whole)
-        return stated
+    def cover(self, changes: Sequence[Planned], stream: Stream, *, is_open_ended: bool) -> Coverage:
+        """Return what an approval of ``changes`` covers. ``is_open_ended``: a deploy may do more than they show."""
+        if not changes:
+            return Coverage()
+        unstated = find_unstated(changes, stream.closed, self._values, self._options, self._names)
+        if is_open_ended:
+            unstated.add(is_unsealed=True)
+        config = self._config(stream)
+        files = self._files(changes, unstated, config)
+        reads = self._reads(stream) if unstated.exists else {}
+        files_digest = files.digest()
+        outputs = self._values.of(stream.root) if stream.root else None
+        stated = {change.change.address: canonical(self._change(change)) for change in changes}
+        # What belongs to the whole row goes with its first change.
+        stated[min(stated)] += canonical([self._steady(outputs), config, self._steady(reads), files_digest])
+        notes = (*self._limits(unstated, reads), *self._untracked(files))
+        return Coverage(stated, notes, files, _digest_with_stack_file(files, files_digest, self._context))
 
-    def _of(self, it: Planned) -> list[Any]:
-        old, new = it.step.old, it.step.new
+    def _change(self, planned: Planned) -> list[Any]:
+        step = planned.step
         # An approval is for this object, not for the next one of its name.
-        ids = [old.get("id"), new.get("id") if it.change.tracking == "import" else None]
-        settings = [new.get(name) for name in ("protect", "retainOnDelete", "parent")]
-        provider = text(new.get("provider")).rpartition("::")[0]
+        ids = [step.old.get("id"), step.new.get("id") if planned.change.tracking == "import" else None]
+        settings = [step.new.get(name) for name in ("protect", "retainOnDelete", "parent")]
+        provider = text(step.new.get("provider")).rpartition("::")[0]
+        # A dynamic provider is serialized with the paths of its checkout. Its source counts instead.
+        inputs = self._values.of(step) | {DYNAMIC_CODE: None} if step.new else {}
         # The remarks tell whether the old object goes first, or stays.
-        return [ids, settings, provider, it.remarks, self._steady(new.get("inputs"))]
+        return [ids, settings, provider, planned.remarks, self._steady([inputs, self._options.declared(step)])]
 
     def _steady(self, node: Any) -> Any:
         """Return a value without what differs between two previews of the same code."""
         if isinstance(node, dict):
-            is_asset = SIGNATURE in node and node.get("hash")
-            return node["hash"] if is_asset else {key: self._steady(it) for key, it in node.items()}
+            if is_marked(node):  # a ciphertext is new each time
+                return [node[SIGNATURE]]
+            if SIGNATURE in node and node.get("hash"):
+                return [node[SIGNATURE], node["hash"]]
+            return {key: self._steady(value) for key, value in node.items()}
         if isinstance(node, list):
             return list(map(self._steady, node))
         if type(node) is not str:
             return node
         return self._names.without(self._checkout.sub("<root>", node))
 
-    def _is_open(self, it: Planned) -> bool:
-        """Tell whether the preview prints all that the change writes."""
-        values = mapping(it.step.new.get("inputs"))
-        if it.change.op == "update" and it.change.tracking != "import":
-            # What does not change now can't begin to without a new key on the row.
-            changed = {above for key in it.change.changed_keys for above in ancestors(key)}
-            values = {key: node for key, node in values.items() if {key, write_path((key,))} & changed}
-        return not is_withheld(values) and not self._names.are_in(canonical(values))
-
-    def _settings(self, providers: set[str]) -> dict[str, str]:
+    def _config(self, stream: Stream) -> dict[str, str]:
         """Return the config, without the providers' credentials that an environment makes for each run."""
-        written = _content(self._project.stack_file(self._place.stack.name or "")).decode("utf-8", "replace")
-        names = {key: key.partition(":") for key in self._config.secret_keys}
-        passing = {key for key, (owner, _, name) in names.items() if owner in providers and name not in written}
-        return {key: value for key, value in self._config.values.items() if key not in passing}
+        config = self._context.config
+        providers = {type_and_name(step.urn)[0].partition(":")[0] for step in stream.closed if not step.is_component}
+        providers.discard(self._context.project.text("name"))
+        credentials = {key for key in config.secret_keys if key.partition(":")[0] in providers}
+        passing = credentials and credentials - self._context.keys_in_files
+        return {key: value for key, value in config.values.items() if key not in passing}
 
-    def _program(self) -> str:
-        """Return a digest of the project file, and of the program's source files."""
-        settings = {key: it for key, it in self._project.settings.items() if key != "description"}
-        digest = hashlib.sha256(_digest_of_tree(settings, {}))
-        top = self._project.file.parent / self._project.text("main")
-        top = top if os.path.isdir(top) else top.parent  # noqa: PTH112 - Path's own raises for a name that is too long
-        for file in _source_files(top, _SOURCES.get(self._project.runtime, ())):
-            content = _content(file).replace(b"\r\n", b"\n")
-            digest.update(os.fsencode(file.relative_to(top)) + b"\0" + hashlib.sha256(content).digest())
-        return digest.hexdigest()
+    def _files(self, changes: Sequence[Planned], unstated: Unstated, config: Mapping[str, str]) -> ProjectFiles:
+        collector = FileCollector(self._place, self._context.project)
+        if unstated.exists:
+            own_prefix = f"{self._context.project.text('name')}:"
+            own_values = (value for key, value in config.items() if key.startswith(own_prefix))
+            collector.add_project(string for value in own_values for string in _strings_of_config(value))
+        for path in unstated.asset_paths:
+            collector.add_asset(path)
+        written = (change.step for change in changes if change.step.op != "same" and not is_provider(change.step.urn))
+        collector.add_paths_in(string for step in written for string in texts(_without_assets(printed_values(step))))
+        return collector.result()
+
+    def _reads(self, stream: Stream) -> dict[str, Any]:
+        """Return what stack references and other reads gave, by URN. A secret that can't be read keeps its mark."""
+        steps = (step for step in stream.closed if step.op.startswith("read") or _is_stack_reference(step))
+        reads = {step.urn: step for step in steps if step.new and step.op != "refresh"}
+        return {urn: self._read_values(step) for urn, step in sorted(reads.items())}
+
+    def _read_values(self, step: Step) -> Any:
+        outputs = mapping(step.new.get("outputs"))
+        if not (_is_stack_reference(step) and is_hidden(outputs)):
+            return outputs
+        decrypted = stack_outputs(self._place, text(child(step.new.get("inputs"), "name")) or text(step.new.get("id")))
+        return outputs if decrypted is None else decrypted
+
+    def _limits(self, unstated: Unstated, reads: Mapping[str, Any]) -> Iterator[str]:
+        project = self._context.project
+        sources = []
+        if unstated.is_unsealed:
+            if project.runtime != "yaml" or project.text("runtime", "options", "compiler") or project.plugin_paths:
+                sources += ["environment variables", "function calls", "installed packages"]
+            elif calls_functions(parsed_programs(project)):
+                sources.append("function calls")
+            unread = sorted_unique(type_and_name(urn)[1] for urn, values in reads.items() if is_hidden(values))
+            sources += [f"the secrets of {listed(unread, _MOST_NAMED)}"] if unread else []
+        sources += ["remote assets"] if unstated.has_remote_asset else []
+        if sources:
+            yield (
+                "the preview does not state all that the deploy does, so the approval covers the project's files and "
+                f"config. It does not cover what comes from {_either(sources)}"
+            )
+
+    def _untracked(self, files: ProjectFiles) -> Iterator[str]:
+        root = self._place.root.resolve()
+        paths = sorted_unique(os.path.relpath(file, root) for file in files.untracked)
+        if names := listed([path for path in paths if not self._place.holds_secret(path)], _MOST_NAMED):
+            yield f"the approval covers files that git does not track, and the deploy needs the same ones: {names}"
 
 
-def _digest_of_tree(node: Any, seen: dict[int, bytes]) -> bytes:
-    """Return a digest of parsed YAML. An alias is digested once, however often it is used."""
-    if not isinstance(node, dict | list):
-        return hashlib.sha256(ascii(node).encode()).digest()
-    if id(node) not in seen:
-        seen[id(node)] = b""
-        parts = [part for key in sorted(node) for part in (key, node[key])] if isinstance(node, dict) else node
-        below = b"".join([_digest_of_tree(part, seen) for part in parts])
-        seen[id(node)] = hashlib.sha256(type(node).__name__.encode() + below).digest()
-    return seen[id(node)]
+def _either(alternatives: Sequence[str]) -> str:
+    return " or ".join(filter(None, (", ".join(alternatives[:-1]), alternatives[-1])))
 
 
-def _source_files(top: Path, endings: tuple[str, ...]) -> Iterator[Path]:
-    """Yield the files below ``top`` that end so: not those of a virtual environment, or of another project."""
-    for at, folders, names in os.walk(top):
-        if Path(at) != top and {"pyvenv.cfg", *PROJECT_FILES}.intersection(names):
-            folders.clear()
-            continue
-        folders[:] = sorted(name for name in folders if not name.startswith(".") and name not in _GENERATED)
-        yield from (Path(at, name) for name in sorted(names) if name.endswith(endings))
+def _digest_with_stack_file(files: ProjectFiles, files_digest: str, context: Context) -> str:
+    return files_digest + digest_of_files([context.stack_file], files.base)
 
 
-def _content(file: Path) -> bytes:
+def _is_stack_reference(step: Step) -> bool:
+    return type_and_name(step.urn)[0] == _STACK_REFERENCE
+
+
+def _without_assets(node: Any) -> Any:
+    if isinstance(node, dict):
+        return {} if SIGNATURE in node else {key: _without_assets(value) for key, value in node.items()}
+    return list(map(_without_assets, node)) if isinstance(node, list) else node
+
+
+def _strings_of_config(value: str) -> list[str]:
+    """Return a config value, or the strings in it if it is a map or a list."""
     try:
-        return file.read_bytes() if file.is_file() else b""
-    except OSError:
-        return b""
+        return list(texts(loaded(f'{{"":{value}}}', ""))) if value.startswith(("{", "[")) else [value]
+    except Unreadable:
+        return [value]

@@ -1,13 +1,14 @@
 """Folds the steps of a preview into changes: one for each resource, and one for each old object that waits to go."""
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
 from sluiceway.adapters.json_trees import Tree, child, items, mapping, text
-from sluiceway.adapters.pulumi.events import Step, type_and_name
+from sluiceway.adapters.pulumi.events import Step, is_provider, type_and_name
 from sluiceway.adapters.pulumi.properties import Secrets, has_unknown, marks, surely_differ
+from sluiceway.adapters.pulumi.resource_options import TRIGGER, ResourceOptions
 from sluiceway.adapters.unreadable import UnknownStep, Unreadable
 from sluiceway.model.changes import Change, Edit, EditOp, Op, ShownValue, Tracking
 from sluiceway.model.order import naturally, sorted_unique
@@ -21,8 +22,10 @@ NOTHING_WRITTEN = ("same", "read", "discard", "refresh")
 OF_A_REPLACE = ("create-replacement", "import-replacement", "read-replacement")
 """The steps that bring the new object of a replacement."""
 DELETED_FIRST = "deleted before it is made anew"
+DYNAMIC_CODE = "__provider"
+"""The input that holds a dynamic provider's serialized code."""
 
-_OLD_GOES = ("delete-replaced", "discard-replaced", "remove-pending-replace")
+_OLD_GOES = ("delete-replaced", "discard-replaced")
 _KINDS: dict[str, EditOp] = {"add": "add", "delete": "remove"}
 _MOST = 3
 
@@ -34,6 +37,8 @@ class Planned:
     change: Change
     step: Step = field(repr=False)
     remarks: tuple[str, ...] = ()
+    runs_code: bool = False
+    """Whether deploying it runs code of the project: a hook, a dynamic provider or a local plugin."""
 
 
 class Line(NamedTuple):
@@ -50,31 +55,66 @@ def named(urn: str, op: Op, tracking: Tracking | None = None) -> Change:
     return Change(urn, *type_and_name(urn), op, tracking=tracking)
 
 
-def planned(closed: Sequence[Step], secrets: Secrets, secret_outputs: Collection[str] = ()) -> list[Planned]:
-    """Return all that a deploy does. Raises :class:`Unreadable`.
+@dataclass(frozen=True, slots=True)
+class Hidden:
+    """What a deploy writes or runs although no step tells."""
 
-    ``secret_outputs`` are the stack's outputs that change behind their mark.
-    """
-    steps, left_over = folded(closed)
+    options: ResourceOptions
+    secret_outputs: Collection[str] = ()
+    """The stack's outputs that change behind their mark."""
+    provider_settings: Mapping[str, Collection[str]] = field(default_factory=dict)
+    """By the URN of a default provider, the settings that change in the config files."""
+    adds_secret_trigger: bool = False
+    """Whether some resource gets the stack's first secret replacement trigger."""
+    has_local_plugins: bool = False
+
+
+def planned(closed: Sequence[Step], secrets: Secrets, hidden: Hidden) -> list[Planned]:
+    """Return all that a deploy does. Raises :class:`Unreadable`."""
+    steps, left_over = folded(step for step in closed if not _is_made_by_the_engine(step.urn))
     was_marked: dict[str, set[Path]] = defaultdict(set)
     for step in closed:  # a refresh may have dropped a mark that the state has
         if step.op == "refresh" and step.has_marks:
             was_marked[step.urn] |= _marks_in(step.old)
-    found = [_left_over(address, step) for address, step in left_over.items()]
+    changes = [_left_over(address, step) for address, step in left_over.items()]
+    changes += _default_providers(closed, hidden.provider_settings)
     roots = []
     for urn, own in steps.items():
-        if root := next((it for op, it in own.items() if it.is_root and op != "refresh"), None):
+        if root := next((step for op, step in own.items() if step.is_root and op != "refresh"), None):
             roots.append(root)
-        elif it := _resource(urn, own, secrets, was_marked[urn]):
-            found.append(it)
+        elif change := _resource(urn, own, secrets, was_marked[urn], hidden.options):
+            changes.append(change)
     for root in roots:
-        if root.op == "create" and not found:
-            found.append(Planned(named(root.urn, "create"), root))
-        elif root.op in ("same", "update") and (lines := list(_outputs(root, secret_outputs))):
-            found.append(Planned(with_lines(named(root.urn, "update"), lines), root))
+        lines = [
+            *_outputs(root, hidden.secret_outputs),
+            *([Line(TRIGGER, "add")] if hidden.adds_secret_trigger else []),
+        ]
+        if root.op == "create" and not changes:
+            changes.append(Planned(named(root.urn, "create"), root))
+        elif root.op in ("same", "update") and lines:
+            changes.append(Planned(with_lines(named(root.urn, "update"), lines), root))
         elif root.op not in ("create", "same", "update"):
             raise UnknownStep(root.urn, (root.op,))
-    return found
+    return [_with_code(change, hidden) for change in changes]
+
+
+def _default_providers(steps: Sequence[Step], settings: Mapping[str, Collection[str]]) -> Iterator[Planned]:
+    """Yield an update of each default provider whose settings change: a refresh uses those in the state."""
+    for step in {step.urn: step for step in steps if step.op in ("same", "update", "replace")}.values():
+        if _is_made_by_the_engine(step.urn) and (keys := settings.get(step.urn)):
+            yield Planned(with_lines(named(step.urn, "update"), (Line(write_path((key,))) for key in keys)), step)
+
+
+def _with_code(planned: Planned, hidden: Hidden) -> Planned:
+    """Return a change with a remark on each kind of the project's own code that runs when it is deployed."""
+    step, remarks = planned.step, []
+    if hooks := hidden.options.hooks_run_by(step, planned.change.op):
+        remarks.append(f"the deploy runs its hooks ({', '.join(hooks)})")
+    calls_provider = step.op not in ("same", "read") and not step.is_component
+    if calls_provider and any(DYNAMIC_CODE in mapping(state.get("inputs")) for state in (step.old, step.new)):
+        remarks.append("the deploy runs the code of its dynamic provider")
+    runs_code = bool(remarks) or (calls_provider and hidden.has_local_plugins)
+    return replace(planned, remarks=(*planned.remarks, *remarks), runs_code=runs_code)
 
 
 def folded(steps: Iterable[Step]) -> tuple[dict[str, dict[str, Step]], dict[str, Step]]:
@@ -111,7 +151,9 @@ def _delete(step: Step) -> Change:
     return named(step.urn, "none", "forget") if step.old.get("retainOnDelete") else named(step.urn, "delete")
 
 
-def _resource(urn: str, own: dict[str, Step], secrets: Secrets, was_marked: set[Path]) -> Planned | None:
+def _resource(
+    urn: str, own: dict[str, Step], secrets: Secrets, was_marked: set[Path], options: ResourceOptions
+) -> Planned | None:
     """Return the one change that the steps of a URN make together, if any."""
     ops = {op for op in own if op not in NOTHING_WRITTEN}
     if "replace" in ops:
@@ -127,7 +169,7 @@ def _resource(urn: str, own: dict[str, Step], secrets: Secrets, was_marked: set[
     step = own.get("replace") or own.get("update") or own.get("import") or own.get("same")
     if step is None:
         return _let_go(own.get("read"))
-    change = _kept(step, own, secrets, was_marked)
+    change = _kept(step, own, secrets, was_marked, options)
     return Planned(change, step, (*_remarks(step, own), *_of_unknowns(step))) if change else None
 
 
@@ -138,10 +180,12 @@ def _let_go(read: Step | None) -> Planned | None:
     return Planned(named(read.urn, "none", "forget"), read, ("only read from now on, and no longer managed",))
 
 
-def _kept(step: Step, own: dict[str, Step], secrets: Secrets, was_marked: set[Path]) -> Change | None:
+def _kept(
+    step: Step, own: dict[str, Step], secrets: Secrets, was_marked: set[Path], options: ResourceOptions
+) -> Change | None:
     """Return the change of a resource that is there before and after."""
     is_imported = "import" in own or "import-replacement" in own
-    lines = [] if is_imported else list(_settings(step))
+    lines = [] if is_imported else list(_settings(step, options))
     if step.op in ("update", "replace"):
         lines += lines_of(step, secrets)
         # Where it is replaced along with what it depends on, only the create says for which keys.
@@ -176,7 +220,7 @@ def lines_of(step: Step, secrets: Secrets) -> list[Line]:
     return [it for it in lines if not it.key.startswith("__")] or lines  # those are the provider's own
 
 
-def _settings(step: Step) -> Iterator[Line]:
+def _settings(step: Step, options: ResourceOptions) -> Iterator[Line]:
     """Yield the settings that a deploy writes to the state, also where it leaves the object alone."""
     for name in ("protect", "retainOnDelete"):
         if bool(step.old.get(name)) != bool(step.new.get(name)):
@@ -185,13 +229,20 @@ def _settings(step: Step) -> Iterator[Line]:
         yield Line("provider")
     if text(step.old.get("parent")) != text(step.new.get("parent")):
         yield Line("parent")
+    for option in options.changes(step):
+        yield Line(option.name, option.op, forces=option.forces_replace)
 
 
 def _provider(reference: object) -> str:
     """Return the URN of a provider that the program names. A default one changes with its version, and is no change."""
     urn = text(reference).rpartition("::")[0]
+    return "" if _is_made_by_the_engine(urn) else urn
+
+
+def _is_made_by_the_engine(urn: str) -> bool:
+    """Tell a default provider from one that the program names, such as ``default-region``."""
     name = type_and_name(urn)[1]
-    return "" if name == "default" or name.startswith("default_") else urn
+    return is_provider(urn) and (name == "default" or name.startswith("default_"))
 
 
 def _marks_in(state: Tree) -> set[Path]:

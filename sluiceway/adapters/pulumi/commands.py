@@ -14,7 +14,15 @@ from sluiceway.processes import Command, Outcome
 FLOOR = (3, 229, 0)
 
 _ALWAYS = {"PULUMI_ENABLE_STREAMING_JSON_PREVIEW": "true", "PULUMI_SKIP_UPDATE_CHECK": "true"}
-"""Without the first, a preview is one document that lacks waiting deletes and new outputs."""
+"""With the first, a preview prints its events like a deploy."""
+_WITH_DOCUMENT = _ALWAYS | {"PULUMI_ENABLE_STREAMING_JSON_PREVIEW": "false", "PULUMI_DEBUG_COMMANDS": "true"}
+"""A preview prints one document, and takes ``--event-log`` as it does for Pulumi's Automation API."""
+_KEY_FROM_STATE = {"PULUMI_FALLBACK_TO_STATE_SECRETS_MANAGER": "true"}
+"""A stack file without a key gets that of the state, and not a new one that fits any passphrase."""
+
+SECRET_TRIGGER_PANIC = "panic: attempt to encrypt value"  # noqa: S105 - a message
+"""How Pulumi crashes when it puts a secret ``replacementTrigger`` into a preview's document."""
+_PANIC_CODE = 2
 
 _NEVER = (
     "PULUMI_OPTION_*",
@@ -56,30 +64,62 @@ def version_problem(outcome: Outcome) -> Reason | None:
     return None
 
 
-def preview(place: Workplace, plan: Path | None, *, refresh: bool) -> Command:
-    """Return the preview, which saves its ``plan``. With ``refresh`` it is that of a repair."""
-    return _command(place, ("preview", "--json"), refresh=refresh, plan=plan, flag="--save-plan")
+def preview(place: Workplace, plan: Path, config_file: Path | None, *, refresh: bool, document: bool) -> Command:
+    """Return the preview, which saves its ``plan``. With ``refresh`` it is that of a repair.
+
+    With ``document`` it prints the resources' options, and writes its events to a file beside the plan.
+    """
+    command = _command(place, ("preview", "--json"), *_refresh_flag(refresh))
+    saved = (f"--save-plan=<{plan.name}>",) if place.stack.options.get("exactPlan", True) else ()
+    command = replace(command, formerly=(*command.argv, *saved), former_env=_ALWAYS, appended=(plan,))
+    command = _with_config_file(_with_file(command, "--save-plan", plan), config_file)
+    if not document:
+        return command
+    command = _with_file(command, "--event-log", event_log(plan))
+    return replace(
+        command,
+        argv=(*command.argv, "--show-sames", "--show-replacement-steps"),
+        env={**command.env, **_WITH_DOCUMENT},
+        appended=(event_log(plan), plan),
+        crash_code=_PANIC_CODE,
+        cut_all=(SECRET_TRIGGER_PANIC,),
+        chatter=(SECRET_TRIGGER_PANIC,),
+    )
 
 
-def preview_for_a_person(place: Workplace) -> Command:
+def event_log(plan: Path) -> Path:
+    """Return the file for the events of the preview that saves ``plan``."""
+    return plan.with_name(f"{plan.name}-events")
+
+
+def preview_for_a_person(place: Workplace, config_file: Path | None) -> Command:
     """Return the preview whose text is shown. Stack outputs may hold secrets that nobody marked."""
-    return replace(_command(place, ("preview", "--diff", "--suppress-outputs")), shown=True)
+    command = _command(place, ("preview", "--diff", "--suppress-outputs"))
+    return replace(_with_config_file(command, config_file), shown=True)
 
 
-def refresh(place: Workplace) -> Command:
+def refresh(place: Workplace, config_file: Path | None) -> Command:
     """Return the command that reads every object. It writes nothing, and takes no lock."""
-    return _command(place, ("refresh", "--preview-only", "--json"))
+    return _with_config_file(_command(place, ("refresh", "--preview-only", "--json")), config_file)
 
 
-def up(place: Workplace, plan: Path | None, watch: Callable[[str], None], *, refresh: bool) -> Command:
+def up(
+    place: Workplace, plan: Path | None, config_file: Path | None, watch: Callable[[str], None], *, refresh: bool
+) -> Command:
     """Return the deploy, which is held to ``plan``."""
-    command = _command(place, ("up", "--yes", "--skip-preview", "--json"), refresh=refresh, plan=plan, flag="--plan")
+    command = _command(place, ("up", "--yes", "--skip-preview", "--json"), *_refresh_flag(refresh))
+    command = _with_config_file(_with_file(command, "--plan", plan) if plan else command, config_file)
     return replace(command, watch=watch, writes=True, cut_all=("violates plan",))
 
 
-def config(place: Workplace) -> Command:
+def config(place: Workplace, config_file: Path | None) -> Command:
     """Return the command that prints the stack's config, decrypted."""
-    return _aside(_command(place, ("config", "--json", "--show-secrets")))
+    return _aside(_with_config_file(_command(place, ("config", "--json", "--show-secrets")), config_file))
+
+
+def decrypt(place: Workplace, secrets_file: Path) -> Command:
+    """Return the command that decrypts the ciphertexts of a private stack file."""
+    return optional(_with_file(config(place, None), "--config-file", secrets_file))
 
 
 def export(place: Workplace, *, decrypted: bool = False) -> Command:
@@ -87,21 +127,48 @@ def export(place: Workplace, *, decrypted: bool = False) -> Command:
     return _aside(_command(place, ("stack", "export", *(("--show-secrets",) if decrypted else ()))))
 
 
+def export_for_outputs(place: Workplace, stack: str) -> Command:
+    """Return the command that prints the decrypted state of ``stack``, which may be another one."""
+    command = export(place, decrypted=True)
+    return optional(replace(command, argv=(*command.argv[:-1], f"--stack={stack}")))
+
+
+def whoami(place: Workplace) -> Command:
+    """Return the command that names the project's backend."""
+    return optional(Command(("pulumi", "whoami", "--json", "--non-interactive"), place.directory, _ALWAYS, _NEVER))
+
+
+def optional(command: Command) -> Command:
+    """Return a command whose failure is no error, and that older recordings lack."""
+    return replace(command, tried=True, newer=command.argv, formerly=())
+
+
 def _aside(command: Command) -> Command:
     """Keep a command's stderr out of the job log: the command that it runs beside says the same."""
     return replace(command, tried=True)
 
 
-def _command(
-    place: Workplace, words: tuple[str, ...], *, refresh: bool = False, plan: Path | None = None, flag: str = ""
-) -> Command:
-    last = (*(("--refresh",) if refresh else ()), *((f"{flag}={plan}",) if plan else ()))
+def _refresh_flag(refresh: bool) -> tuple[str, ...]:
+    return ("--refresh",) if refresh else ()
+
+
+def _with_file(command: Command, flag: str, file: Path) -> Command:
+    placeholders = {**command.placeholders, f"<{file.name}>": str(file)}
+    return replace(command, argv=(*command.argv, f"{flag}={file}"), placeholders=placeholders)
+
+
+def _with_config_file(command: Command, config_file: Path | None) -> Command:
+    if config_file is None:
+        return command
+    return replace(_with_file(command, "--config-file", config_file), env={**command.env, **_KEY_FROM_STATE})
+
+
+def _command(place: Workplace, words: tuple[str, ...], *last: str) -> Command:
     tuning = temporary_files_in(place.private)
     return Command(
         ("pulumi", *words, "--non-interactive", "--color=never", f"--stack={place.stack.name}", *last),
         place.directory,
         _ALWAYS,
         without=(*_NEVER, *tuning),
-        placeholders={f"<{plan.name}>": str(plan)} if plan else {},
         tuning=tuning,
     )

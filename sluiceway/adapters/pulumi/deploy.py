@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 
 from sluiceway.adapters.base import Plan, Workplace
 from sluiceway.adapters.exits import succeeded
@@ -24,6 +25,12 @@ from sluiceway.processes import Command, Outcome
 _OTHER_OBJECTS = Reason(
     "tool-error",
     "Somebody else deployed the stack after this preview, so nothing was applied",
+    "Preview again, and approve what it shows.",
+    detail="set-changed",
+)
+_OTHER_FILES = Reason(
+    "tool-error",
+    "A file that the approval covers changed after this preview, so nothing was applied",
     "Preview again, and approve what it shows.",
     detail="set-changed",
 )
@@ -52,7 +59,8 @@ def deploy(place: Workplace, plan: Plan) -> Deployed | Failure:
     if refusal := _refusal(place, reading):
         return refusal
     stream = Stream("stdout of pulumi up")
-    command = commands.up(place, reading.file, lambda line: _follow(place, stream, line), refresh=reading.refreshed)
+    watch = partial(_follow, place, stream)
+    command = commands.up(place, reading.file, reading.context.config_file, watch, refresh=reading.refreshed)
     try:
         outcome = place.runner.run(command)
     except BaseException:  # a second signal: no row is reported any more
@@ -121,7 +129,8 @@ def _refusal(place: Workplace, reading: Reading) -> Failure | None:
         return Failure(_OTHER_OBJECTS, moved=True)
     if reading.file and digest_of(reading.file) != reading.digest:
         return Failure(PLAN_CHANGED, moved=True)
-    return None
+    # `up` runs the program again, and the plan does not hold what it left unknown.
+    return Failure(_OTHER_FILES, moved=True) if reading.coverage.files_changed(reading.context) else None
 
 
 def _follow(place: Workplace, stream: Stream, line: str) -> None:

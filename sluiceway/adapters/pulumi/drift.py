@@ -5,10 +5,9 @@ from collections.abc import Iterator, Sequence
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.changes import lines_of, named, with_lines
-from sluiceway.adapters.pulumi.events import Step
+from sluiceway.adapters.pulumi.events import Step, is_provider
 from sluiceway.adapters.pulumi.preview import Reading, StackPreview, heard, preview_of, read_preview
 from sluiceway.adapters.pulumi.properties import Secrets
-from sluiceway.adapters.pulumi.state import PROVIDER
 from sluiceway.adapters.unreadable import UnknownStep, Unreadable
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.results import CannotCheck, DriftFound, Failure
@@ -30,7 +29,7 @@ def drift(place: Workplace, first: Preview) -> DriftFound | CannotCheck | Failur
     context = first.reading.context
     if context.project.refreshes_always:
         return _ALWAYS
-    command = commands.refresh(place)
+    command = commands.refresh(place, context.config_file)
     try:
         # A refresh does not run the program, which may mark what the state has in the clear.
         answer = heard(place, command, place.runner.run(command), context.config, first.reading.secrets.marked_steps)
@@ -84,5 +83,5 @@ def _with_repair(coded: Sequence[Change], repair: Reading, found: Sequence[Chang
 
 
 def _all_gone(steps: Sequence[Step]) -> bool:
-    ops = [it.op for it in steps if not it.is_component and not named(it.urn, "update").type.startswith(PROVIDER)]
+    ops = [it.op for it in steps if not it.is_component and not is_provider(it.urn)]
     return len(ops) > 1 and set(ops) == {"delete"}

@@ -30,7 +30,7 @@
   next: Make it with `pulumi stack init {stack}` in {path}, or take its stack file away. If it should be there, check the backend.
 
 - id: passphrase-wrong
-  pattern: "stderr: .*?incorrect passphrase"
+  pattern: "stderr: .*?incorrect passphrase|(?:resource|error): .*?failed to encrypt: incorrect passphrase"
   detail: passphrase
   what: The passphrase does not decrypt the secrets of the stack {stack}
   next: Set the right PULUMI_CONFIG_PASSPHRASE, for the job or in the stack's envFile.

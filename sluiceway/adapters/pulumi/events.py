@@ -10,6 +10,11 @@ SECRET = "1b47061264138c4ac30d75fd1eb44270"  # noqa: S105 - the signature of one
 """What marks a map that stands for a secret."""
 
 ROOT_TYPE = "pulumi:pulumi:Stack"
+PROVIDER = "pulumi:providers:"
+"""How the type of a provider begins."""
+
+_BOOKKEEPING = ("remove-pending-replace", "extend-parameterize")
+"""Steps of the engine's own, which only an event log has."""
 _STEPS = ("resourcePreEvent", "resOutputsEvent", "resOpFailedEvent")
 _COUNTED = ("create", "update", "replace", "delete", "import")
 _TOLD = ("error", "warning", "info", "info#err")
@@ -21,6 +26,11 @@ def type_and_name(urn: str) -> tuple[str, str]:
     """Return the last type of ``urn:pulumi:<stack>::<project>::<parent's type>$<type>::<name>``, and the name."""
     parts = urn.split("::", _URN_PARTS - 1)
     return (parts[2].rpartition("$")[2], parts[3]) if len(parts) == _URN_PARTS else ("", urn)
+
+
+def is_provider(urn: str) -> bool:
+    """Tell whether a resource is a provider."""
+    return type_and_name(urn)[0].startswith(PROVIDER)
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,6 +59,11 @@ class Step:
     def is_component(self) -> bool:
         """Whether the resource is only an entry in the state, with no object behind it."""
         return not (self.new or self.old).get("custom")
+
+    @property
+    def is_default_provider(self) -> bool:
+        """Whether Pulumi takes it for a default provider: its steps are only in an event log, and are not counted."""
+        return is_provider(self.urn) and type_and_name(self.urn)[1].startswith("default")
 
     @property
     def lets_go(self) -> bool:
@@ -112,8 +127,9 @@ class Stream:
             self._has_events = True
             self.diagnostics += [Diagnostic("info", line) for line in self._before]
         for kind, steps in zip(_STEPS, (self.begun, self.closed, self.failed), strict=True):
-            if kind in event:
-                step = _step(mapping(mapping(event[kind]).get("metadata")), place, has_marks=has_marks)
+            metadata = mapping(mapping(event.get(kind)).get("metadata"))
+            if kind in event and metadata.get("op") not in _BOOKKEEPING:
+                step = _step(metadata, place, has_marks=has_marks)
                 if step.op == "same":  # the engine puts new marks on both states before such a step ends
                     step = replace(step, old=self._old.setdefault(step.identity, step.old))
                 steps.append(step)
@@ -132,7 +148,7 @@ class Stream:
             raise Unreadable(f"the summary in {self._source}", "the result succeeded")
         if self._summary.get("maybeCorrupt"):
             raise Unreadable(f"the summary in {self._source}", "maybeCorrupt: false")
-        read = Counter(op for _, op, _ in {step.identity for step in self.closed})
+        read = Counter(op for _, op, _ in {step.identity for step in self.closed if not step.is_default_provider})
         counted = mapping(self._summary.get("resourceChanges"))
         for op in _COUNTED:
             if str(read[op]) != counted.get(op, "0"):

@@ -69,6 +69,18 @@ class Project:
         named = self.text("stackConfigDir") or self.text("config")
         return Path(os.path.normpath(self.file.parent / named.lstrip("/")))
 
+    @property
+    def program_directory(self) -> Path:
+        """Where the program runs: the directory that ``main`` names, or that holds the file it names."""
+        main = self.file.parent / self.text("main")
+        return main if os.path.isdir(main) else main.parent  # noqa: PTH112 - Path's own raises for a long name
+
+    @property
+    def plugin_paths(self) -> list[Path]:
+        """The plugins and packages that the project file takes from a relative path."""
+        paths = (self.file.parent / name for name in _plugin_paths(self) if name and "\0" not in name)
+        return [path for path in paths if os.path.lexists(path)]
+
     def stack_file(self, name: str) -> Path:
         """Return the file that Pulumi reads for the stack ``name``."""
         return self.stack_directory / f"Pulumi.{name}{self.file.suffix}"
@@ -79,7 +91,7 @@ def read_project(directory: Path) -> Project | None:
     file = next((directory / name for name in PROJECT_FILES if _is_file(directory / name)), None)
     if file is None:
         return None
-    settings = _mapping_in(file)
+    settings = read_mapping(file)
     if isinstance(settings, Unreadable):
         return Project(file, broken=settings)
     project = Project(file, settings)
@@ -90,7 +102,16 @@ def _is_file(path: Path) -> bool:
     return os.path.isfile(path)  # noqa: PTH113 - Path's own raises for a name that is too long
 
 
-def _mapping_in(file: Path) -> dict[str, Any] | Unreadable:
+def content_of(file: Path) -> bytes:
+    """Return the bytes of a regular file; nothing if it is none, or can't be read."""
+    try:
+        return file.read_bytes() if file.is_file() else b""
+    except OSError:
+        return b""
+
+
+def read_mapping(file: Path) -> dict[str, Any] | Unreadable:
+    """Return the mapping in a JSON or YAML file, in YAML with every scalar as a string."""
     try:
         with file.open("rb") as stream:
             data = stream.read(LARGEST + 1)
@@ -175,7 +196,7 @@ def _stack_files(project: Project) -> Iterator[re.Match[str]]:
 
 def _holds_deployment_settings(file: Path) -> bool:
     """Tell ``Pulumi.dev.deploy.yaml``, which is for Pulumi Deployments, from the file of a stack ``dev.deploy``."""
-    settings = _mapping_in(file)
+    settings = read_mapping(file)
     return isinstance(settings, dict) and "settings" in settings
 
 
@@ -235,7 +256,8 @@ def reads(stack: Stack, root: Path) -> tuple[str, ...]:
     if project is None:
         return ()
     directory = project.file.parent
-    places = {_from_root(directory / name, root) for name in _named_paths(project) if name and "\0" not in name}
+    names = (project.text("main"), *_plugin_paths(project))
+    places = {_from_root(directory / name, root) for name in names if name and "\0" not in name}
     # Of a program that is one file, the files beside it are a part.
     if (main := project.text("main")) and _is_file(directory / main):
         places.add(_from_root((directory / main).parent, root))
@@ -245,8 +267,7 @@ def reads(stack: Stack, root: Path) -> tuple[str, ...]:
     return tuple(sorted(glob for glob in globs if glob.startswith("../") or not f"{glob}/".startswith(own)))
 
 
-def _named_paths(project: Project) -> Iterator[str]:
-    yield project.text("main")
+def _plugin_paths(project: Project) -> Iterator[str]:
     plugins, packages = project.settings.get("plugins"), project.settings.get("packages")
     for kind in ("providers", "languages", "analyzers"):
         listed = plugins.get(kind) if isinstance(plugins, dict) else None

@@ -73,6 +73,16 @@ def is_withheld(tree: Any) -> bool:
     return any(is_marked(it) or (isinstance(it, str) and (UNKNOWN in it or _FILTERED in it)) for _, it in nodes(tree))
 
 
+def is_hidden(tree: Any) -> bool:
+    """Tell whether some of a value is not printed because it is secret."""
+    return any(is_marked(node) or (isinstance(node, str) and _FILTERED in node) for _, node in nodes(tree))
+
+
+def holds_resource(tree: Any) -> bool:
+    """Tell whether a stack output holds a resource that is exported as a whole."""
+    return any(EXPORTED in path for path, _ in nodes(tree))
+
+
 def has_unknown(tree: Any) -> bool:
     """Tell whether some of a value is not known yet."""
     return any(node == UNKNOWN for _, node in nodes(tree))

@@ -8,6 +8,8 @@ RULES = RecordingRules(
         Fixed("sequence", r'^\{"sequence":(\d+)', text="0"),
         Fixed("epoch", r'"timestamp":(\d+)', text="0"),
         Fixed("seconds", r'"durationSeconds":(\d+)', text="0"),
+        Fixed("duration", r'^    "duration": (\d+)', text="0"),
+        Fixed("seed", r'"seed": "([^"]+)"'),
         # Places in the language host's source, by a path from the project: they depend on where both lie.
         Fixed("stack-trace", r'"stackTrace": (\[[^\]]*\])', text="[]"),
         Fixed("position", r'"sourcePosition": "([^"]+)"'),
@@ -19,6 +21,7 @@ RULES = RecordingRules(
         Numbered("id", r"\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b"),
     ],
     order=[
+        AnyOrder(command="preview", stream="stdout", items=r'^    "(?:steps|diagnostics)": '),
         # The events of one resource keep their order, and so do the lines that a program prints.
         AnyOrder(
             stream="stdout",

@@ -1,4 +1,4 @@
-"""Pulumi's saved plan: what only it tells, and where it would stop a deploy that does just what was approved."""
+"""Pulumi's saved plan: where it would stop a deploy that does just what was approved."""
 
 import json
 import re
@@ -9,29 +9,25 @@ from typing import Any
 from sluiceway.adapters.json_trees import Tree, child, mapping
 from sluiceway.adapters.pulumi.changes import DELETED_FIRST, Planned
 from sluiceway.adapters.pulumi.events import Step, Stream
-from sluiceway.adapters.pulumi.properties import EXPORTED, UNKNOWN, marks, nodes
+from sluiceway.adapters.pulumi.properties import UNKNOWN, holds_resource
 from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.reasons import Reason
 
 _NOT_NEEDED = re.compile(r"expected resource operations for (.+) but none were seen\s*", re.DOTALL)
 
 
-def settle_outputs(file: Path, root: Step) -> set[str]:
-    """Return the stack's secret outputs that change: both sides read the same in the events.
+def leave_open(file: Path, root: Step, outputs: Tree) -> None:
+    """Make each of the stack's ``outputs`` that holds a whole resource unknown in the plan ``file``.
 
-    A resource that is exported as a whole has one more key in a preview, so no deploy could ever match its plan. In
-    ``file`` such an output becomes one that is not known yet.
+    Such a resource has one more key in a preview, so no deploy could ever match its plan.
     """
-    outputs = mapping(root.new.get("outputs"))
-    whole = {name for name, it in outputs.items() if any(EXPORTED in path for path, _ in nodes(it))}
-    secret = {name for name, it in outputs.items() if marks(it)} - whole
-    plan = _read(file) if whole or secret else {}
+    whole = {name for name, value in outputs.items() if holds_resource(value)}
+    plan = _read(file) if whole else {}
     differences = mapping(child(child(child(plan.get("resourcePlans"), root.urn), "goal"), "outputDiff"))
-    if whole and differences:
+    if differences:
         for planned in (mapping(differences.get("adds")), mapping(differences.get("updates"))):
             planned.update(dict.fromkeys(whole & planned.keys(), UNKNOWN))
         file.write_text(json.dumps(plan), "ascii")
-    return secret & mapping(differences.get("updates")).keys()
 
 
 def _read(file: Path) -> Tree:

@@ -5,15 +5,13 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 
 from sluiceway.adapters.json_trees import Tree, child, items, loaded, mapping, text
-from sluiceway.adapters.pulumi.events import ROOT_TYPE, type_and_name
-from sluiceway.adapters.pulumi.properties import is_marked, nodes, texts
+from sluiceway.adapters.pulumi.events import ROOT_TYPE, is_provider, type_and_name
+from sluiceway.adapters.pulumi.properties import is_marked, marks, nodes, texts
+from sluiceway.adapters.pulumi.resource_options import TRIGGER, options_of
 from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.rows import Footprint
 from sluiceway.model.text import listed
-
-PROVIDER = "pulumi:providers:"
-"""How the type of a provider begins."""
 
 _EXPORT = "stdout of pulumi stack export"
 _CONFIG = "stdout of pulumi config"
@@ -31,13 +29,16 @@ class State:
     """The resources whose create began and did not end."""
     unfinished: tuple[str, ...]
     """Those for which that is true of another step."""
+    options: Mapping[tuple[str, str], Tree] = field(repr=False)
+    """The options of each resource, by its URN and id."""
 
     @classmethod
     def of(cls, stdout: bytes) -> "State":
         """Read an export. Raises :class:`Unreadable`."""
         deployment = _deployment(stdout)
-        objects = {(text(child(it, "urn")), text(child(it, "id"))) for it in items(deployment.get("resources"))}
-        providers = [(urn, id_) for urn, id_ in objects if type_and_name(urn)[0].startswith(PROVIDER) and id_]
+        resources = items(deployment.get("resources"))
+        objects = {(text(child(entry, "urn")), text(child(entry, "id"))): options_of(entry) for entry in resources}
+        providers = [(urn, id_) for urn, id_ in objects if is_provider(urn) and id_]
         _, key = min(
             providers, key=lambda it: (not type_and_name(it[0])[1].startswith("default"), it), default=("", "")
         )
@@ -50,7 +51,13 @@ class State:
             key,
             sorted_unique(urn for urn, is_create in pending if is_create),
             sorted_unique(urn for urn, is_create in pending if not is_create),
+            objects,
         )
+
+    @property
+    def has_secret_trigger(self) -> bool:
+        """Whether a resource has a replacement trigger with a secret in it."""
+        return any(marks(options.get(TRIGGER)) for options in self.options.values())
 
     @property
     def footprint(self) -> Footprint:
@@ -92,6 +99,14 @@ def _deployment(stdout: bytes) -> Tree:
         if not isinstance(mapping(deployment).get(name) or [], list):
             raise Unreadable(f"{name} in {_EXPORT}", "a list")
     return mapping(deployment)
+
+
+def outputs_of_state(stdout: bytes) -> Tree:
+    """Return the stack's outputs in an export. Raises :class:`Unreadable`."""
+    for resource in items(_deployment(stdout).get("resources")):
+        if type_and_name(text(child(resource, "urn")))[0] == ROOT_TYPE and not child(resource, "parent"):
+            return mapping(child(resource, "outputs"))
+    return {}
 
 
 def secrets_of_state(stdout: bytes) -> Iterator[str]:

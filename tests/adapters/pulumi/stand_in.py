@@ -13,6 +13,7 @@ from sluiceway.adapters.pulumi.properties import SIGNATURE
 from sluiceway.job_log.masking import Concealed
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome
+from sluiceway.processes.protocol import APPENDED
 from sluiceway.runs.deploy import Approved, deploy_stack
 from sluiceway.runs.preview import diff_stack, preview_stack
 from tests.fakes import World
@@ -53,6 +54,27 @@ def replacement(name="db", *, old=None, delete_first=False, inputs=None):
     return steps[::-1] if delete_first else steps
 
 
+def plan_of(**goals):
+    """Return a saved plan with the changed inputs of items by name, and under ``root`` the stack's changed outputs."""
+    diffs = {
+        ROOT if name == "root" else urn(name): {"outputDiff" if name == "root" else "inputDiff": {"updates": values}}
+        for name, values in goals.items()
+    }
+    return {"resourcePlans": {address: {"goal": goal} for address, goal in diffs.items()}}
+
+
+def decrypted(value):
+    """Return a secret as ``stack export --show-secrets`` prints it."""
+    return {SIGNATURE: SECRET, "plaintext": json.dumps(value)}
+
+
+def plaintexts(*values):
+    """Return what ``pulumi config`` prints for the secrets of a plan, in their order."""
+    return json.dumps(
+        {f"sluiceway:secret{number}": {"value": json.dumps(value)} for number, value in enumerate(values)}
+    )
+
+
 def outputs(old, new, op="same"):
     return step(op, None if op == "create" else {"urn": ROOT, "outputs": old}, {"urn": ROOT, "outputs": new})
 
@@ -91,12 +113,13 @@ class Pulumi:
     def at(cls, root):
         (root / "app").mkdir(parents=True)
         (root / "app/Pulumi.yaml").write_text("name: app\nruntime: python\n")
-        (root / "app/Pulumi.dev.yaml").write_text("config:\n  app:password: {secure: x}\n")
+        (root / "app/Pulumi.dev.yaml").write_text("encryptionsalt: x\nconfig:\n  app:password: {secure: x}\n")
         return cls(World(root), {"version": "v3.274.1\n", "config": "{}", "stack": export()})
 
     def start(self, command):
         flags = {"--refresh", "--diff", *(["--show-secrets"] if command.argv[1] == "stack" else [])}
         does = " ".join((command.argv[1], *(word for word in command.argv if word in flags)))
+        does += " <secrets>" if command.argv[-1].endswith("/secrets.json") else ""
         self.asked[does] = command
         answer = self.answers[does]
         answer = answer.pop(0) if isinstance(answer, list) else answer
@@ -108,7 +131,22 @@ class Pulumi:
                 self.plan = json.loads(Path(word.partition("=")[2]).read_text())
         for line in outcome.stdout.decode().splitlines() if command.watch else ():
             command.watch(line)
+        if command.appended:
+            outcome = replace(outcome, stdout=self._with_files(command, outcome.stdout))
         return SimpleNamespace(wait=lambda: outcome)
+
+    def _with_files(self, command, events):
+        """Return the stdout of a preview: a document if it was asked for, the events, and the plan."""
+        parts = [events, json.dumps(self.plan).encode()]
+        if "--show-sames" in command.argv:
+            begun = [
+                json.loads(line)["resourcePreEvent"]["metadata"]
+                for line in events.splitlines()
+                if line.startswith(b'{"resourcePreEvent"') and line.endswith(b"}}")
+            ]
+            steps = [{"op": step.get("op"), "urn": step.get("urn"), "newState": step.get("new")} for step in begun]
+            parts.insert(0, json.dumps({"steps": steps}, indent=4).encode())
+        return APPENDED.join(parts)
 
     def run(self, command):
         return self.start(command).wait()

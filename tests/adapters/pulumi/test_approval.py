@@ -6,14 +6,20 @@ from dataclasses import replace
 import pytest
 
 from sluiceway.adapters.pulumi.properties import SIGNATURE, UNKNOWN
+from sluiceway.runs.deploy import Approved, deploy_stack
 from tests.adapters.pulumi.stand_in import (
     KEY,
     MARKED,
+    ROOT,
     Pulumi,
     create,
+    decrypted,
     export,
+    failing,
     lines,
     outputs,
+    plaintexts,
+    plan_of,
     printed,
     replacement,
     state,
@@ -30,8 +36,9 @@ def asset(path, digest):
     return {SIGNATURE: "c44067f5952c0a294b673a41bacd8c17", "path": path, "hash": digest}
 
 
-def named(name):
-    return [create("web", name=name), create("policy", text=f"arn:{name}/*")]
+def named(name, *, by_provider=True):
+    defaults = {"__defaults": ["name"]} if by_provider else {}
+    return [create("web", name=name, **defaults), create("policy", text=f"arn:{name}/*")]
 
 
 MOVES = {
@@ -46,7 +53,9 @@ MOVES = {
     "an object that stays": (*([create(), step("same", *[state("b", {"a": n})] * 2)] for n in (1, 2)), False),
     "a name that the provider makes up": (named("web-1a2b3c4"), named("web-0099ff7"), False),
     "one without a dash": (named("web1a2b3c4d"), named("web0099ff77"), False),
-    "one of Kubernetes": (*([create("web", metadata={"name": f"web-{n}"})] for n in ("1a2b3c4d", "0099ff77")), False),
+    "a commit id in a name": (*(named(f"web-{commit}", by_provider=False) for commit in ("1a2b3c4", "deadbee")), True),
+    "a date in a name": (*(named(f"web-{date}", by_provider=False) for date in ("20261226", "20261227")), True),
+    "an option of a new object": ([create()], [step("create", None, state(id="", deletedWith=ROOT))], True),
     "a name in the program": (named("shop-1a2b3c4"), named("shop-0099ff7"), True),
     "a tag that reads like one": (*([create("web", image=f"web-{n}")] for n in ("1a2b3c4", "0099ff7")), True),
 }
@@ -59,7 +68,9 @@ def test_what_the_preview_states(pulumi):
 
 
 def test_a_name_that_is_made_up_is_no_value_to_show(pulumi):
-    steps = replacement("web", old=state("web", {"name": "web-1111111"}), inputs={"name": "web-2222222"})
+    steps = replacement(
+        "web", old=state("web", {"name": "web-1111111"}), inputs=named("web-2222222")[0]["new"]["inputs"]
+    )
     steps[1]["detailedDiff"] = {"name": {"diffKind": "update"}}
 
     (change,) = pulumi.row(*steps, shows=lambda _path: True).changes
@@ -67,10 +78,26 @@ def test_a_name_that_is_made_up_is_no_value_to_show(pulumi):
     assert (change.changed_keys, change.values) == (("name", "shelf"), ())
 
 
-def test_names_by_a_pattern_of_the_config(pulumi):
-    pulumi.answers["config"] = config(pulumi_autonaming='{"pattern":"${name}-${alphanum(4)}"}')
+def hash_of_two_previews(pulumi, first, second):
+    pulumi.answers["preview"] = [printed(*first), (second and printed(*second)) or failing()]
+    return pulumi.row().hash
 
-    assert pulumi.row(*named("web-x7Qz")).hash == pulumi.row(*named("web-k2Lm")).hash
+
+def test_a_name_is_random_if_a_second_preview_gives_another(pulumi):
+    first, second, third = ([create("web", metadata={"name": f"web-{digit * 8}"})] for digit in "abc")
+
+    assert hash_of_two_previews(pulumi, first, second) == hash_of_two_previews(pulumi, third, first)
+    assert hash_of_two_previews(pulumi, first, None) != hash_of_two_previews(pulumi, third, None)
+
+
+def test_of_a_name_by_a_pattern_only_the_random_words_are_left_out(pulumi):
+    pulumi.answers["config"] = config(pulumi_autonaming='{"pattern":"${stack}-${name}-${alphanum(4)}"}')
+
+    def hashed(suffix, word):
+        previews = ([*named(f"dev-eu-web-{end}"), create(text=word)] for end in (suffix, "zzzz"))
+        return hash_of_two_previews(pulumi, *previews)
+
+    assert hashed("x7Qz", "dev") == hashed("k2Lm", "dev") != hashed("k2Lm", "eu")
 
 
 def test_the_config_counts_but_for_credentials_that_an_environment_makes(pulumi):
@@ -82,28 +109,131 @@ def test_the_config_counts_but_for_credentials_that_an_environment_makes(pulumi)
     assert hashed(shelf_session="CANARY-1") == hashed(shelf_session="CANARY-2")
 
 
-@pytest.mark.parametrize(
-    ("steps", "counts"),
-    [
-        ([create(text=UNKNOWN)], True),
-        ([update({"token": MARKED}, {"token": MARKED})], True),
-        ([create(), outputs({"a": 1}, {"a": UNKNOWN})], True),
-        (named("web-1a2b3c4"), True),
-        ([update({}, {"text": "2", "token": MARKED}, "text")], False),
-    ],
-)
-def test_the_program_counts_where_the_preview_does_not_print_a_value(pulumi, tmp_path, steps, counts):
+def with_options(op, **options):
+    return step(op, state(), state(inputs={"text": "2"}, **options), {"text": "update"})
+
+
+SECRET_STAYS = update({}, {"text": "2", "token": MARKED}, "text")
+HASHLESS = {SIGNATURE: "c44067f5952c0a294b673a41bacd8c17", "text": "<contents elided>"}
+PROJECT_COUNTS = {
+    "an unknown input": ([create(text=UNKNOWN)], {}, True),
+    "one of a resource that is not on the row": (
+        [create(), step("same", state("b"), state("b", {"a": UNKNOWN}))],
+        {},
+        True,
+    ),
+    "an unknown output": ([create(), outputs({"a": 1}, {"a": UNKNOWN})], {}, True),
+    "an unknown trigger": ([with_options("update", replacementTrigger=UNKNOWN)], {}, True),
+    "a new secret": ([update({"token": MARKED}, {"token": MARKED})], {"db": {"token": MARKED}}, True),
+    "one that the provider does not name": ([SECRET_STAYS], {"db": {"token": MARKED}}, True),
+    "one that no plan tells of": ([SECRET_STAYS], {}, True),
+    "one that a plan leaves out": ([update({}, {"text": "2", "_key": MARKED}, "text")], {"db": {"text": "2"}}, True),
+    "a random name": (named("web-1a2b3c4"), {}, True),
+    "an asset without a hash": ([create(code=HASHLESS)], {}, True),
+    "a special value of an unknown kind": ([create(code={SIGNATURE: "new"})], {}, True),
+    "a hook": ([with_options("update", resourceHooks={"AfterUpdate": ["migrate"]})], {}, True),
+    "a hook of an unknown kind": ([with_options("update", resourceHooks={"OnError": ["retry"]})], {}, True),
+    "a dynamic provider": ([step("delete", state(inputs={"__provider": "code"}))], {}, True),
+    "a change without keys": ([step("update", state(), state())], {}, True),
+    "plain values": ([create(text="1"), outputs({}, {"a": 1})], {}, False),
+    "a secret that stays": ([SECRET_STAYS, outputs({"a": MARKED}, {"a": MARKED})], {"db": {}, "root": {}}, False),
+    "an asset with a hash": ([create(code=asset("a", "1"))], {}, False),
+    "a hook that this change does not run": (
+        [with_options("update", resourceHooks={"BeforeDelete": ["a"]})],
+        {},
+        False,
+    ),
+}
+
+
+@pytest.mark.parametrize("case", PROJECT_COUNTS)
+def test_the_project_counts_if_the_preview_does_not_state_everything(pulumi, tmp_path, case):
+    steps, changed, counts = PROJECT_COUNTS[case]
+    pulumi.plan = plan_of(**changed)
+    pulumi.answers["config <secrets>"] = plaintexts("CANARY")
+
     def hashed(name, text):
-        (tmp_path / "app" / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / "app" / name).write_text(text)
         return pulumi.row(*steps).hash
 
-    first = hashed("lib/a.py", "1\n")
-    (tmp_path / "app/venv").mkdir()
-    (tmp_path / "app/venv/pyvenv.cfg").touch()
+    first = hashed("roles.py", "1\n")
 
-    assert hashed("venv/b.py", "") == hashed("Pulumi.yaml", "runtime: python # it is\nname: 'app'") == first
-    assert (hashed("lib/a.py", "2\n") != first) == counts
+    assert hashed("report.html", "") == hashed("Pulumi.yaml", "runtime: python # a comment\nname: 'app'") == first
+    assert (hashed("roles.py", "2\n") != first) == counts
+
+
+def test_a_secret_is_sealed_by_its_value_and_not_by_its_ciphertext(pulumi):
+    def row(ciphertext, answer):
+        pulumi.plan = plan_of(db={"token": {**MARKED, "ciphertext": ciphertext}})
+        pulumi.answers["config <secrets>"] = answer
+        return pulumi.row(create(token=MARKED))
+
+    first, same, other = (
+        row("a", plaintexts("CANARY")),
+        row("b", plaintexts("CANARY")),
+        row("a", plaintexts("CANARY-2")),
+    )
+    assert (first.hash == same.hash != other.hash, first.notes, "CANARY" in repr(first)) == (True, (), False)
+
+    unread, unread_again = row("a", failing()), row("b", "[")
+    assert (unread.hash == unread_again.hash, "environment variables" in unread.notes[0]) == (True, True)
+
+
+def test_what_a_stack_reference_gave_counts_behind_an_unknown_value(pulumi):
+    def row(plain, answer):
+        values = {"inputs": {"name": "acme/net/dev"}, "outputs": {"outputs": {"cidr": plain, "key": MARKED}}}
+        reference = {"urn": "urn:pulumi:dev::app::pulumi:pulumi:StackReference::net", "custom": True, **values}
+        root = {"urn": ROOT, "outputs": {"cidr": plain, "key": decrypted(answer)}}
+        pulumi.answers["stack --show-secrets"] = export(root) if answer else failing()
+        return pulumi.row(step("read", None, reference), create(text=UNKNOWN))
+
+    rows = [row("10/8", "CANARY-1"), row("0/0", "CANARY-1"), row("10/8", "CANARY-2"), row("10/8", ""), row("0/0", "")]
+
+    assert len({row.hash for row in rows}) == len(rows)
+    assert ["the secrets of net" in str(row.notes) for row in rows] == [False, False, False, True, True]
+    assert pulumi.asked["stack --show-secrets"].argv[-1] == "--stack=acme/net/dev"
+
+
+@pytest.mark.parametrize(
+    ("program", "value", "limit"),
+    [
+        ("", UNKNOWN, ""),
+        ("variables: {ami: {'fn::aws:ec2:getAmi': {}}}", UNKNOWN, "from function calls"),
+        ("variables: {ami: {'fn::invoke': {}}}", "known", ""),
+        ("", {SIGNATURE: HASHLESS[SIGNATURE], "uri": "https://example.test/a"}, "from remote assets"),
+    ],
+)
+def test_the_row_of_a_yaml_program_names_only_the_limits_that_it_has(pulumi, tmp_path, program, value, limit):
+    (tmp_path / "app/Pulumi.yaml").write_text(f"name: app\nruntime: yaml\n{program}")
+
+    limits = [note for note in pulumi.row(create(text=value)).notes if "does not cover" in note]
+
+    assert [note.endswith(limit) for note in limits] == [True] * bool(limit)
+
+
+@pytest.mark.parametrize("value", [{SIGNATURE: HASHLESS[SIGNATURE], "path": "site"}, "./site", "sh site/run.sh -x"])
+def test_a_file_that_an_input_names_counts(pulumi, tmp_path, value):
+    (tmp_path / "app/site").mkdir()
+
+    def hashed(content):
+        (tmp_path / "app/site/run.sh").write_text(content)
+        return pulumi.row(create(code=value)).hash
+
+    assert hashed("1") != hashed("2")
+
+
+@pytest.mark.parametrize("name", ["__main__.py", "Pulumi.dev.yaml"])
+def test_a_file_that_is_edited_while_a_person_decides_stops_the_deploy(pulumi, tmp_path, name):
+    pulumi.answers["preview"] = printed(create(text=UNKNOWN))
+    (tmp_path / "app/__main__.py").write_text("approved")
+
+    def approve(row):
+        (tmp_path / "app" / name).write_text("not approved")
+        return Approved(row.hash)
+
+    row = deploy_stack(pulumi.job(), pulumi.stack, approve=approve)
+
+    assert (row.outcome, "up" in pulumi.asked) == ("moved", False)
 
 
 def test_the_place_of_the_checkout_does_not_count(tmp_path):

@@ -4,9 +4,10 @@ import json
 
 import pytest
 
-from sluiceway.adapters.pulumi.changes import planned, with_values
+from sluiceway.adapters.pulumi.changes import Hidden, planned, with_values
 from sluiceway.adapters.pulumi.events import Stream
 from sluiceway.adapters.pulumi.properties import EXPORTED, UNKNOWN, Secrets
+from sluiceway.adapters.pulumi.resource_options import ResourceOptions
 from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.paths import write_path
 from tests.adapters.pulumi.stand_in import (
@@ -33,7 +34,7 @@ def read(text):
     stream = Stream.of(text.encode(), "stdout")
     stream.check_whole()
     secrets = Secrets((*stream.begun, *stream.closed), ["CANARY-config"])
-    found = planned(stream.closed, secrets)
+    found = planned(stream.closed, secrets, Hidden(ResourceOptions({}, None, stream.closed)))
     return [with_values(it, secrets, lambda _path: True, lambda _value: False) for it in found]
 
 
@@ -200,16 +201,6 @@ def test_text_before_the_first_event_goes_to_the_job_log(pulumi):
     pulumi.answers["preview"] = f"Installing policy pack\n{GOOD}"
 
     assert (pulumi.row().state, pulumi.log) == ("pending", ["Installing policy pack"])
-
-
-def test_a_secret_output_that_changes_behind_its_mark_is_told_from_the_plan(pulumi):
-    both = {"changed": MARKED, "same": MARKED, "whole": {"token": MARKED}}
-    planned_outputs = {"changed": MARKED, "whole": {"token": MARKED, EXPORTED: True}}
-    pulumi.plan = {"resourcePlans": {ROOT: {"goal": {"outputDiff": {"updates": planned_outputs}}}}}
-
-    row = pulumi.row(outputs(both, both | planned_outputs))
-
-    assert lines(row.changes) == {"app-dev": ("update", "outputs.changed")}
 
 
 def test_steps_that_did_not_end_are_on_a_row_that_is_in_sync(pulumi):

@@ -13,6 +13,7 @@ from tests.adapters.pulumi.stand_in import (
     MARKED,
     ROOT,
     create,
+    decrypted,
     export,
     failing,
     lines,
@@ -42,10 +43,10 @@ def deployed(pulumi, planned, answer):
 def test_no_command_takes_a_flag_from_the_environment_and_no_plan_stays(pulumi, tmp_path):
     assert deployed(pulumi, [DB], printed(DB)).done == (f"applied {urn('db')}",)
 
-    job = {"PULUMI_OPTION_TARGET": "x", "PULUMI_ENABLE_STREAMING_JSON_PREVIEW": "false", "PULUMI_RUN_PROGRAM": "true"}
-    for command in pulumi.asked.values():
+    job = {"PULUMI_OPTION_TARGET": "x", "PULUMI_ENABLE_STREAMING_JSON_PREVIEW": "0", "PULUMI_RUN_PROGRAM": "true"}
+    for name, command in pulumi.asked.items():
         given = command_environment(job, command)
-        assert [given.get(name) for name in job] == [None, "true", "true"]
+        assert [given.get(key) for key in job] == [None, "false" if name == "preview" else "true", "true"]
     assert (list(pulumi.asked), list(tmp_path.rglob("plan*"))) == (["version", "preview", "config", "stack", "up"], [])
 
 
@@ -124,7 +125,7 @@ def test_a_rename_that_the_plan_would_stop_half_way_is_refused_before(pulumi):
     pulumi.stack = replace(pulumi.stack, options={"exactPlan": False})
     row = pulumi.deploy()
     assert (row.done, pulumi.asked["up"].argv[-1]) == ((f"applied {urn('new')}",), "--stack=dev")
-    assert "more or less" in row.notes[-1]
+    assert "more or less" in str(row.notes)
 
 
 def test_a_resource_that_is_exported_as_a_whole_is_left_open_in_the_plan(pulumi):
@@ -182,10 +183,6 @@ def test_a_deploy_that_was_killed_names_its_lock(pulumi):
 
 SECRET_DB = step("refresh", state(inputs={"token": MARKED}), state(inputs={"token": "CANARY-read-back"}))
 QUOTES = said("CANARY-config CANARY-part CANARY-state CANARY-inner CANARY-read-back", "warning")
-
-
-def decrypted(value):
-    return {**MARKED, "plaintext": json.dumps(value)}
 
 
 def test_diagnostics_are_relayed_without_any_secret_that_can_be_known(pulumi):

@@ -2,7 +2,8 @@
 
 import pytest
 
-from tests.live.pulumi.repo import PulumiRepo, shown, urn
+from tests.live.pulumi.repo import PulumiRepo, item, shown, urn
+from tests.live.repo import SECRET
 
 pytestmark = pytest.mark.live
 
@@ -38,3 +39,23 @@ def test_a_dependant_that_goes_with_a_replacement_is_a_delete_of_the_row(repo: P
     assert shown(done) == {"db": ("replace", "slot"), "app": ("replace", "shelf"), "dropped": ("delete",)}
     assert done.row["done"] == {"applied": [urn("app"), urn("db")], "deleted": [urn("dropped")]}
     assert (sorted(repo.items()), sorted(repo.state())) == (["app-1", "db-1"], ["app", "app-dev", "db"])
+
+
+def test_a_secret_trigger_is_deployed_although_it_crashes_the_json_document(repo: PulumiRepo) -> None:
+    repo.project(db=item())
+    repo.up()
+    repo.project(db=item({"replacementTrigger": {"fn::secret": SECRET}}))
+
+    done = repo.put_out()
+
+    assert (shown(done), "panic" in done.err) == ({"app-dev": ("update", "replacementTrigger")}, False)
+    after = repo.preview().row
+    assert (after["state"], "replacementTrigger is secret" in str(after["notes"])) == ("in-sync", True)
+
+
+def test_a_new_setting_of_a_default_provider_is_pending_until_the_state_has_it(repo: PulumiRepo) -> None:
+    repo.project(db=item())
+    repo.up()
+    repo.pulumi("config", "set", "--stack=dev", "shelf:role", "admin")
+
+    assert (shown(repo.put_out()), repo.preview().row["state"]) == ({"default": ("update", "role")}, "in-sync")

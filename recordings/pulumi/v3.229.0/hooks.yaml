@@ -1,0 +1,814 @@
+format: 2
+scenario: hooks
+description: An item gets a hook, which is pending until the state has it. The delete of the item then runs it.
+repository: octo-org/shop
+cluster: none
+versions: {pulumi: v3.229.0}
+digest: sha256:34da2d2b6d9bd2f43bf975efca31427d706bb5df96fe42a520e2cd4864b2a27f
+steps:
+- deploy: deploy
+  files:
+    team/Pulumi.dev.yaml: |
+      encryptionsalt: v1:sl838F+hDIg=:v1:+mTONPZ+jExLBB/0:uhNvgeDZjNaP1qDh8IQ1ctzWjWuVLQ==
+    team/Pulumi.yaml: |
+      name: team
+      runtime: python
+    team/__main__.py: |
+      """A component that holds items, as a team's own abstraction would."""
+
+      import pulumi
+
+
+      def item(name: str, text: object, **options: object) -> pulumi.CustomResource:
+          """Put an item on the shelf."""
+          properties = {"text": text, "revision": None}
+          return pulumi.CustomResource("shelf:index:Item", name, properties, pulumi.ResourceOptions(**options))
+
+
+      desk = pulumi.ComponentResource("team:index:Desk", "desk")
+      hooks = pulumi.ResourceHookBinding(before_delete=[pulumi.ResourceHook("backup", lambda _: None)])
+      lamp = item("lamp", "CANARY-lamp-text", parent=desk, hooks=hooks)
+      desk.register_outputs({})
+  commands:
+  - run: pulumi version
+    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: &version |
+      v3.229.0
+  - run: pulumi preview --json --non-interactive --color=never --stack=dev --save-plan=<plan> --event-log=<plan-events> --show-sames --show-replacement-steps
+    in: <root>/team
+    env: {PULUMI_DEBUG_COMMANDS: 'true', PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'false', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: |
+      {
+          "steps": [
+              {
+                  "op": "same",
+                  "urn": "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev",
+                  "oldState": {
+                      "urn": "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev",
+                      "custom": false,
+                      "type": "pulumi:pulumi:Stack",
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  },
+                  "newState": {
+                      "urn": "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev",
+                      "custom": false,
+                      "type": "pulumi:pulumi:Stack",
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  },
+                  "detailedDiff": null
+              },
+              {
+                  "op": "same",
+                  "urn": "urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp",
+                  "provider": "urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>",
+                  "oldState": {
+                      "urn": "urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp",
+                      "custom": true,
+                      "id": "lamp-1",
+                      "type": "shelf:index:Item",
+                      "inputs": {
+                          "text": "CANARY-lamp-text"
+                      },
+                      "outputs": {
+                          "length": 16,
+                          "revision": 1,
+                          "text": "CANARY-lamp-text"
+                      },
+                      "parent": "urn:pulumi:dev::team::team:index:Desk::desk",
+                      "provider": "urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>",
+                      "propertyDependencies": {
+                          "text": []
+                      },
+                      "created": "<time>",
+                      "modified": "<time>"
+                  },
+                  "newState": {
+                      "urn": "urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp",
+                      "custom": true,
+                      "type": "shelf:index:Item",
+                      "inputs": {
+                          "text": "CANARY-lamp-text"
+                      },
+                      "parent": "urn:pulumi:dev::team::team:index:Desk::desk",
+                      "provider": "urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>",
+                      "propertyDependencies": {
+                          "text": []
+                      },
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "resourceHooks": {
+                          "BeforeDelete": [
+                              "backup"
+                          ]
+                      }
+                  },
+                  "detailedDiff": null
+              },
+              {
+                  "op": "same",
+                  "urn": "urn:pulumi:dev::team::team:index:Desk::desk",
+                  "oldState": {
+                      "urn": "urn:pulumi:dev::team::team:index:Desk::desk",
+                      "custom": false,
+                      "type": "team:index:Desk",
+                      "parent": "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev",
+                      "created": "<time>",
+                      "modified": "<time>"
+                  },
+                  "newState": {
+                      "urn": "urn:pulumi:dev::team::team:index:Desk::desk",
+                      "custom": false,
+                      "type": "team:index:Desk",
+                      "parent": "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev",
+                      "created": "<time>",
+                      "modified": "<time>"
+                  },
+                  "detailedDiff": null
+              }
+          ],
+          "duration": 0,
+          "changeSummary": {
+              "same": 3
+          }
+      }
+
+      ==> file <==
+      {"sequence":0,"timestamp":0,"preludeEvent":{"config":{}}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::pulumi:providers:shelf::default","type":"pulumi:providers:shelf","old":{"type":"pulumi:providers:shelf","urn":"urn:pulumi:dev::team::pulumi:providers:shelf::default","custom":true,"id":"<id-1>","parent":"","inputs":{},"outputs":{},"provider":""},"new":{"type":"pulumi:providers:shelf","urn":"urn:pulumi:dev::team::pulumi:providers:shelf::default","custom":true,"id":"","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::pulumi:providers:shelf::default","type":"pulumi:providers:shelf","old":{"type":"pulumi:providers:shelf","urn":"urn:pulumi:dev::team::pulumi:providers:shelf::default","custom":true,"id":"<id-1>","parent":"","inputs":{},"outputs":{},"provider":""},"new":{"type":"pulumi:providers:shelf","urn":"urn:pulumi:dev::team::pulumi:providers:shelf::default","custom":true,"id":"<id-1>","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","type":"pulumi:pulumi:Stack","old":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","type":"pulumi:pulumi:Stack","old":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","type":"pulumi:pulumi:Stack","old":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp","custom":true,"id":"lamp-1","parent":"urn:pulumi:dev::team::team:index:Desk::desk","inputs":{"text":"CANARY-lamp-text"},"outputs":{"length":16,"revision":1,"text":"CANARY-lamp-text"},"provider":"urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp","custom":true,"id":"","parent":"urn:pulumi:dev::team::team:index:Desk::desk","inputs":{"text":"CANARY-lamp-text"},"outputs":{},"provider":"urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>"},"detailedDiff":null,"logical":true,"provider":"urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>"},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp","custom":true,"id":"lamp-1","parent":"urn:pulumi:dev::team::team:index:Desk::desk","inputs":{"text":"CANARY-lamp-text"},"outputs":{"length":16,"revision":1,"text":"CANARY-lamp-text"},"provider":"urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp","custom":true,"id":"lamp-1","parent":"urn:pulumi:dev::team::team:index:Desk::desk","inputs":{"text":"CANARY-lamp-text"},"outputs":{"length":16,"revision":1,"text":"CANARY-lamp-text"},"provider":"urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>"},"detailedDiff":null,"logical":true,"provider":"urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>"},"planning":true}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::team:index:Desk::desk","type":"team:index:Desk","old":{"type":"team:index:Desk","urn":"urn:pulumi:dev::team::team:index:Desk::desk","id":"","parent":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","inputs":{},"outputs":{},"provider":""},"new":{"type":"team:index:Desk","urn":"urn:pulumi:dev::team::team:index:Desk::desk","id":"","parent":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::team:index:Desk::desk","type":"team:index:Desk","old":{"type":"team:index:Desk","urn":"urn:pulumi:dev::team::team:index:Desk::desk","id":"","parent":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","inputs":{},"outputs":{},"provider":""},"new":{"type":"team:index:Desk","urn":"urn:pulumi:dev::team::team:index:Desk::desk","id":"","parent":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::team:index:Desk::desk","type":"team:index:Desk","old":{"type":"team:index:Desk","urn":"urn:pulumi:dev::team::team:index:Desk::desk","id":"","parent":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","inputs":{},"outputs":{},"provider":""},"new":{"type":"team:index:Desk","urn":"urn:pulumi:dev::team::team:index:Desk::desk","id":"","parent":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"summaryEvent":{"maybeCorrupt":false,"durationSeconds":0,"resourceChanges":{"same":3},"PolicyPacks":{},"isPreview":true}}
+      {"sequence":0,"timestamp":0,"cancelEvent":{}}
+
+      ==> file <==
+      {
+          "manifest": {
+              "time": "<time>",
+              "magic": "88d0da18f668d21177091127bf6af43a4706b834600c4edf2e942a3f566ca00e",
+              "version": "v3.229.0"
+          },
+          "resourcePlans": {
+              "urn:pulumi:dev::team::pulumi:providers:shelf::default": {
+                  "goal": {
+                      "type": "pulumi:providers:shelf",
+                      "name": "default",
+                      "custom": true,
+                      "inputDiff": {},
+                      "outputDiff": {},
+                      "protect": false,
+                      "customTimeouts": {}
+                  },
+                  "steps": [
+                      "same"
+                  ],
+                  "state": {},
+                  "seed": "<seed>"
+              },
+              "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev": {
+                  "goal": {
+                      "type": "pulumi:pulumi:Stack",
+                      "name": "team-dev",
+                      "custom": false,
+                      "inputDiff": {},
+                      "outputDiff": {},
+                      "protect": false,
+                      "customTimeouts": {}
+                  },
+                  "steps": [
+                      "same"
+                  ],
+                  "state": {},
+                  "seed": "<seed>"
+              },
+              "urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp": {
+                  "goal": {
+                      "type": "shelf:index:Item",
+                      "name": "lamp",
+                      "custom": true,
+                      "inputDiff": {},
+                      "outputDiff": {},
+                      "parent": "urn:pulumi:dev::team::team:index:Desk::desk",
+                      "protect": false,
+                      "provider": "urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>",
+                      "propertyDependencies": {
+                          "text": []
+                      },
+                      "customTimeouts": {}
+                  },
+                  "steps": [
+                      "same"
+                  ],
+                  "state": {
+                      "length": 16,
+                      "revision": 1,
+                      "text": "CANARY-lamp-text"
+                  },
+                  "seed": "<seed>"
+              },
+              "urn:pulumi:dev::team::team:index:Desk::desk": {
+                  "goal": {
+                      "type": "team:index:Desk",
+                      "name": "desk",
+                      "custom": false,
+                      "inputDiff": {},
+                      "outputDiff": {},
+                      "parent": "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev",
+                      "protect": false,
+                      "customTimeouts": {}
+                  },
+                  "steps": [
+                      "same"
+                  ],
+                  "state": {},
+                  "seed": "<seed>"
+              }
+          }
+      }
+  - run: pulumi config --json --show-secrets --non-interactive --color=never --stack=dev
+    in: <root>/team
+    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: &config |
+      {}
+  - run: pulumi stack export --non-interactive --color=never --stack=dev
+    in: <root>/team
+    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: &stack |
+      {
+          "version": 3,
+          "deployment": {
+              "manifest": {
+                  "time": "<time>",
+                  "magic": "88d0da18f668d21177091127bf6af43a4706b834600c4edf2e942a3f566ca00e",
+                  "version": "v3.229.0"
+              },
+              "secrets_providers": {
+                  "type": "passphrase",
+                  "state": {
+                      "salt": "v1:sl838F+hDIg=:v1:+mTONPZ+jExLBB/0:uhNvgeDZjNaP1qDh8IQ1ctzWjWuVLQ=="
+                  }
+              },
+              "resources": [
+                  {
+                      "urn": "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev",
+                      "custom": false,
+                      "type": "pulumi:pulumi:Stack",
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  },
+                  {
+                      "urn": "urn:pulumi:dev::team::team:index:Desk::desk",
+                      "custom": false,
+                      "type": "team:index:Desk",
+                      "parent": "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev",
+                      "created": "<time>",
+                      "modified": "<time>"
+                  },
+                  {
+                      "urn": "urn:pulumi:dev::team::pulumi:providers:shelf::default",
+                      "custom": true,
+                      "id": "<id-1>",
+                      "type": "pulumi:providers:shelf",
+                      "created": "<time>",
+                      "modified": "<time>"
+                  },
+                  {
+                      "urn": "urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp",
+                      "custom": true,
+                      "id": "lamp-1",
+                      "type": "shelf:index:Item",
+                      "inputs": {
+                          "text": "CANARY-lamp-text"
+                      },
+                      "outputs": {
+                          "length": 16,
+                          "revision": 1,
+                          "text": "CANARY-lamp-text"
+                      },
+                      "parent": "urn:pulumi:dev::team::team:index:Desk::desk",
+                      "provider": "urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>",
+                      "propertyDependencies": {
+                          "text": []
+                      },
+                      "created": "<time>",
+                      "modified": "<time>"
+                  }
+              ],
+              "metadata": {}
+          }
+      }
+  - run: pulumi stack export --non-interactive --color=never --stack=dev
+    in: <root>/team
+    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: *stack
+  - run: pulumi up --yes --skip-preview --json --non-interactive --color=never --stack=dev --plan=<plan>
+    in: <root>/team
+    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: |
+      {"sequence":0,"timestamp":0,"preludeEvent":{"config":{}}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","type":"pulumi:pulumi:Stack","old":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""}}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","type":"pulumi:pulumi:Stack","old":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""}}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp","custom":true,"id":"lamp-1","parent":"urn:pulumi:dev::team::team:index:Desk::desk","inputs":{"text":"CANARY-lamp-text"},"outputs":{"length":16,"revision":1,"text":"CANARY-lamp-text"},"provider":"urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp","custom":true,"id":"","parent":"urn:pulumi:dev::team::team:index:Desk::desk","inputs":{"text":"CANARY-lamp-text"},"outputs":{},"provider":"urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>"},"detailedDiff":null,"logical":true,"provider":"urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>"}}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp","custom":true,"id":"lamp-1","parent":"urn:pulumi:dev::team::team:index:Desk::desk","inputs":{"text":"CANARY-lamp-text"},"outputs":{"length":16,"revision":1,"text":"CANARY-lamp-text"},"provider":"urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp","custom":true,"id":"lamp-1","parent":"urn:pulumi:dev::team::team:index:Desk::desk","inputs":{"text":"CANARY-lamp-text"},"outputs":{"length":16,"revision":1,"text":"CANARY-lamp-text"},"provider":"urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>"},"detailedDiff":null,"logical":true,"provider":"urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>"}}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::team:index:Desk::desk","type":"team:index:Desk","old":{"type":"team:index:Desk","urn":"urn:pulumi:dev::team::team:index:Desk::desk","id":"","parent":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","inputs":{},"outputs":{},"provider":""},"new":{"type":"team:index:Desk","urn":"urn:pulumi:dev::team::team:index:Desk::desk","id":"","parent":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""}}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::team:index:Desk::desk","type":"team:index:Desk","old":{"type":"team:index:Desk","urn":"urn:pulumi:dev::team::team:index:Desk::desk","id":"","parent":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","inputs":{},"outputs":{},"provider":""},"new":{"type":"team:index:Desk","urn":"urn:pulumi:dev::team::team:index:Desk::desk","id":"","parent":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""}}}
+      {"sequence":0,"timestamp":0,"summaryEvent":{"maybeCorrupt":false,"durationSeconds":0,"resourceChanges":{"same":3},"PolicyPacks":{},"isPreview":false}}
+      {"sequence":0,"timestamp":0,"cancelEvent":{}}
+- preview: after
+  commands:
+  - run: pulumi version
+    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: *version
+  - run: pulumi preview --json --non-interactive --color=never --stack=dev --save-plan=<plan> --event-log=<plan-events> --show-sames --show-replacement-steps
+    in: <root>/team
+    env: {PULUMI_DEBUG_COMMANDS: 'true', PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'false', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: |
+      {
+          "steps": [
+              {
+                  "op": "same",
+                  "urn": "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev",
+                  "oldState": {
+                      "urn": "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev",
+                      "custom": false,
+                      "type": "pulumi:pulumi:Stack",
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  },
+                  "newState": {
+                      "urn": "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev",
+                      "custom": false,
+                      "type": "pulumi:pulumi:Stack",
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  },
+                  "detailedDiff": null
+              },
+              {
+                  "op": "same",
+                  "urn": "urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp",
+                  "provider": "urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>",
+                  "oldState": {
+                      "urn": "urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp",
+                      "custom": true,
+                      "id": "lamp-1",
+                      "type": "shelf:index:Item",
+                      "inputs": {
+                          "text": "CANARY-lamp-text"
+                      },
+                      "outputs": {
+                          "length": 16,
+                          "revision": 1,
+                          "text": "CANARY-lamp-text"
+                      },
+                      "parent": "urn:pulumi:dev::team::team:index:Desk::desk",
+                      "provider": "urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>",
+                      "propertyDependencies": {
+                          "text": []
+                      },
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "resourceHooks": {
+                          "BeforeDelete": [
+                              "backup"
+                          ]
+                      }
+                  },
+                  "newState": {
+                      "urn": "urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp",
+                      "custom": true,
+                      "type": "shelf:index:Item",
+                      "inputs": {
+                          "text": "CANARY-lamp-text"
+                      },
+                      "parent": "urn:pulumi:dev::team::team:index:Desk::desk",
+                      "provider": "urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>",
+                      "propertyDependencies": {
+                          "text": []
+                      },
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "resourceHooks": {
+                          "BeforeDelete": [
+                              "backup"
+                          ]
+                      }
+                  },
+                  "detailedDiff": null
+              },
+              {
+                  "op": "same",
+                  "urn": "urn:pulumi:dev::team::team:index:Desk::desk",
+                  "oldState": {
+                      "urn": "urn:pulumi:dev::team::team:index:Desk::desk",
+                      "custom": false,
+                      "type": "team:index:Desk",
+                      "parent": "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev",
+                      "created": "<time>",
+                      "modified": "<time>"
+                  },
+                  "newState": {
+                      "urn": "urn:pulumi:dev::team::team:index:Desk::desk",
+                      "custom": false,
+                      "type": "team:index:Desk",
+                      "parent": "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev",
+                      "created": "<time>",
+                      "modified": "<time>"
+                  },
+                  "detailedDiff": null
+              }
+          ],
+          "duration": 0,
+          "changeSummary": {
+              "same": 3
+          }
+      }
+
+      ==> file <==
+      {"sequence":0,"timestamp":0,"preludeEvent":{"config":{}}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::pulumi:providers:shelf::default","type":"pulumi:providers:shelf","old":{"type":"pulumi:providers:shelf","urn":"urn:pulumi:dev::team::pulumi:providers:shelf::default","custom":true,"id":"<id-1>","parent":"","inputs":{},"outputs":{},"provider":""},"new":{"type":"pulumi:providers:shelf","urn":"urn:pulumi:dev::team::pulumi:providers:shelf::default","custom":true,"id":"","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::pulumi:providers:shelf::default","type":"pulumi:providers:shelf","old":{"type":"pulumi:providers:shelf","urn":"urn:pulumi:dev::team::pulumi:providers:shelf::default","custom":true,"id":"<id-1>","parent":"","inputs":{},"outputs":{},"provider":""},"new":{"type":"pulumi:providers:shelf","urn":"urn:pulumi:dev::team::pulumi:providers:shelf::default","custom":true,"id":"<id-1>","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","type":"pulumi:pulumi:Stack","old":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","type":"pulumi:pulumi:Stack","old":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","type":"pulumi:pulumi:Stack","old":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp","custom":true,"id":"lamp-1","parent":"urn:pulumi:dev::team::team:index:Desk::desk","inputs":{"text":"CANARY-lamp-text"},"outputs":{"length":16,"revision":1,"text":"CANARY-lamp-text"},"provider":"urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp","custom":true,"id":"","parent":"urn:pulumi:dev::team::team:index:Desk::desk","inputs":{"text":"CANARY-lamp-text"},"outputs":{},"provider":"urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>"},"detailedDiff":null,"logical":true,"provider":"urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>"},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp","custom":true,"id":"lamp-1","parent":"urn:pulumi:dev::team::team:index:Desk::desk","inputs":{"text":"CANARY-lamp-text"},"outputs":{"length":16,"revision":1,"text":"CANARY-lamp-text"},"provider":"urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp","custom":true,"id":"lamp-1","parent":"urn:pulumi:dev::team::team:index:Desk::desk","inputs":{"text":"CANARY-lamp-text"},"outputs":{"length":16,"revision":1,"text":"CANARY-lamp-text"},"provider":"urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>"},"detailedDiff":null,"logical":true,"provider":"urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>"},"planning":true}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::team:index:Desk::desk","type":"team:index:Desk","old":{"type":"team:index:Desk","urn":"urn:pulumi:dev::team::team:index:Desk::desk","id":"","parent":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","inputs":{},"outputs":{},"provider":""},"new":{"type":"team:index:Desk","urn":"urn:pulumi:dev::team::team:index:Desk::desk","id":"","parent":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::team:index:Desk::desk","type":"team:index:Desk","old":{"type":"team:index:Desk","urn":"urn:pulumi:dev::team::team:index:Desk::desk","id":"","parent":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","inputs":{},"outputs":{},"provider":""},"new":{"type":"team:index:Desk","urn":"urn:pulumi:dev::team::team:index:Desk::desk","id":"","parent":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::team:index:Desk::desk","type":"team:index:Desk","old":{"type":"team:index:Desk","urn":"urn:pulumi:dev::team::team:index:Desk::desk","id":"","parent":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","inputs":{},"outputs":{},"provider":""},"new":{"type":"team:index:Desk","urn":"urn:pulumi:dev::team::team:index:Desk::desk","id":"","parent":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"summaryEvent":{"maybeCorrupt":false,"durationSeconds":0,"resourceChanges":{"same":3},"PolicyPacks":{},"isPreview":true}}
+      {"sequence":0,"timestamp":0,"cancelEvent":{}}
+
+      ==> file <==
+      {
+          "manifest": {
+              "time": "<time>",
+              "magic": "88d0da18f668d21177091127bf6af43a4706b834600c4edf2e942a3f566ca00e",
+              "version": "v3.229.0"
+          },
+          "resourcePlans": {
+              "urn:pulumi:dev::team::pulumi:providers:shelf::default": {
+                  "goal": {
+                      "type": "pulumi:providers:shelf",
+                      "name": "default",
+                      "custom": true,
+                      "inputDiff": {},
+                      "outputDiff": {},
+                      "protect": false,
+                      "customTimeouts": {}
+                  },
+                  "steps": [
+                      "same"
+                  ],
+                  "state": {},
+                  "seed": "<seed>"
+              },
+              "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev": {
+                  "goal": {
+                      "type": "pulumi:pulumi:Stack",
+                      "name": "team-dev",
+                      "custom": false,
+                      "inputDiff": {},
+                      "outputDiff": {},
+                      "protect": false,
+                      "customTimeouts": {}
+                  },
+                  "steps": [
+                      "same"
+                  ],
+                  "state": {},
+                  "seed": "<seed>"
+              },
+              "urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp": {
+                  "goal": {
+                      "type": "shelf:index:Item",
+                      "name": "lamp",
+                      "custom": true,
+                      "inputDiff": {},
+                      "outputDiff": {},
+                      "parent": "urn:pulumi:dev::team::team:index:Desk::desk",
+                      "protect": false,
+                      "provider": "urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>",
+                      "propertyDependencies": {
+                          "text": []
+                      },
+                      "customTimeouts": {}
+                  },
+                  "steps": [
+                      "same"
+                  ],
+                  "state": {
+                      "length": 16,
+                      "revision": 1,
+                      "text": "CANARY-lamp-text"
+                  },
+                  "seed": "<seed>"
+              },
+              "urn:pulumi:dev::team::team:index:Desk::desk": {
+                  "goal": {
+                      "type": "team:index:Desk",
+                      "name": "desk",
+                      "custom": false,
+                      "inputDiff": {},
+                      "outputDiff": {},
+                      "parent": "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev",
+                      "protect": false,
+                      "customTimeouts": {}
+                  },
+                  "steps": [
+                      "same"
+                  ],
+                  "state": {},
+                  "seed": "<seed>"
+              }
+          }
+      }
+  - run: pulumi config --json --show-secrets --non-interactive --color=never --stack=dev
+    in: <root>/team
+    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: *config
+  - run: pulumi stack export --non-interactive --color=never --stack=dev
+    in: <root>/team
+    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: &stack-2 |
+      {
+          "version": 4,
+          "features": [
+              "hooks"
+          ],
+          "deployment": {
+              "manifest": {
+                  "time": "<time>",
+                  "magic": "88d0da18f668d21177091127bf6af43a4706b834600c4edf2e942a3f566ca00e",
+                  "version": "v3.229.0"
+              },
+              "secrets_providers": {
+                  "type": "passphrase",
+                  "state": {
+                      "salt": "v1:sl838F+hDIg=:v1:+mTONPZ+jExLBB/0:uhNvgeDZjNaP1qDh8IQ1ctzWjWuVLQ=="
+                  }
+              },
+              "resources": [
+                  {
+                      "urn": "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev",
+                      "custom": false,
+                      "type": "pulumi:pulumi:Stack",
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  },
+                  {
+                      "urn": "urn:pulumi:dev::team::team:index:Desk::desk",
+                      "custom": false,
+                      "type": "team:index:Desk",
+                      "parent": "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev",
+                      "created": "<time>",
+                      "modified": "<time>"
+                  },
+                  {
+                      "urn": "urn:pulumi:dev::team::pulumi:providers:shelf::default",
+                      "custom": true,
+                      "id": "<id-1>",
+                      "type": "pulumi:providers:shelf",
+                      "created": "<time>",
+                      "modified": "<time>"
+                  },
+                  {
+                      "urn": "urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp",
+                      "custom": true,
+                      "id": "lamp-1",
+                      "type": "shelf:index:Item",
+                      "inputs": {
+                          "text": "CANARY-lamp-text"
+                      },
+                      "outputs": {
+                          "length": 16,
+                          "revision": 1,
+                          "text": "CANARY-lamp-text"
+                      },
+                      "parent": "urn:pulumi:dev::team::team:index:Desk::desk",
+                      "provider": "urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>",
+                      "propertyDependencies": {
+                          "text": []
+                      },
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "resourceHooks": {
+                          "BeforeDelete": [
+                              "backup"
+                          ]
+                      }
+                  }
+              ],
+              "metadata": {}
+          }
+      }
+- preview: removed
+  files:
+    team/__main__.py: |
+      """A component that holds items, as a team's own abstraction would."""
+
+      import pulumi
+
+
+      def item(name: str, text: object, **options: object) -> pulumi.CustomResource:
+          """Put an item on the shelf."""
+          properties = {"text": text, "revision": None}
+          return pulumi.CustomResource("shelf:index:Item", name, properties, pulumi.ResourceOptions(**options))
+
+
+      desk = pulumi.ComponentResource("team:index:Desk", "desk")
+      hooks = pulumi.ResourceHookBinding(before_delete=[pulumi.ResourceHook("backup", lambda _: None)])
+      # lamp = item("lamp", "CANARY-lamp-text", parent=desk, hooks=hooks)
+      desk.register_outputs({})
+  commands:
+  - run: pulumi version
+    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: *version
+  - run: pulumi preview --json --non-interactive --color=never --stack=dev --save-plan=<plan> --event-log=<plan-events> --show-sames --show-replacement-steps
+    in: <root>/team
+    env: {PULUMI_DEBUG_COMMANDS: 'true', PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'false', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: |
+      {
+          "steps": [
+              {
+                  "op": "delete",
+                  "urn": "urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp",
+                  "provider": "urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>",
+                  "oldState": {
+                      "urn": "urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp",
+                      "custom": true,
+                      "id": "lamp-1",
+                      "type": "shelf:index:Item",
+                      "inputs": {
+                          "text": "CANARY-lamp-text"
+                      },
+                      "outputs": {
+                          "length": 16,
+                          "revision": 1,
+                          "text": "CANARY-lamp-text"
+                      },
+                      "parent": "urn:pulumi:dev::team::team:index:Desk::desk",
+                      "provider": "urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>",
+                      "propertyDependencies": {
+                          "text": []
+                      },
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "resourceHooks": {
+                          "BeforeDelete": [
+                              "backup"
+                          ]
+                      }
+                  },
+                  "detailedDiff": null
+              },
+              {
+                  "op": "same",
+                  "urn": "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev",
+                  "oldState": {
+                      "urn": "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev",
+                      "custom": false,
+                      "type": "pulumi:pulumi:Stack",
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  },
+                  "newState": {
+                      "urn": "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev",
+                      "custom": false,
+                      "type": "pulumi:pulumi:Stack",
+                      "created": "<time>",
+                      "modified": "<time>",
+                      "sourcePosition": "<position>",
+                      "stackTrace": []
+                  },
+                  "detailedDiff": null
+              },
+              {
+                  "op": "same",
+                  "urn": "urn:pulumi:dev::team::team:index:Desk::desk",
+                  "oldState": {
+                      "urn": "urn:pulumi:dev::team::team:index:Desk::desk",
+                      "custom": false,
+                      "type": "team:index:Desk",
+                      "parent": "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev",
+                      "created": "<time>",
+                      "modified": "<time>"
+                  },
+                  "newState": {
+                      "urn": "urn:pulumi:dev::team::team:index:Desk::desk",
+                      "custom": false,
+                      "type": "team:index:Desk",
+                      "parent": "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev",
+                      "created": "<time>",
+                      "modified": "<time>"
+                  },
+                  "detailedDiff": null
+              }
+          ],
+          "duration": 0,
+          "changeSummary": {
+              "delete": 1,
+              "same": 2
+          }
+      }
+
+      ==> file <==
+      {"sequence":0,"timestamp":0,"preludeEvent":{"config":{}}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"delete","urn":"urn:pulumi:dev::team::pulumi:providers:shelf::default","type":"pulumi:providers:shelf","old":{"type":"pulumi:providers:shelf","urn":"urn:pulumi:dev::team::pulumi:providers:shelf::default","custom":true,"id":"<id-1>","parent":"","inputs":{},"outputs":{},"provider":""},"new":null,"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"delete","urn":"urn:pulumi:dev::team::pulumi:providers:shelf::default","type":"pulumi:providers:shelf","old":{"type":"pulumi:providers:shelf","urn":"urn:pulumi:dev::team::pulumi:providers:shelf::default","custom":true,"id":"<id-1>","parent":"","inputs":{},"outputs":{},"provider":""},"new":null,"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"delete","urn":"urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp","custom":true,"id":"lamp-1","parent":"urn:pulumi:dev::team::team:index:Desk::desk","inputs":{"text":"CANARY-lamp-text"},"outputs":{"length":16,"revision":1,"text":"CANARY-lamp-text"},"provider":"urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>"},"new":null,"detailedDiff":null,"logical":true,"provider":"urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>"},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"delete","urn":"urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp","custom":true,"id":"lamp-1","parent":"urn:pulumi:dev::team::team:index:Desk::desk","inputs":{"text":"CANARY-lamp-text"},"outputs":{"length":16,"revision":1,"text":"CANARY-lamp-text"},"provider":"urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>"},"new":null,"detailedDiff":null,"logical":true,"provider":"urn:pulumi:dev::team::pulumi:providers:shelf::default::<id-1>"},"planning":true}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","type":"pulumi:pulumi:Stack","old":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","type":"pulumi:pulumi:Stack","old":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","type":"pulumi:pulumi:Stack","old":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::team:index:Desk::desk","type":"team:index:Desk","old":{"type":"team:index:Desk","urn":"urn:pulumi:dev::team::team:index:Desk::desk","id":"","parent":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","inputs":{},"outputs":{},"provider":""},"new":{"type":"team:index:Desk","urn":"urn:pulumi:dev::team::team:index:Desk::desk","id":"","parent":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::team:index:Desk::desk","type":"team:index:Desk","old":{"type":"team:index:Desk","urn":"urn:pulumi:dev::team::team:index:Desk::desk","id":"","parent":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","inputs":{},"outputs":{},"provider":""},"new":{"type":"team:index:Desk","urn":"urn:pulumi:dev::team::team:index:Desk::desk","id":"","parent":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:dev::team::team:index:Desk::desk","type":"team:index:Desk","old":{"type":"team:index:Desk","urn":"urn:pulumi:dev::team::team:index:Desk::desk","id":"","parent":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","inputs":{},"outputs":{},"provider":""},"new":{"type":"team:index:Desk","urn":"urn:pulumi:dev::team::team:index:Desk::desk","id":"","parent":"urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"summaryEvent":{"maybeCorrupt":false,"durationSeconds":0,"resourceChanges":{"delete":1,"same":2},"PolicyPacks":{},"isPreview":true}}
+      {"sequence":0,"timestamp":0,"cancelEvent":{}}
+
+      ==> file <==
+      {
+          "manifest": {
+              "time": "<time>",
+              "magic": "88d0da18f668d21177091127bf6af43a4706b834600c4edf2e942a3f566ca00e",
+              "version": "v3.229.0"
+          },
+          "resourcePlans": {
+              "urn:pulumi:dev::team::pulumi:providers:shelf::default": {
+                  "steps": [
+                      "delete"
+                  ],
+                  "state": null
+              },
+              "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev": {
+                  "goal": {
+                      "type": "pulumi:pulumi:Stack",
+                      "name": "team-dev",
+                      "custom": false,
+                      "inputDiff": {},
+                      "outputDiff": {},
+                      "protect": false,
+                      "customTimeouts": {}
+                  },
+                  "steps": [
+                      "same"
+                  ],
+                  "state": {},
+                  "seed": "<seed>"
+              },
+              "urn:pulumi:dev::team::team:index:Desk$shelf:index:Item::lamp": {
+                  "steps": [
+                      "delete"
+                  ],
+                  "state": null
+              },
+              "urn:pulumi:dev::team::team:index:Desk::desk": {
+                  "goal": {
+                      "type": "team:index:Desk",
+                      "name": "desk",
+                      "custom": false,
+                      "inputDiff": {},
+                      "outputDiff": {},
+                      "parent": "urn:pulumi:dev::team::pulumi:pulumi:Stack::team-dev",
+                      "protect": false,
+                      "customTimeouts": {}
+                  },
+                  "steps": [
+                      "same"
+                  ],
+                  "state": {},
+                  "seed": "<seed>"
+              }
+          }
+      }
+  - run: pulumi config --json --show-secrets --non-interactive --color=never --stack=dev
+    in: <root>/team
+    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: *config
+  - run: pulumi stack export --non-interactive --color=never --stack=dev
+    in: <root>/team
+    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
+    stdout: *stack-2

@@ -1,0 +1,49 @@
+"""The stack file's encryption settings, and the private copy that keeps Pulumi from writing them into the checkout."""
+
+from pathlib import Path
+
+from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.exits import succeeded
+from sluiceway.adapters.json_trees import loaded, text
+from sluiceway.adapters.private_files import new_file
+from sluiceway.adapters.pulumi import commands
+from sluiceway.adapters.pulumi.projects import Project, content_of, read_mapping
+from sluiceway.adapters.unreadable import Unreadable
+
+_KEYS = ("encryptionsalt", "encryptedkey")
+
+
+def encryption_settings(stack_file: Path) -> dict[str, str]:
+    """Return the settings of a stack file that say how its secrets are encrypted."""
+    settings = read_mapping(stack_file)
+    if not isinstance(settings, dict):
+        return {}
+    return {name: value for name in ("secretsprovider", *_KEYS) if (value := text(settings.get(name)))}
+
+
+def private_copy(place: Workplace, project: Project) -> Path | None:
+    """Return a copy of the stack file for Pulumi to use, if it would otherwise add a key to the original.
+
+    It does so on a self-managed backend, with whatever passphrase it was given. Pulumi Cloud needs no key in the file,
+    and must not be given a copy: ``--config-file`` would override a config that is kept in the cloud.
+    """
+    original = project.stack_file(place.stack.name or "")
+    if encryption_settings(original).keys() & _KEYS or not _is_self_managed(place, project):
+        return None
+    copy = new_file(place.private, f"stack{original.suffix}")
+    copy.write_bytes(content_of(original))
+    return copy
+
+
+def _is_self_managed(place: Workplace, project: Project) -> bool:
+    cache_key = ("pulumi's backend is self-managed", project.text("backend", "url"))
+    if cache_key not in place.shared:
+        outcome = place.runner.run(commands.whoami(place))
+        try:
+            url = text(loaded(outcome.stdout, "").get("url")) if succeeded(outcome) else ""
+        except Unreadable:
+            url = ""
+        if not url:  # the preview fails for the same reason, and explains it
+            return False
+        place.shared[cache_key] = not url.startswith(("https://", "http://"))
+    return bool(place.shared[cache_key])

@@ -1,0 +1,78 @@
+"""Properties of our own readers of programs: the digest of YAML, and the search for paths in source code."""
+
+import time
+
+import yaml
+
+from sluiceway.adapters.pulumi.path_mentions import Mention, mentions_in_source, mentions_in_yaml
+from sluiceway.adapters.pulumi.yaml_digest import digest_of_yaml
+from tests.strategies import HOSTILE, dice_itself, for_all, for_each
+
+SCALARS = (1, "1", 1.5, "1.5", True, "true", None, "null", "", "a", "b", "a\nb", "a b", "./${a}", "${a}", "# c")
+
+
+def tree(dice, depth=2):
+    if depth == 0 or dice.random() < 0.3:
+        return dice.choice(SCALARS)
+    children = [tree(dice, depth - 1) for _ in range(dice.randrange(3))]
+    return children if dice.random() < 0.5 else dict(zip(dice.sample("xyz", len(children)), children, strict=True))
+
+
+def written(dice, value):
+    layout = {
+        "default_flow_style": dice.random() < 0.5,
+        "sort_keys": dice.random() < 0.5,
+        "indent": dice.choice([2, 4]),
+    }
+    text = yaml.safe_dump({"description": dice.random(), "variables": value}, width=dice.choice([8, 80]), **layout)
+    return f"# {dice.random()}\n{text}".replace("\n", dice.choice(["\n", "\r\n"])).encode()
+
+
+@for_all(dice_itself, examples=200)
+def test_two_yaml_files_have_one_digest_exactly_if_they_say_the_same(dice):
+    first = tree(dice)
+    second = first if dice.random() < 0.3 else tree(dice)
+    say_the_same = yaml.safe_dump(first) == yaml.safe_dump(second)
+
+    assert (digest_of_yaml(written(dice, first)) == digest_of_yaml(written(dice, second))) == say_the_same
+
+
+@for_each(
+    [
+        ("a: 1", "a: '1'"),
+        *((f"a: {typed}", f"a: '{typed}'") for typed in ("0x1F", "-.inf", "1e3", "2026-12-26T04:00:00Z", "~", "")),
+        ("a: !!str 1", "a: !!int 1"),
+        ("{a: 1, a: 2}", "{a: 2, a: 1}"),
+        ("{type: a, Type: b}", "{Type: b, type: a}"),
+        ("a: {description: b}", "a: {description: c}"),
+        ("{description: &x b, a: *x}", "{description: &x c, a: *x}"),
+        ("a: b\n---\nc", "a: b\n---\nd"),
+        ("a: &x [*x, b]", "a: &x [*x, c]"),
+        ("a: [", "a: [["),
+        ("[" * 999 + "a" + "]" * 999, "[" * 999 + "b" + "]" * 999),
+    ]
+)
+def test_a_difference_that_a_parser_could_lose_counts(first, second):
+    assert digest_of_yaml(first.encode()) != digest_of_yaml(second.encode())
+
+
+def test_aliases_and_long_lines_take_linear_time():
+    levels = "".join(f"l{level + 1}: &l{level + 1} [*l{level}, *l{level}]\n" for level in range(80))
+    bomb = f"l0: &l0 [a/b]\n{levels}"
+    began = time.process_time()
+
+    digest_of_yaml(bomb.encode())
+    assert set(mentions_in_yaml(yaml.load(bomb, yaml.CBaseLoader))) == {Mention("a/b", "path")}  # noqa: S506
+    for piece in ("'a' ", "open(", "import ", " ", ";", "../", "{"):
+        list(mentions_in_source(piece * 30_000))
+
+    assert time.process_time() - began < 5
+
+
+@for_all(dice_itself, examples=200)
+def test_a_quoted_path_is_found_whatever_surrounds_it(dice):
+    pieces = (*HOSTILE, "'", '"', "`", "\\", "#", "//", "\n", '"""', "/*", "open(")
+    before, after = ("".join(dice.choices(pieces, k=dice.randrange(6))) for _ in range(2))
+    quote, path = dice.choice("'\"`"), dice.choice(["role.txt", "../a b/c", ".env", "data/{name}.json"])
+
+    assert Mention(path, "path") in set(mentions_in_source(f"{before}{quote}{path}{quote}{after}"))
