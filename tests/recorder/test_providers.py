@@ -49,7 +49,8 @@ def test_pulumi_gets_a_backend_of_files_and_its_plugins(tmp_path: Path) -> None:
     assert variables["PULUMI_BACKEND_URL"] == f"file://{tmp_path}/backend"
     plugins = sorted(Path(variables["PULUMI_HOME"]).glob("plugins/*/pulumi-*"))
     started = [subprocess.check_output([plugin, "engine"], text=True).split()[-2:] for plugin in plugins]
-    assert started == [[str(pulumi_home.SOURCE / name), "engine"] for name in ("python_host.py", "provider.py")]
+    programs = (str(pulumi_home.SOURCE / "python_host.py"), "pulumi.dynamic", str(pulumi_home.SOURCE / "provider.py"))
+    assert started == [[program, "engine"] for program in programs]
 
 
 def test_an_item_is_made_changed_and_removed_by_hand(tmp_path: Path) -> None:
