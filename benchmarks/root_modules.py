@@ -180,7 +180,7 @@ def from_data(checkout: Checkout, chance: random.Random) -> str:
             ("", f'{data}["outputs"]["role"]'),
             ("", f"[for key, value in {data}.outputs : value][0]"),
             ("", f"[{data}][0].outputs.role"),
-            ("", f"{data}[*].outputs.role[0]"),
+            ("", f"one({data}[*].outputs.role)"),
             ("count = 1", f"{data}.0.outputs.role"),
             ("count = 1", f"one({data}.*.outputs).role"),
             ('for_each = toset(["backend"])', f'{data}["backend"].outputs.role'),
