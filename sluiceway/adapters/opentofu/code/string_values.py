@@ -23,6 +23,9 @@ _LONGEST = 1024
 _DEEPEST = 24
 """How many references and templates are followed, one inside the other."""
 
+_FORMAT_ARGUMENTS = 8
+"""How many arguments of ``format`` are put into its string."""
+
 _SELECTING = frozenset(
     """abspath coalesce coalescelist compact concat distinct element flatten keys lookup merge nonsensitive one
     pathexpand reverse sensitive setsubtract setunion slice sort tolist tomap toset tostring try values zipmap
@@ -33,7 +36,7 @@ _TESTING = frozenset({"alltrue", "anytrue", "can", "contains", "endswith", "file
 _KEYWORDS = frozenset({"for", "in", "if", "null", "string", "number", "bool", "any"})
 _ARITHMETIC = frozenset("+-*/%")
 _FILE_FUNCTION = re.compile(r"templatefile|file(?:exists|set|md5|(?:base64)?(?:sha[0-9]+)?)")
-_FORMAT_VERB = re.compile(r"%[^A-Za-z%]*+[A-Za-z%]?")
+_FORMAT_VERB = re.compile(r"(%[^A-Za-z%]*+[A-Za-z%]?)")
 _GLOB = re.compile(r"\*\*/|[*?]+|\[[^\]]*+\]|\{[^}]*+\}")
 
 
@@ -54,11 +57,11 @@ class StringValues:
             if starts_template(token):
                 yield from reader.template(index)
 
-    def files_read(self, node: Node, expression: Expression) -> Iterator[str]:
-        """Yield each path that ``file()`` or one of its relatives can be called with."""
+    def files_read(self, node: Node, expression: Expression, only: str = "") -> Iterator[str]:
+        """Yield each path that ``file()`` and its relatives can be called with, or ``only`` one of them."""
         reader = _Reader(self, node, expression, depth=0)
         for index, token in enumerate(reader.tokens):
-            if reader.is_call(index) and _FILE_FUNCTION.fullmatch(token.text):
+            if reader.is_call(index) and _FILE_FUNCTION.fullmatch(token.text) and only in ("", token.text):
                 paths, *others = reader.arguments(index + 1, count=2 if token.text == "fileset" else 1)
                 if others:
                     paths = {f"{path}/{pattern}" for path, pattern in product(paths, map(_without_globs, others[0]))}
@@ -96,6 +99,30 @@ class StringValues:
 
 def _without_globs(pattern: str) -> str:
     return _GLOB.sub(UNKNOWN, pattern)
+
+
+def _formatted(specification: str, arguments: Sequence[set[str]]) -> set[str]:
+    """Return what ``format`` can give. From the first verb on that is more than a placeholder, all are unknown."""
+    start, *pieces = _FORMAT_VERB.split(specification)
+    parts, remaining = [{start}], iter(arguments)
+    for verb, text in zip(pieces[::2], pieces[1::2], strict=True):
+        if verb not in ("%s", "%d", "%v"):
+            remaining = iter(())
+        parts += [_bounded(next(remaining, set())), {text}]
+    return _joined(parts)
+
+
+def _bounded(options: set[str]) -> set[str]:
+    """Return what an interpolated value can be; unknown if nothing is known of it, or too much."""
+    is_too_large = len(options) > _MOST or any(len(option) > _LONGEST for option in options)
+    return {UNKNOWN} if is_too_large or not options else options
+
+
+def _joined(parts: Sequence[set[str]]) -> set[str]:
+    """Return each string that has one option of each part."""
+    if prod(len(options) for options in parts if len(options) > 1) > _MOST:
+        return {"".join(next(iter(options)) if len(options) == 1 else UNKNOWN for options in parts)}
+    return {"".join(choice) for choice in product(*parts)}
 
 
 class _Reader:
@@ -169,12 +196,14 @@ class _Reader:
         if function == "fileset":
             return set(map(_without_globs, self.arguments(index + 1, count=2)[1]))
         if function == "format":
-            return {_FORMAT_VERB.sub(UNKNOWN, specification) for specification in self.arguments(index + 1, count=1)[0]}
+            specifications, *arguments = self.arguments(index + 1, count=_FORMAT_ARGUMENTS + 1)
+            return {string for specification in specifications for string in _formatted(specification, arguments)}
         return set() if function in _TESTING else {UNKNOWN}
 
     def _reference(self, index: int) -> set[str]:
         name, steps = self.tokens[index].text, steps_at(self.tokens, index + 1, self._closing)
-        if name in self._collections:
+        is_path = name == "path" and steps[:1] in (("module",), ("root",), ("cwd",))  # also beside `for path in`
+        if name in self._collections and not is_path:
             return self._bound(name)
         if not steps:
             return set() if name in _KEYWORDS else {name}  # the key of an object, true or false
@@ -202,19 +231,12 @@ class _Reader:
 
     def _expand(self, start: int) -> set[str]:
         parts: list[set[str]] = []
-        skeleton: list[str] = []
         index = start + 1
         while index < self._closing[start]:
             token, end = self.tokens[index], self._closing.get(index, index)
             if token.kind in TEXT_KINDS:
-                options = {text_value(token)}
+                parts.append({text_value(token)})
             else:
-                options = self.strings(index + 1, end) if token.text == "${" else set()
-                is_too_large = len(options) > _MOST or any(len(option) > _LONGEST for option in options)
-                options = {UNKNOWN} if is_too_large or not options else options
-            parts.append(options)
-            skeleton.append(next(iter(options)) if len(options) == 1 else UNKNOWN)
+                parts.append(_bounded(self.strings(index + 1, end) if token.text == "${" else set()))
             index = end + 1
-        if prod(min(len(options), _MOST + 1) for options in parts if len(options) > 1) > _MOST:
-            return {"".join(skeleton)}
-        return {"".join(choice) for choice in product(*parts)}
+        return _joined(parts)

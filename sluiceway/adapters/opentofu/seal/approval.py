@@ -94,7 +94,7 @@ class Sealer:
         names = sorted(str(file.relative_to(directory)) for file in untracked if file.is_relative_to(directory))
         varying = (*self._varying(), *(f"the untracked file {name}" for name in names))
         stated = {planned.change.address: planned.stated for planned in self.changes}
-        return Coverage(stated, inputs, tuple(self._gaps()), varying)
+        return Coverage(stated, inputs, tuple(self._gaps(files)), varying)
 
     @cached_property
     def _root(self) -> Module:
@@ -225,7 +225,7 @@ class Sealer:
         names = (name for name in variables if in_job.get(name) != in_files.get(name))
         return sorted(name for name in names if not self._is_ephemeral(name))
 
-    def _gaps(self) -> Iterator[str]:
+    def _gaps(self, files: InputFiles) -> Iterator[str]:
         """Yield what a deploy of this row depends on and no approval can cover."""
         behind, configuration = self._behind_unstated, self._configuration
         if callers := self._values.callers(behind.reads):
@@ -238,6 +238,8 @@ class Sealer:
         # A policy document is made of its arguments alone.
         if names := sorted(node.address for node in late if not node.head[1].endswith("_policy_document")):
             yield f"what is read during the deploy ({listed(names, _MOST)})"
+        if names := sorted({node.address for node in behind.nodes if files.may_miss_reads(node)}):
+            yield f"files that are read by a computed path ({listed(names, _MOST)})"
         if any(map(self.provisioners.run_for, self._objects)):
             yield "what commands read from the environment, or from files that the code does not name"
         variables = self._from_environment(self._behind_providers.root_variables() & self._only_for_providers)

@@ -26,6 +26,8 @@ _LARGEST_SCRIPT = 1 << 20
 
 _WORD = re.compile(r"""(?P<written>(?:>|\btee\s+(?:-a\s)?)\s*+["']?)?(?P<word>[^\s"'`;,=:()<>|&\[\]{}]++)""")
 _QUOTED = re.compile(r"""(?<!>)(?<!> )(["'])([^"'\n]{1,255}+)\1""")
+_COMPUTED_READ = re.compile(r'\b(?:templatefile|file(?:exists|set|md5|base64\w*|sha\w+)?)\(\s*+(?!"[^"$]*+"\s*+[,)])')
+"""A call of a file function in a template, unless its path is one plain string."""
 _PLACEHOLDER = re.compile(r"[\0%*?$]")
 _PATH_ATTRIBUTE = re.compile(r"(?:dir|directory|path|context|chart)s?$")
 _OF_THE_TOOL = frozenset({".terraform", "terraform.tfstate.d", "__pycache__", ".git"})
@@ -52,6 +54,8 @@ class InputFiles:
         self._named_directories: set[Path] = set()
         self._tried: set[tuple[str, Path, bool]] = set()
         self._unread: list[Path] = []
+        self._reads: set[str] = set()
+        self._entries: dict[Path, set[str]] = {}
 
     def add_modules(self) -> None:
         """Add the directories of all modules: the tracked files, and all files of a module that ``init`` fetched."""
@@ -66,7 +70,8 @@ class InputFiles:
         for node in nodes:
             bases = {self._root, self._root / self._strings.module_path(node).replace(UNKNOWN, ".")}
             for name, expression in self._strings.configuration.attributes(node):
-                for pattern in set(self._strings.files_read(node, expression)):
+                for pattern in set(self._strings.files_read(node, expression)) - self._reads:
+                    self._reads.add(pattern)
                     self._add_read(pattern)
                 is_path = bool(_PATH_ATTRIBUTE.search(name))
                 for string in set(self._strings.templates(node, expression)):
@@ -80,13 +85,30 @@ class InputFiles:
             else:
                 self._add_path(value, self._root, is_whole=True)
 
+    def may_miss_reads(self, node: Node) -> bool:
+        """Tell whether the code of ``node`` reads a file by a path that may lead anywhere, or its template does."""
+        for _, expression in self._strings.configuration.attributes(node):
+            if any(map(self._may_lead_anywhere, self._strings.files_read(node, expression))):
+                return True
+            templates = self._strings.files_read(node, expression, only="templatefile")
+            files = (file for pattern in set(templates) for file in self._matches(pattern))
+            if any(_COMPUTED_READ.search(_script_text(file)) for file in files):
+                return True
+        return False
+
+    def _may_lead_anywhere(self, pattern: str) -> bool:
+        fixed, unknown, rest = pattern.partition(UNKNOWN)
+        return bool(unknown) and (not fixed or "/../" in rest or self._is_above_top(self._fixed_directory(fixed)))
+
     def collect(self) -> tuple[set[Path], set[Path]]:
         """Return all files that count, and those of them that git does not track."""
         while self._unread:
             script = self._unread.pop()
-            for word in _words(_script_text(script)):
-                for base in (self._root, script.parent):
-                    self._add_word(word, base, directories=False)
+            words = _words(_script_text(script))
+            for base in {self._root, script.parent}:
+                for word in words:
+                    if "/" in word or self._may_start_in(word, base):
+                        self._add_word(word, base, directories=False)
                     self._add_path(f"{word}.py", base, directories=False)  # an import
         named = self._named
         searched = self._tracked_in | {file.parent for file in named if not self._is_fetched(file)}
@@ -98,25 +120,34 @@ class InputFiles:
         return named | below, {file for file in named - tracked if not self._is_fetched(file)}
 
     def _add_read(self, pattern: str) -> None:
-        """Add what a file function can read. It reads any file, also code and one outside the repository."""
+        for file in self._matches(pattern):
+            self._add_file(file)
+
+    def _matches(self, pattern: str) -> Iterator[Path]:
+        """Yield what a file function can read. It reads any file, also code and one outside the repository."""
         path = os.path.expanduser(pattern) if UNKNOWN not in pattern else pattern  # noqa: PTH111
         fixed, unknown, _ = path.partition(UNKNOWN)
         if not unknown:
             if len(path) < _LONGEST_PATH and os.path.isfile(self._root / path):
-                self._add_file(self._root / path)
+                yield self._root / path
             return
-        directory, slash, _ = fixed.rpartition("/")
-        top = real_path(self._root / (directory + slash))
-        if top != self._top and self._top.is_relative_to(top):
+        top = self._fixed_directory(fixed)
+        if self._is_above_top(top):
             return
-        glob_pattern = glob.escape(path[len(directory + slash) :]).replace(UNKNOWN, "*")
+        glob_pattern = glob.escape(path[fixed.rfind("/") + 1 :]).replace(UNKNOWN, "*")
         matches = re.compile(fnmatch.translate(glob_pattern)).match
         for start in {top} if fixed else self._module_directories:
             for file in self._walk(start):
                 name = file.relative_to(start).as_posix()
                 is_guess = path.endswith(UNKNOWN) and (_LEFT_BY_A_JOB.fullmatch(file.name) or not self._belongs(file))
                 if (matches(name) or (not fixed and matches(f"./{name}"))) and not is_guess and file not in self._code:
-                    self._add_file(file)
+                    yield file
+
+    def _fixed_directory(self, fixed: str) -> Path:
+        return real_path(self._root / fixed[: fixed.rfind("/") + 1])
+
+    def _is_above_top(self, directory: Path) -> bool:
+        return directory != self._top and self._top.is_relative_to(directory)
 
     def _add_names_in(self, text: str, bases: set[Path], *, is_path: bool = False, directories: bool = True) -> None:
         for base in bases:
@@ -137,7 +168,7 @@ class InputFiles:
     def _add_path(self, text: str, base: Path, *, is_whole: bool = False, directories: bool = True) -> None:
         if not text or len(text) >= _LONGEST_PATH or "\n" in text or UNKNOWN in text:
             return
-        if (text, base, is_whole and directories) in self._tried:
+        if not self._may_start_in(text, base) or (text, base, is_whole and directories) in self._tried:
             return
         self._tried.add((text, base, is_whole and directories))
         path = base / text
@@ -149,6 +180,15 @@ class InputFiles:
                 self._add_file(file)
         elif directories and os.path.isdir(path):
             self._add_directory(real_path(path), is_explicit="/" in text, is_whole=is_whole)
+
+    def _may_start_in(self, text: str, base: Path) -> bool:
+        """Tell whether ``base`` has the first part of a path. Most words name nothing, and this saves a system call."""
+        if base not in self._entries:
+            try:
+                self._entries[base] = {"", ".", "..", *(entry.name.casefold() for entry in base.iterdir())}
+            except (OSError, ValueError):
+                self._entries[base] = {""}
+        return text.partition("/")[0].casefold() in self._entries[base]
 
     def _add_directory(self, directory: Path, *, is_explicit: bool, is_whole: bool) -> None:
         """Add all files of a directory that is written as a path. A bare word may name it by accident."""
