@@ -16,6 +16,8 @@ from sluiceway.processes import Command
 
 _OTHER_REPOSITORY = ("GIT_DIR", "GIT_INDEX_FILE", "GIT_WORK_TREE")
 """Variables that point git away from the checkout, as it does itself for a hook."""
+_MOST_PATHSPECS = 200
+"""Git compares each with each file, and a command line has a limit."""
 
 
 def tracked_files(place: Workplace, directories: Iterable[Path]) -> set[Path] | None:
@@ -41,12 +43,15 @@ def tracked_files(place: Workplace, directories: Iterable[Path]) -> set[Path] | 
 
 def _list_index(place: Workplace, top: Path, directories: set[Path]) -> list[Path] | None:
     options = ("-c", f"safe.directory={top}", "-c", "core.fsmonitor=false", "--literal-pathspecs")
-    pathspecs = sorted(directory.relative_to(top).as_posix() for directory in directories)
+    outermost = (directory for directory in directories if directories.isdisjoint(directory.parents))
+    pathspecs = sorted(directory.relative_to(top).as_posix() for directory in outermost)
+    pathspecs = pathspecs if len(pathspecs) <= _MOST_PATHSPECS else [os.path.commonpath(pathspecs) or "."]
     argv = ("git", *options, "ls-files", "-z", "--recurse-submodules", "--", *pathspecs)
     outcome = place.runner.run(Command(argv, top, without=_OTHER_REPOSITORY, tried=True, newer=argv))
     if not succeeded(outcome) or outcome.replayed:
         return None
-    return [top / os.fsdecode(name) for name in outcome.stdout.split(b"\0") if name]
+    paths = (top / os.fsdecode(name) for name in outcome.stdout.split(b"\0") if name)
+    return [path for path in paths if path in directories or not directories.isdisjoint(path.parents)]
 
 
 def walk_files(top: Path, skips: Callable[[Path], bool] = lambda _directory: False) -> Iterator[Path]:

@@ -1,8 +1,11 @@
 """Which files and values an approval covers, and what the row says of the others. The plan is that of ``update/``."""
 
+import json
+
 import pytest
 
-from tests.adapters.opentofu.test_runs import tofu  # noqa: F401 - a fixture
+from sluiceway.runs.deploy import Approved
+from tests.adapters.opentofu.test_runs import PRINTED, tofu  # noqa: F401 - a fixture
 
 # ruff: noqa: F811
 
@@ -61,3 +64,52 @@ def test_a_computed_path_is_no_gap_if_the_plan_states_the_result(tofu):
     write(tofu, {"main.tf": 'resource "terraform_data" "a" { input = file(join("/", ["..", "x"])) }'})
 
     assert not gaps(tofu.preview())
+
+
+def test_the_variable_that_chooses_a_provider_in_json_counts(tofu):
+    def hash_with(region):
+        resource = {"terraform_data": {"a": {"provider": "terraform.by[var.region]"}}}
+        write(tofu, {"main.tf": 'variable "region" {}', "a.tf.json": json.dumps({"resource": resource})})
+        tofu.printed["show"] = json.dumps({**json.loads(PRINTED["show"]), "variables": {"region": {"value": region}}})
+        return tofu.preview().hash
+
+    assert hash_with("eu") != hash_with("us")
+
+
+def test_of_an_object_that_is_read_whole_the_attributes_count_that_the_code_names(tofu):
+    def hash_with(**values):
+        plan = json.loads(PRINTED["show"])
+        instance = {"address": "shelf_item.all[0]", "mode": "managed", "index": 0, "values": values}
+        plan["prior_state"]["values"]["root_module"]["resources"].append(instance)
+        tofu.printed["show"] = json.dumps(plan)
+        return tofu.preview().hash
+
+    code = unknown_argument("[for item in shelf_item.all : item.size]") + 'resource "shelf_item" "all" { count = 1 }'
+    write(tofu, {"main.tf": code})
+
+    assert hash_with(size=1, last_backup=1) == hash_with(size=1, last_backup=2) != hash_with(size=9, last_backup=1)
+
+
+def test_a_directory_with_the_name_of_an_attribute_does_not_count(tofu):
+    def hash_with(text):
+        write(tofu, {"input/notes.md": text})
+        return tofu.preview().hash
+
+    assert hash_with("a") == hash_with("b")
+
+
+def test_an_untracked_file_of_a_provider_is_named_as_not_covered(tofu, monkeypatch):
+    monkeypatch.setattr("sluiceway.adapters.opentofu.seal.files.tracked_files", lambda *_: set())
+    code = 'resource "terraform_data" "a" {}\nprovider "terraform" { account = file("account.txt") }'
+    write(tofu, {"main.tf": code, "account.txt": "1"})
+
+    assert "or read (account.txt)" in gaps(tofu.preview())
+
+
+def test_moved_names_a_providers_secret_in_a_var_file(tofu):
+    code = 'resource "terraform_data" "a" {}\nvariable "t" { sensitive = true }\nprovider "terraform" { token = var.t }'
+    write(tofu, {"main.tf": code, "job.auto.tfvars": 't = "the first token"'})
+    approved = tofu.preview().hash
+    write(tofu, {"job.auto.tfvars": 't = "the second token"'})
+
+    assert "from job to job: var.t if a var file sets it." in tofu.deploy(lambda _row: Approved(approved)).notes[-2]

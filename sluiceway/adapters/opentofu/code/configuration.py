@@ -6,8 +6,8 @@ from enum import Enum
 from typing import NamedTuple
 
 from sluiceway.adapters.opentofu.code import hcl
-from sluiceway.adapters.opentofu.code.hcl import Block, Expression
-from sluiceway.adapters.opentofu.code.lexer import Token, text_value
+from sluiceway.adapters.opentofu.code.hcl import Block, Expression, Quoted
+from sluiceway.adapters.opentofu.code.lexer import Token, scan, text_value
 from sluiceway.adapters.opentofu.code.modules import Module
 
 Scope = tuple[str, ...]
@@ -123,6 +123,11 @@ class Configuration:
                     pending.append(reference.target)
         return reach
 
+    def names_in(self, nodes: Iterable[Node]) -> frozenset[str]:
+        """Return the words and literal strings in the code of ``nodes``. Any of them may select an attribute."""
+        expressions = (expression for node in nodes for _, expression in self.attributes(node))
+        return frozenset(token.text for expression in expressions for token in hcl.flatten(expression))
+
     def argument_of(self, variable: Node) -> Node:
         """Return the attribute of the module call that sets a called module's variable."""
         return Node(variable.scope[:-1], ("module", variable.scope[-1]), variable.head[1])
@@ -132,8 +137,10 @@ class Configuration:
             references = self._references[node] = []
             if node.kind == "variable" and node.scope:
                 references.append(Reference(self.argument_of(node)))
-            for _, expression in self.attributes(node):
+            for name, expression in self.attributes(node):
                 tokens = hcl.flatten(expression)
+                if name in ("provider", "providers"):  # JSON has `aws.by[var.region]` as a string, without `${`
+                    tokens += [token for part in expression if isinstance(part, Quoted) for token, _ in scan(part)]
                 closing = hcl.closing_indexes(tokens)
                 for index in range(len(tokens)):
                     if starts_reference(tokens, index):

@@ -7,6 +7,7 @@ from. The code is then read only to take out what differs from job to job; what 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
+from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import Workplace
@@ -84,8 +85,8 @@ class Sealer:
         inputs = {"the state's location": location(self._place, self._root), **self.outputs.beside_row}
         inputs |= self._providers_chosen() | self._providers_configured()
         files = InputFiles(self._place, self._strings)
-        for planned in self._objects:
-            files.add_named_by_values(strings_in(planned.entry["change"].get("after")))  # read during the apply
+        for planned in self._objects:  # a provider may read these during the apply
+            files.add_named_by_values(strings_in(planned.entry["change"].get("after"), with_keys=False))
         if self._is_open:
             inputs |= self._everything(files)
         counted, untracked = files.collect()
@@ -167,7 +168,9 @@ class Sealer:
         """Return all that the plan was made from, and add its files to ``files``."""
         variables = self._variables(self._values.variables.keys() - self._only_for_providers)
         data = self._values.read_by(read for read in self._deployed.reads if read.target.kind == "data")
-        objects = self._values.read_by(read for read in self._behind_unstated.reads if read.target.kind == "resource")
+        behind = self._behind_unstated
+        reads = (read for read in behind.reads if read.target.kind == "resource")
+        objects = self._values.read_by(reads, self._configuration.names_in(behind.nodes))
         files.add_modules()
         files.add_named_by_code(self._deployed.nodes)
         files.add_named_by_values(strings_in(list(variables.values())), as_commands=True)
@@ -203,6 +206,13 @@ class Sealer:
         nodes = self._configuration.nodes("provider")
         return self._configuration.reach(node for node in nodes if self._is_open or node.head[1] not in unused)
 
+    @cached_property
+    def _provider_files(self) -> tuple[set[Path], set[Path]]:
+        """The files that the providers' settings name, and the untracked ones among them: a job's credentials."""
+        files = InputFiles(self._place, self._strings)
+        files.add_named_by_code(self._behind_providers.nodes, directories=False)
+        return files.collect()
+
     def _providers_configured(self) -> dict[str, str]:
         """Return the providers' settings, without what only they take from the environment or from a data source."""
         reach = self._behind_providers
@@ -213,9 +223,7 @@ class Sealer:
         settings = [(name, expression_digest(in_files[name])) for name in sorted(own & in_files.keys())]
         values = self._variables(reach.root_variables() - own)
         values |= self._values.read_by(reach.reads and reach.reads & self._deployed.reads)
-        files = InputFiles(self._place, self._strings)
-        files.add_named_by_code(reach.nodes, directories=False)
-        named, untracked = files.collect()
+        named, untracked = self._provider_files
         contents = digest_of_files(named - untracked, real_path(self._place.directory))
         return {"the providers' settings": digest((self._code(reach), settings, contents)), **_written(values)}
 
@@ -247,8 +255,9 @@ class Sealer:
         settings = [node.address for node in nodes if configuration.setting(node, "sensitive") != "true"]
         reads = self._behind_providers.reads and self._behind_providers.reads - self._deployed.reads
         settings += {read.target.address for read in reads if not self._values.callers([read])}
+        settings += (file.name for file in self._provider_files[1])
         if settings:
-            yield f"what only providers take from the environment or read ({listed(sorted(settings), _MOST)})"
+            yield f"what only providers take from the environment or read ({listed(sorted(set(settings)), _MOST)})"
 
     def _varying(self) -> Iterator[str]:
         """Yield the covered values that are known to differ between jobs."""
@@ -261,6 +270,11 @@ class Sealer:
             self._values.variables.keys() - self._only_for_providers if self._is_open else stated.root_variables()
         )
         yield from (f"var.{name} from the environment" for name in self._from_environment(variables))
+        in_files = dict(given(self._place.stack, self._root, {}))
+        for name in sorted(self._behind_providers.root_variables() & self._only_for_providers & in_files.keys()):
+            variable = Node((), ("variable", name))
+            if self._configuration.setting(variable, "sensitive") == "true" and not self._is_ephemeral(name):
+                yield f"{variable.address} if a var file sets it"
         data = {read.target for read in reach.reads if read.target.kind == "data"}
         yield from sorted(node.address for node in data if node.head[1] in _DIFFERS_BY_MACHINE)
         code = ("".join(value) for node in stated.nodes for _, value in self._configuration.attributes(node))

@@ -25,10 +25,11 @@ class PlanValues:
         for entry in managed(plan, "resource_drift"):
             self._drift.setdefault(node_of(entry), []).append(mapping(entry.get("change")))
 
-    def read_by(self, reads: Iterable[Reference]) -> dict[str, Any]:
+    def read_by(self, reads: Iterable[Reference], names: frozenset[str] = frozenset()) -> dict[str, Any]:
         """Return what ``reads`` select, by instance and path, without who is calling.
 
-        Of an object only named attributes count: as a whole it may have some that change by the minute.
+        Of an object only named attributes count: as a whole it may have some that change by the minute. If it is
+        read whole, as in ``for subnet in aws_subnet.all : subnet.id``, those are the attributes among ``names``.
         """
         values = {}
         for read in reads:
@@ -38,8 +39,9 @@ class PlanValues:
                 if kind == "data" and not (path and tells_caller(data_type, path)):
                     path_read, value = _select(without_caller(data_type, attributes), path)
                     values[".".join((text(instance.get("address")), *path_read))] = value
-                elif kind == "resource" and path:
-                    values[f"{text(instance.get('address'))}.{path[0]}"] = attributes.get(path[0])
+                elif kind == "resource":
+                    for name in path[:1] or attributes.keys() & names:
+                        values[f"{text(instance.get('address'))}.{name}"] = attributes.get(name)
         return values
 
     def callers(self, reads: Iterable[Reference]) -> list[str]:
@@ -55,10 +57,11 @@ class PlanValues:
 
     def changed_in_refresh(self, read: Reference) -> bool:
         """Tell whether the refresh found another value than the state had, for what ``read`` selects."""
+        paths = {path[:1] for _, path in self._selections(read)}
         return any(
-            _select(change.get("before"), path[:1]) != _select(change.get("after"), path[:1])
+            _select(change.get("before"), path) != _select(change.get("after"), path)
             for change in self._drift.get(read.target, ())
-            for path in {path for _, path in self._selections(read)}
+            for path in paths
         )
 
     def _selections(self, read: Reference) -> Iterator[tuple[Tree, tuple[str, ...]]]:
@@ -76,11 +79,11 @@ def _select(value: Any, path: tuple[str, ...]) -> tuple[tuple[str, ...], Any]:
     return path, value
 
 
-def strings_in(value: Any) -> Iterator[str]:
+def strings_in(value: Any, *, with_keys: bool = True) -> Iterator[str]:
     """Yield the keys, strings, numbers and booleans in a value, as a template would write them."""
     if isinstance(value, str | bool):
         yield str(value) if isinstance(value, str) else json.dumps(value)
     for key in keys(value):
-        if isinstance(key, str):
+        if with_keys and isinstance(key, str):
             yield key
-        yield from strings_in(value[key])
+        yield from strings_in(value[key], with_keys=with_keys)
