@@ -25,7 +25,9 @@ class Outputs:
         """What is sealed of the new outputs that are not listed."""
         is_alone = not any(planned.is_object for planned in changes)
         nodes = [node for node in configuration.nodes("output") if not node.scope]
-        reads = {node.address: configuration.reach([node]).reads for node in nodes}
+        all_reads = configuration.reach(nodes).reads
+        may_vary = values.callers(all_reads) or any(map(values.changed_in_refresh, all_reads))
+        reads = {node.address: configuration.reach([node]).reads for node in nodes} if may_vary else {}
         callers = {address: names for address in reads if (names := values.callers(reads[address]))}
         self.has_unsealed_values = bool(callers) and not is_alone
         self._with_caller: dict[str, list[str]] = {}

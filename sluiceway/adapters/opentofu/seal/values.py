@@ -32,7 +32,7 @@ class PlanValues:
         read whole, as in ``for subnet in aws_subnet.all : subnet.id``, those are the attributes among ``names``.
         """
         values = {}
-        for read in reads:
+        for read in set(map(self._of_any_instance, reads)):
             kind, data_type, _ = read.target.head
             for instance, path in self._selections(read):
                 attributes = mapping(instance.get("values"))
@@ -42,14 +42,14 @@ class PlanValues:
                 elif kind == "resource":
                     for name in path[:1] or attributes.keys() & names:
                         values[f"{text(instance.get('address'))}.{name}"] = attributes.get(name)
-        return values
+        return dict(sorted(values.items()))
 
     def callers(self, reads: Iterable[Reference]) -> list[str]:
         """Return the names of those ``reads`` that give who is calling."""
         names = {
             ".".join((read.target.address, *path[:1]))
             for read in reads
-            if read.target.kind == "data"
+            if read.target.kind == "data" and tells_caller(read.target.head[1], ())
             for _, path in self._selections(read)
             if tells_caller(read.target.head[1], path)
         }
@@ -57,12 +57,19 @@ class PlanValues:
 
     def changed_in_refresh(self, read: Reference) -> bool:
         """Tell whether the refresh found another value than the state had, for what ``read`` selects."""
-        paths = {path[:1] for _, path in self._selections(read)}
+        paths = {path[:1] for _, path in self._selections(read)} if read.target in self._drift else set()
         return any(
             _select(change.get("before"), path) != _select(change.get("after"), path)
             for change in self._drift.get(read.target, ())
             for path in paths
         )
+
+    def _of_any_instance(self, read: Reference) -> Reference:
+        """Return a read without its instance key. All instances count, so a read of each need not visit them all."""
+        instances = self._instances.get(read.target.address, [])
+        if instances and "index" in instances[0] and read.steps and isinstance(read.steps[0], str):
+            return read._replace(steps=(Index.COMPUTED, *read.steps[1:]))
+        return read
 
     def _selections(self, read: Reference) -> Iterator[tuple[Tree, tuple[str, ...]]]:
         for instance in self._instances.get(read.target.address, ()):
