@@ -113,3 +113,17 @@ def test_moved_names_a_providers_secret_in_a_var_file(tofu):
     write(tofu, {"job.auto.tfvars": 't = "the second token"'})
 
     assert "from job to job: var.t if a var file sets it." in tofu.deploy(lambda _row: Approved(approved)).notes[-2]
+
+
+@pytest.mark.parametrize("has_git", [True, False])
+def test_a_path_of_which_nothing_is_known_takes_in_no_stray_file_with_git(tofu, monkeypatch, has_git):
+    def hash_with(files):
+        write(tofu, files)
+        return tofu.preview().hash
+
+    tracked = {tofu.world.root.resolve() / "net/policy.json"} if has_git else None
+    monkeypatch.setattr("sluiceway.adapters.opentofu.seal.files.tracked_files", lambda *_: tracked)
+    first = hash_with({"main.tf": unknown_argument('file(lower("POLICY.JSON"))'), "policy.json": "reader"})
+
+    assert (hash_with({"kubeconfig": "of this job"}) == first) == has_git
+    assert hash_with({"policy.json": "admin"}) != first

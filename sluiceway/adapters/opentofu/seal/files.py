@@ -54,6 +54,8 @@ class InputFiles:
         self._named_directories: set[Path] = set()
         self._tried: set[tuple[str, Path, bool]] = set()
         self._unread: list[Path] = []
+        self._guessed: set[Path] = set()
+        """What a path can be of which nothing is known. With git only the tracked files count."""
         self._reads: set[str] = set()
         self._entries: dict[Path, set[str]] = {}
 
@@ -111,15 +113,20 @@ class InputFiles:
                         self._add_word(word, base, directories=False)
                     self._add_path(f"{word}.py", base, directories=False)  # an import
         named = self._named
-        searched = self._tracked_in | {file.parent for file in named if not self._is_fetched(file)}
+        searched = self._tracked_in | {file.parent for file in named | self._guessed if not self._is_fetched(file)}
         tracked = tracked_files(self._place, searched) if searched else set()
         if tracked is None:
             walked = {file for directory in self._named_directories for file in self._walk(directory)}
-            return named | set(filter(self._belongs, walked)), set()
+            return named | self._guessed | set(filter(self._belongs, walked)), set()
         below = {file for file in tracked if not self._tracked_in.isdisjoint(file.parents) and self._belongs(file)}
-        return named | below, {file for file in named - tracked if not self._is_fetched(file)}
+        return named | below | (self._guessed & tracked), {
+            file for file in named - tracked if not self._is_fetched(file)
+        }
 
     def _add_read(self, pattern: str) -> None:
+        if pattern.startswith(UNKNOWN) and not pattern.strip(f"{UNKNOWN}/"):
+            self._guessed.update(self._matches(pattern))
+            return
         for file in self._matches(pattern):
             self._add_file(file)
 
