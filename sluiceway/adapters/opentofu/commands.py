@@ -68,11 +68,15 @@ class Commands:
         """Where fetched modules are kept, relative to the stack's directory.
 
         Their ``path.module`` gets into values. It has to be the same in each job, and if possible what it is for a
-        person who runs the tool. Stacks with other variables may fetch other versions.
+        person who runs the tool. Stacks with other variables may fetch other versions, and so may other workspaces if
+        the code computes a source or a version.
         """
-        stack, key = self.place.stack, _settings_key(self.place.stack)
+        stack, key_of = self.place.stack, _settings_key
+        if any(module.computes_a_source for module in self.modules):
+            key_of = _workspace_key
+        key = key_of(stack)
         siblings = [other for other in self.place.neighbours if other.path == stack.path and other.tool in TOOLS]
-        is_shared = all(_settings_key(sibling) == key for sibling in siblings)
+        is_shared = all(key_of(sibling) == key for sibling in siblings)
         return Path(".terraform", *(() if is_shared else ("sluiceway", key)), "modules")
 
     def init(self, *, in_workspace: bool = True, plugin_cache: Path | None = None) -> Command:
@@ -139,6 +143,10 @@ class Commands:
 def _settings_key(stack: Stack) -> str:
     """Return a name that is the same for stacks that differ in nothing but their workspace."""
     return _digest([stack.env_file, list(stack.options.get("varFiles", ())), backend_arguments(stack)])
+
+
+def _workspace_key(stack: Stack) -> str:
+    return _digest([_settings_key(stack), stack.options.get("workspace")])
 
 
 def _digest(value: object) -> str:

@@ -71,6 +71,13 @@ class Module:
         """The ``source`` of each module that this one calls; empty where it is no plain text."""
         return [block.text("source") for block in self.blocks("module") if "source" in block.attributes]
 
+    @cached_property
+    def computes_a_source(self) -> bool:
+        """Whether the ``source`` or ``version`` of a module call is more than a plain string."""
+        settings = ((block, name) for block in self.blocks("module") for name in ("source", "version"))
+        strings = (block.text(name) for block, name in settings if name in block.attributes)
+        return any(not string or "${" in string or "%{" in string for string in strings)
+
     def with_local_modules(self) -> list["Module"]:
         """Return this module, and each that it calls by a path, directly or not."""
         found = {os.path.realpath(self.directory): self}
