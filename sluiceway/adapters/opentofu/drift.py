@@ -8,7 +8,7 @@ from typing import Any
 from sluiceway.adapters.json_trees import Tree, canonical, child
 from sluiceway.adapters.opentofu.plan.attributes import Changed, Sides, changed
 from sluiceway.adapters.opentofu.plan.changes import Planned, edit, managed, named, steps_of
-from sluiceway.adapters.opentofu.plan.unstated import unknown_arguments
+from sluiceway.adapters.opentofu.plan.unstated import node_of, unknown_arguments
 from sluiceway.adapters.opentofu.planning import PlanRun
 from sluiceway.adapters.unreadable import UnknownStep
 from sluiceway.model.changes import Change
@@ -40,8 +40,31 @@ def _drifted(run: PlanRun) -> Iterator[Change]:
         repair = repairs[change.address]
         differences = changed(Sides.of(entry["change"]), reading.secrets.of(entry["change"]))
         paths = _changed_again(differences, repair, unknown_arguments(run.configuration, repair.entry))
-        if edits := sorted(map(edit, paths), key=lambda line: naturally(line.path)):
-            yield replace(change, changed_keys=sorted_unique(line.path for line in edits), edits=tuple(edits))
+        if paths:
+            yield _at_paths(change, paths)
+
+
+def _at_paths(change: Change, paths: Iterable[Changed]) -> Change:
+    edits = sorted(map(edit, paths), key=lambda line: naturally(line.path))
+    return replace(change, changed_keys=sorted_unique(line.path for line in edits), edits=tuple(edits))
+
+
+def drifted_inputs(run: PlanRun) -> tuple[Change, ...]:
+    """Return the objects that drifted at an attribute which the code of the plan's changes reads.
+
+    The plan may leave them as they are, because of ``ignore_changes`` for example, and still replace what reads them.
+    """
+    reading, configuration = run.reading, run.configuration
+    reach = configuration.reach(node_of(planned.entry) for planned in reading.changes if planned.is_object)
+    targets, names = {read.target for read in reach.reads}, configuration.names_in(reach.nodes)
+    changes = []
+    for entry in managed(reading.tree, "resource_drift"):
+        if node_of(entry) in targets and steps_of(entry.get("change"), entry["address"]) == ("update",):
+            differences = changed(Sides.of(entry["change"]), reading.secrets.of(entry["change"]))
+            read = (path for path in differences if path.path and path.path[0] in names and not path.only_mark)
+            if paths := [path for path in read if not _is_respelled(path, None)]:
+                changes.append(_at_paths(named(entry, "update"), paths))
+    return tuple(changes)
 
 
 def _changed_again(differences: Iterable[Changed], repair: Planned, unknown: set[str]) -> list[Changed]:

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.opentofu.drift import drifted, is_only_a_repair
+from sluiceway.adapters.opentofu.drift import drifted, drifted_inputs, is_only_a_repair
 from sluiceway.adapters.opentofu.errors import StepFailed, failure
 from sluiceway.adapters.opentofu.plan.outline import DESTRUCTIVE
 from sluiceway.adapters.opentofu.planning import Planner, PlanRun, planning
@@ -96,6 +96,9 @@ def _check_drift(planner: Planner) -> CheckedPreview:
         answer = _code_differs(planner)
         code_differs = answer is not False
         hindrance = _destroys_for_drift(planner) if answer else None
+        # Named drift makes the hash one that only --repair-drift deploys.
+        if not changed_outside and (hindrance or (answer is False and run.heard.outline.destructive)):
+            changed_outside = drifted_inputs(run)
     return CheckedPreview(
         repair.diff if code_differs else Diff(place.stack.id),
         shape=repair.shape,

@@ -1,0 +1,39 @@
+"""A replace that follows from a change by hand to another object, which the plan leaves as it is."""
+
+import json
+
+from sluiceway.runs.deploy import Approved, deploy_stack
+from sluiceway.runs.preview import preview_stack
+from tests.adapters.opentofu.test_runs import NET, PRINTED, tofu  # noqa: F401 - a fixture
+
+CODE = """
+resource "shelf_item" "pool" {
+  lifecycle { ignore_changes = [size] }
+}
+resource "terraform_data" "a" { triggers_replace = shelf_item.pool.size }
+"""
+
+
+def test_the_other_object_is_drift_so_the_replace_needs_the_flag(tofu, monkeypatch):  # noqa: F811
+    (tofu.world.root / "net/main.tf").write_text(CODE)
+    plan = json.loads(PRINTED["show"])
+    plan["resource_changes"][0]["change"]["actions"] = ["delete", "create"]
+    by_hand = {"actions": ["update"], "before": {"size": 1, "revision": 1}, "after": {"size": 9, "revision": 2}}
+    pool = {"address": "shelf_item.pool", "mode": "managed", "type": "shelf_item", "name": "pool", "change": by_hand}
+    tofu.printed["show"] = json.dumps(plan | {"resource_drift": [pool]})
+    start = tofu.start
+
+    def start_with_messages(command):
+        action = "update" if "-refresh=false" in command.argv else "replace"
+        tofu.printed["plan"] = PRINTED["plan"].replace('"action":"update"', f'"action":"{action}"')
+        return start(command)
+
+    monkeypatch.setattr(tofu, "start", start_with_messages)
+    row = preview_stack(tofu.job(), NET, drift=True)
+
+    def deploy(**options):
+        return deploy_stack(tofu.job(), NET, approve=lambda _row: Approved(row.hash), approved=row.hash, **options)
+
+    assert [(change.address, change.changed_keys) for change in row.drift] == [("shelf_item.pool", ("size",))]
+    assert deploy().outcome == "failed"
+    assert deploy(repair_drift=True).outcome == "deployed"
