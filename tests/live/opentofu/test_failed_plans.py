@@ -2,6 +2,7 @@
 
 import re
 import subprocess
+import tarfile
 
 import pytest
 
@@ -97,6 +98,18 @@ def test_no_secret_is_in_the_log_of_a_failed_plan_or_of_a_warning(repo: TofuRepo
     diff = repo.run("diff", "app")
     assert ("Warning: No such item" in diff.err, "shelf_item.new will be created" in diff.out) == (True, True)
     assert not LEAK.search(diff.out + diff.err)
+
+
+def test_a_secret_is_followed_into_a_fetched_module(repo: TofuRepo) -> None:
+    code = 'variable "a" {}\nvariable "b" {}\nlocals {\na = cidrhost(strrev(var.a), 1)\nb = cidrhost(var.b, 1)\n}'
+    (repo.machine / "main.tf").write_text(code)
+    with tarfile.open(repo.machine / "module.tar.gz", "w:gz") as archive:
+        archive.add(repo.machine / "main.tf", "main.tf")
+    call = f'module "m" {{\nsource = "file::{repo.machine}/module.tar.gz"\na = var.secret\nb = "no-network"\n}}'
+    repo.write("app/main.tf", f'variable "secret" {{ sensitive = true }}\n{call}')
+    failed = repo.preview(TF_VAR_secret="CANARY")
+    assert failed.err.count('Call to function "cidrhost" failed') == 2
+    assert ("no-network" in failed.err, LEAK.search(failed.err)) == (True, None)
 
 
 def test_the_tool_itself_prints_such_a_secret(repo: TofuRepo) -> None:
