@@ -1,0 +1,1 @@
+../opentofu/secret-in-error.yaml
