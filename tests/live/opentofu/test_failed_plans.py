@@ -10,6 +10,7 @@ from tests.live.opentofu.repo import TofuRepo, item, need
 
 pytestmark = pytest.mark.live
 
+CANARY = "CANARY-variable"
 LEAK = re.compile("canary|yranac", re.IGNORECASE)
 
 BASE = """
@@ -107,7 +108,7 @@ def test_a_secret_is_followed_into_a_fetched_module(repo: TofuRepo) -> None:
         archive.add(repo.machine / "main.tf", "main.tf")
     call = f'module "m" {{\nsource = "file::{repo.machine}/module.tar.gz"\na = var.secret\nb = "no-network"\n}}'
     repo.write("app/main.tf", f'variable "secret" {{ sensitive = true }}\n{call}')
-    failed = repo.preview(TF_VAR_secret="CANARY")
+    failed = repo.preview(TF_VAR_secret=CANARY)
     assert failed.err.count('Call to function "cidrhost" failed') == 2
     assert ("no-network" in failed.err, LEAK.search(failed.err)) == (True, None)
 
