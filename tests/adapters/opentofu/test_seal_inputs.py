@@ -5,7 +5,8 @@ import json
 import pytest
 
 from sluiceway.runs.deploy import Approved
-from tests.adapters.opentofu.test_runs import PRINTED, tofu  # noqa: F401 - a fixture
+from tests.adapters.opentofu.test_runs import PRINTED, Tofu, tofu  # noqa: F401 - a fixture
+from tests.fakes import World
 
 # ruff: noqa: F811
 
@@ -127,3 +128,25 @@ def test_a_path_of_which_nothing_is_known_takes_in_no_stray_file_with_git(tofu, 
 
     assert (hash_with({"kubeconfig": "of this job"}) == first) == has_git
     assert hash_with({"policy.json": "admin"}) != first
+
+
+def test_a_file_outside_the_repository_counts_wherever_the_checkout_is(tofu, tmp_path_factory):
+    key = tmp_path_factory.mktemp("home") / "id.pub"
+    root = tmp_path_factory.mktemp("another") / "deeper/checkout"
+    root.mkdir(parents=True)
+    elsewhere = Tofu(World(root))
+    for job in (tofu, elsewhere):
+        write(job, {"main.tf": unknown_argument(f'file("{key}")')})
+    key.write_text("a key")
+    approved = tofu.preview().hash
+
+    assert elsewhere.preview().hash == approved
+    key.write_text("another key")
+    assert "the untracked file id.pub." in elsewhere.deploy(lambda _row: Approved(approved)).notes[-2]
+
+
+def test_moved_names_an_untracked_file_beside_the_stacks_directory(tofu, monkeypatch):
+    monkeypatch.setattr("sluiceway.adapters.opentofu.seal.files.tracked_files", lambda *_: set())
+    write(tofu, {"main.tf": unknown_argument('filemd5("../build/app.zip")'), "../build/app.zip": "built"})
+
+    assert "the untracked file ../build/app.zip." in tofu.deploy(lambda _row: Approved("0" * 16)).notes[-2]

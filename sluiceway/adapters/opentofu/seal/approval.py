@@ -7,11 +7,9 @@ from. The code is then read only to take out what differs from job to job; what 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
-from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.input_files import digest_of_files, real_path
 from sluiceway.adapters.json_trees import Tree, canonical, child, mapping, text
 from sluiceway.adapters.opentofu.code.configuration import Configuration, Node, Reach
 from sluiceway.adapters.opentofu.code.digests import block_digest, digest, expression_digest, module_digest
@@ -90,9 +88,8 @@ class Sealer:
         if self._is_open:
             inputs |= self._everything(files)
         counted, untracked = files.collect()
-        directory = real_path(self._place.directory)
-        inputs["the files"] = digest_of_files(counted, directory)
-        names = sorted(str(file.relative_to(directory)) for file in untracked if file.is_relative_to(directory))
+        inputs["the files"] = files.digest(counted)
+        names = sorted(map(files.name_of, untracked))
         varying = (*self._varying(), *(f"the untracked file {name}" for name in names))
         stated = {planned.change.address: planned.stated for planned in self.changes}
         return Coverage(stated, inputs, tuple(self._gaps(files)), varying)
@@ -207,11 +204,12 @@ class Sealer:
         return self._configuration.reach(node for node in nodes if self._is_open or node.head[1] not in unused)
 
     @cached_property
-    def _provider_files(self) -> tuple[set[Path], set[Path]]:
-        """The files that the providers' settings name, and the untracked ones among them: a job's credentials."""
+    def _provider_files(self) -> tuple[str, list[str]]:
+        """A digest of the tracked files that the providers' settings name, and the names of the others: credentials."""
         files = InputFiles(self._place, self._strings)
         files.add_named_by_code(self._behind_providers.nodes, directories=False)
-        return files.collect()
+        named, untracked = files.collect()
+        return files.digest(named - untracked), list(map(files.name_of, untracked))
 
     def _providers_configured(self) -> dict[str, str]:
         """Return the providers' settings, without what only they take from the environment or from a data source."""
@@ -223,8 +221,7 @@ class Sealer:
         settings = [(name, expression_digest(in_files[name])) for name in sorted(own & in_files.keys())]
         values = self._variables(reach.root_variables() - own)
         values |= self._values.read_by(reach.reads and reach.reads & self._deployed.reads)
-        named, untracked = self._provider_files
-        contents = digest_of_files(named - untracked, real_path(self._place.directory))
+        contents, _ = self._provider_files
         return {"the providers' settings": digest((self._code(reach), settings, contents)), **_written(values)}
 
     def _from_environment(self, variables: Iterable[str]) -> list[str]:
@@ -255,7 +252,7 @@ class Sealer:
         settings = [node.address for node in nodes if configuration.setting(node, "sensitive") != "true"]
         reads = self._behind_providers.reads and self._behind_providers.reads - self._deployed.reads
         settings += {read.target.address for read in reads if not self._values.callers([read])}
-        settings += (file.name for file in self._provider_files[1])
+        settings += self._provider_files[1]
         if settings:
             yield f"what only providers take from the environment or read ({listed(sorted(set(settings)), _MOST)})"
 

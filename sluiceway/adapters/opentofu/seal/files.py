@@ -9,7 +9,7 @@ from functools import cached_property
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.input_files import real_path, tracked_files, walk_files
+from sluiceway.adapters.input_files import digest_of_files, real_path, tracked_files, walk_files
 from sluiceway.adapters.opentofu.code.configuration import Node
 from sluiceway.adapters.opentofu.code.modules import Module
 from sluiceway.adapters.opentofu.code.states import backend_of
@@ -117,11 +117,24 @@ class InputFiles:
         tracked = tracked_files(self._place, searched) if searched else set()
         if tracked is None:
             walked = {file for directory in self._named_directories for file in self._walk(directory)}
-            return named | self._guessed | set(filter(self._belongs, walked)), set()
+            return named | self._guessed | set(filter(self._belongs, walked)), set(filter(self._is_outside, named))
         below = {file for file in tracked if not self._tracked_in.isdisjoint(file.parents) and self._belongs(file)}
         return named | below | (self._guessed & tracked), {
             file for file in named - tracked if not self._is_fetched(file)
         }
+
+    def digest(self, files: set[Path]) -> str:
+        """Return a digest of ``files`` that does not depend on where the checkout is."""
+        outside = sorted(filter(self._is_outside, files))
+        digests = [digest_of_files([file], file.parent) for file in outside]
+        return " ".join([digest_of_files(files.difference(outside), self._root), *digests])
+
+    def name_of(self, file: Path) -> str:
+        """Return the name of a file for a note, without a path of this machine."""
+        return file.name if self._is_outside(file) else os.path.relpath(file, self._root)
+
+    def _is_outside(self, file: Path) -> bool:
+        return not file.is_relative_to(self._top)
 
     def _add_read(self, pattern: str) -> None:
         if pattern.startswith(UNKNOWN) and not pattern.strip(f"{UNKNOWN}/"):
