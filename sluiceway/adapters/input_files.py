@@ -12,7 +12,15 @@ from pathlib import Path
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.exits import succeeded
 from sluiceway.git_checkout import top_of
+from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command
+
+FILES_CHANGED = Reason(
+    "tool-error",
+    "A file that the approval covers changed after this preview, so nothing was applied",
+    "Preview again, and approve what it shows.",
+    detail="set-changed",
+)
 
 _OTHER_REPOSITORY = ("GIT_DIR", "GIT_INDEX_FILE", "GIT_WORK_TREE")
 """Variables that point git away from the checkout, as it does itself for a hook."""

@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from sluiceway.adapters.base import Plan, Workplace
 from sluiceway.adapters.exits import succeeded
+from sluiceway.adapters.input_files import FILES_CHANGED
 from sluiceway.adapters.opentofu.errors import StepFailed, failure, left_behind
 from sluiceway.adapters.opentofu.initialising import ReadyStack, initialised
 from sluiceway.adapters.opentofu.messages import Heard
@@ -46,6 +47,8 @@ def _apply(ready: ReadyStack, saved: SavedPlan) -> Deployed | Failure:
         return Failure(_STATE_WOULD_BE_LOST, refused=True)
     if digest_of(saved.file) != saved.digest:
         return Failure(PLAN_CHANGED, moved=True)
+    if saved.files_changed():
+        return Failure(FILES_CHANGED, moved=True)
     heard = Heard(ready.log, "5 minutes")
     command = ready.commands.apply(saved.file, heard.take)
     try:

@@ -44,7 +44,13 @@ def preview_of(run: PlanRun) -> Preview:
     return Preview(
         Diff(place.stack.id, changes),
         row_notes,
-        plan=replace(saved, changes=changes, stated=coverage.changes, inputs=coverage.inputs),
+        plan=replace(
+            saved,
+            changes=changes,
+            stated=coverage.changes,
+            inputs=coverage.inputs,
+            files_changed=coverage.files_changed,
+        ),
         shape=tuple(f"{change.op} {change.address}" for change in changes),
         seals=seals,
     )

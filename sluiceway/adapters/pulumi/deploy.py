@@ -6,6 +6,7 @@ from functools import partial
 
 from sluiceway.adapters.base import Plan, Workplace
 from sluiceway.adapters.exits import succeeded
+from sluiceway.adapters.input_files import FILES_CHANGED
 from sluiceway.adapters.private_files import PLAN_CHANGED, digest_of
 from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.changes import NOTHING_WRITTEN, OF_A_REPLACE, folded
@@ -25,12 +26,6 @@ from sluiceway.processes import Command, Outcome
 _OTHER_OBJECTS = Reason(
     "tool-error",
     "Somebody else deployed the stack after this preview, so nothing was applied",
-    "Preview again, and approve what it shows.",
-    detail="set-changed",
-)
-_OTHER_FILES = Reason(
-    "tool-error",
-    "A file that the approval covers changed after this preview, so nothing was applied",
     "Preview again, and approve what it shows.",
     detail="set-changed",
 )
@@ -130,7 +125,7 @@ def _refusal(place: Workplace, reading: Reading) -> Failure | None:
     if reading.file and digest_of(reading.file) != reading.digest:
         return Failure(PLAN_CHANGED, moved=True)
     # `up` runs the program again, and the plan does not hold what it left unknown.
-    return Failure(_OTHER_FILES, moved=True) if reading.coverage.files_changed(reading.context) else None
+    return Failure(FILES_CHANGED, moved=True) if reading.coverage.files_changed(reading.context) else None
 
 
 def _follow(place: Workplace, stream: Stream, line: str) -> None:

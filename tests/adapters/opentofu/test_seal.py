@@ -91,3 +91,19 @@ def test_a_file_that_a_planned_value_names_counts(tofu):
         return tofu.preview().hash
 
     assert hash_with("an archive") != hash_with("another archive")
+
+
+def test_a_file_that_is_edited_during_the_prompt_is_not_deployed(tofu):
+    file = tofu.world.root / "net/CANARY-2"
+    file.write_text("approved")
+
+    def approve(row):
+        file.write_text("edited")
+        return Approved(row.hash)
+
+    assert (tofu.deploy(approve).outcome, "apply" in tofu.does) == ("moved", False)
+
+
+def test_an_ephemeral_setting_of_a_provider_is_named_on_the_row(tofu):
+    arrange(tofu, 'variable "role" { ephemeral = true }\nprovider "aws" { role = var.role }')
+    assert "only providers take from the environment or read (var.role)" in tofu.preview().notes[-1]

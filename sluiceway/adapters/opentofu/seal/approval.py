@@ -4,7 +4,7 @@ If the plan states all that a deploy does, its values are enough. Otherwise ever
 from. The code is then read only to take out what differs from job to job; what can't be followed stays in.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
@@ -45,6 +45,8 @@ class Coverage:
     inputs: dict[str, str] = field(repr=False)
     gaps: tuple[str, ...] = ()
     varying: tuple[str, ...] = ()
+    files_changed: Callable[[], bool] = lambda: False
+    """Tells whether a covered file was edited since. The apply reads them again, perhaps after a long prompt."""
 
     def by_address(self) -> dict[str, str]:
         """Return what is sealed of each change. The inputs go with the first."""
@@ -88,11 +90,11 @@ class Sealer:
         if self._is_open:
             inputs |= self._everything(files)
         counted, untracked = files.collect()
-        inputs["the files"] = files.digest(counted)
+        contents = inputs["the files"] = files.digest(counted)
         names = sorted(map(files.name_of, untracked))
         varying = (*self._varying(), *(f"the untracked file {name}" for name in names))
         stated = {planned.change.address: planned.stated for planned in self.changes}
-        return Coverage(stated, inputs, tuple(self._gaps(files)), varying)
+        return Coverage(stated, inputs, tuple(self._gaps(files)), varying, lambda: files.digest(counted) != contents)
 
     @cached_property
     def _root(self) -> Module:
@@ -247,7 +249,9 @@ class Sealer:
             yield f"files that are read by a computed path ({listed(names, _MOST)})"
         if any(map(self.provisioners.run_for, self._objects)):
             yield "what commands read from the environment, or from files that the code does not name"
-        variables = self._from_environment(self._behind_providers.root_variables() & self._only_for_providers)
+        of_providers = self._behind_providers.root_variables()
+        variables = self._from_environment(of_providers & self._only_for_providers)
+        variables += filter(self._is_ephemeral, of_providers)
         nodes = [Node((), ("variable", name)) for name in variables]
         settings = [node.address for node in nodes if configuration.setting(node, "sensitive") != "true"]
         reads = self._behind_providers.reads and self._behind_providers.reads - self._deployed.reads
