@@ -190,7 +190,7 @@ def differences(bench: Bench, seed: int, most: int, counts: Counter[str]) -> Ite
         yield "another hash in another job"
     for turned, knob in enumerate(first.checkout.knobs[:most], 1):
         mutant_hash, result = bench.workspace(seed, turned).deploy()
-        counts.update({"pairs": 1, "with different results": result != first_result})
+        counts.update({"pairs": 1, "with different results": int(result != first_result)})
         if result != first_result and mutant_hash == first_hash:
             yield f"{knob}: different results under one hash"
 

@@ -223,23 +223,24 @@ def test_an_output_beside_an_object_is_on_the_row_and_in_the_hash(tofu, action, 
     assert first.hash != second.hash
 
 
-@pytest.mark.parametrize(("attribute", "counts"), [("size", True), ("last_backup", False)])
-def test_the_value_of_an_output_counts_unless_the_refresh_changed_what_it_reads(tofu, attribute, counts):
-    code = f'resource "terraform_data" "a" {{}}\noutput "o" {{ value = terraform_data.a.{attribute} }}'
+@pytest.mark.parametrize("is_unknown", [False, True])
+@pytest.mark.parametrize(("attribute", "counts"), [("input", True), ("last_backup", False)])
+def test_an_output_counts_unless_it_follows_what_the_provider_updates(tofu, attribute, counts, is_unknown):
+    code = f'resource "terraform_data" "a" {{ input = 1 }}\noutput "o" {{ value = terraform_data.a.{attribute} }}'
     (tofu.world.root / "net/main.tf").write_text(code)
 
-    def hash_with(value):
-        plan = json.loads(PRINTED["show"]) | {"output_changes": {"o": {"actions": ["update"], "after": value}}}
-        drift = {
-            "actions": ["update"],
-            "before": {"size": 1, "last_backup": 0},
-            "after": {"size": 1, "last_backup": value},
-        }
+    def row_with(value):
+        after = {"after_unknown": True} if is_unknown else {"after": value}
+        plan = json.loads(PRINTED["show"]) | {"output_changes": {"o": {"actions": ["update"], **after}}}
+        drift = {"actions": ["update"], "before": {attribute: "then"}, "after": {attribute: value}}
         plan["resource_drift"] = [plan["resource_changes"][0] | {"change": drift}]
+        plan["prior_state"]["values"]["root_module"]["resources"][0]["values"][attribute] = value
         tofu.printed["show"] = json.dumps(plan)
-        return tofu.preview().hash
+        return tofu.preview()
 
-    assert (hash_with("now") != hash_with("later")) == counts
+    first, second = row_with("now"), row_with("later")
+    assert (first.hash != second.hash) == counts
+    assert any("which the provider updates (output.o)" in note for note in first.notes) != counts
 
 
 @pytest.mark.parametrize("lineage", ["", "of a state that was copied"])

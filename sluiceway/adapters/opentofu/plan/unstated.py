@@ -37,6 +37,12 @@ def _sets_unknown(blocks: Sequence[Block], name: str, marks: Any) -> bool:
     return any(_sets_unknown(inner, key, value) for element in elements for key, value in mapping(element).items())
 
 
+def argument_names(configuration: Configuration, node: Node) -> set[str]:
+    """Return the attributes and nested blocks that the code sets for an object."""
+    blocks = configuration.blocks(node)
+    return {name for block in blocks for name in (*block.attributes, *(name for name, _ in _inner_blocks(block)))}
+
+
 def _inner_blocks(block: Block) -> Iterator[tuple[str, Block]]:
     for inner in block.blocks:
         if inner.type == "dynamic" and inner.labels:

@@ -106,7 +106,7 @@ class Sealer:
     def _unstated(self) -> set[Node]:
         """The blocks for which the apply does something that the plan does not state."""
         configuration = self._configuration
-        nodes = set(map(node_of, unstated.data_read_during_apply(self._plan)))
+        nodes = self.outputs.unknown.union(map(node_of, unstated.data_read_during_apply(self._plan)))
         for planned in self._objects:
             writes = planned.change.op in ("create", "update", "replace")
             if self.provisioners.run_for(planned) or (writes and self._has_unstated_argument(planned.entry)):
@@ -247,6 +247,8 @@ class Sealer:
             yield f"what is read during the deploy ({listed(names, _MOST)})"
         if names := sorted({node.address for node in behind.nodes if files.may_miss_reads(node)}):
             yield f"files that are read by a computed path ({listed(names, _MOST)})"
+        if self.outputs.unsteady:
+            yield f"outputs that follow a value which the provider updates ({listed(self.outputs.unsteady, _MOST)})"
         if any(map(self.provisioners.run_for, self._objects)):
             yield "what commands read from the environment, or from files that the code does not name"
         of_providers = self._behind_providers.root_variables()

@@ -1,11 +1,12 @@
 """Decides which changed outputs a row lists, and which of their values an approval can hold."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from sluiceway.adapters.json_trees import holds_true
-from sluiceway.adapters.opentofu.code.configuration import Configuration
+from sluiceway.adapters.opentofu.code.configuration import Configuration, Node, Reference
 from sluiceway.adapters.opentofu.plan.changes import Planned
+from sluiceway.adapters.opentofu.plan.unstated import argument_names
 from sluiceway.adapters.opentofu.seal.values import PlanValues
 from sluiceway.model.text import listed
 
@@ -20,31 +21,52 @@ class Outputs:
     """
 
     def __init__(self, configuration: Configuration, values: PlanValues, changes: Sequence[Planned]) -> None:
+        self._configuration, self._values = configuration, values
         self.on_row: list[Planned] = []
         self.beside_row: dict[str, str] = {}
         """What is sealed of the new outputs that are not listed."""
-        is_alone = not any(planned.is_object for planned in changes)
-        nodes = [node for node in configuration.nodes("output") if not node.scope]
-        all_reads = configuration.reach(nodes).reads
-        may_vary = values.callers(all_reads) or any(map(values.changed_in_refresh, all_reads))
-        reads = {node.address: configuration.reach([node]).reads for node in nodes} if may_vary else {}
-        callers = {address: names for address in reads if (names := values.callers(reads[address]))}
-        self.has_unsealed_values = bool(callers) and not is_alone
+        self.unknown: set[Node] = set()
+        """The outputs whose value is known only after the apply."""
+        self.unsteady: list[str] = []
+        """The outputs whose value may be different at each refresh, as the time of the last backup is."""
         self._with_caller: dict[str, list[str]] = {}
 
+        is_alone = not any(planned.is_object for planned in changes)
+        reads = self._reads_if_any_varies()
+        callers = {address: names for address in reads if (names := values.callers(reads[address]))}
         for planned in (planned for planned in changes if planned.is_output):
-            address, op = planned.change.address, planned.change.op
+            address, stated = planned.change.address, planned.stated
+            is_left_out = address in callers and not is_alone
             if address in callers:
                 self._with_caller[address] = callers[address]
-            is_left_out = address in callers and not is_alone
-            # What a refresh found may be different again at the next one, as the time of the last backup is.
-            is_steady = not is_left_out and not any(map(values.changed_in_refresh, reads.get(address, ())))
-            self.has_unsealed_values |= not is_steady or holds_true(planned.entry["change"].get("after_unknown"))
-            stated = planned.stated if is_steady else ""
-            if op == "create" and not is_alone:
+            if is_left_out:
+                stated = ""
+            elif self._follows_the_provider(reads.get(address, ())):
+                self.unsteady.append(address)
+                stated = ""
+            elif holds_true(planned.entry["change"].get("after_unknown")):
+                self.unknown.add(Node((), ("output", planned.change.name)))
+            if planned.change.op == "create" and not is_alone:
                 self.beside_row[address] = stated
             elif not is_left_out:
                 self.on_row.append(replace(planned, stated=stated))
+        self.has_unsealed_values = bool(self.unsteady or (callers and not is_alone))
+
+    def _reads_if_any_varies(self) -> dict[str, set[Reference]]:
+        """Return what each output reads. That takes a walk for each, so nothing if it could make no difference."""
+        nodes = [node for node in self._configuration.nodes("output") if not node.scope]
+        all_reads = self._configuration.reach(nodes).reads
+        if self._values.callers(all_reads) or any(map(self._values.changed_in_refresh, all_reads)):
+            return {node.address: self._configuration.reach([node]).reads for node in nodes}
+        return {}
+
+    def _follows_the_provider(self, reads: Iterable[Reference]) -> bool:
+        """Tell whether the refresh changed an attribute that is read, and that no argument of its object sets."""
+        return any(
+            changed - argument_names(self._configuration, read.target)
+            for read in reads
+            if (changed := self._values.changed_in_refresh(read))
+        )
 
     def notes(self) -> Iterator[str]:
         """Yield what the row says of outputs that it does not list, or that no other job can deploy."""

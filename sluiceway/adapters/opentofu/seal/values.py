@@ -55,14 +55,15 @@ class PlanValues:
         }
         return sorted(names)
 
-    def changed_in_refresh(self, read: Reference) -> bool:
-        """Tell whether the refresh found another value than the state had, for what ``read`` selects."""
+    def changed_in_refresh(self, read: Reference) -> set[str]:
+        """Return the attributes that ``read`` selects and for which the refresh found another value."""
         paths = {path[:1] for _, path in self._selections(read)} if read.target in self._drift else set()
-        return any(
-            _select(change.get("before"), path) != _select(change.get("after"), path)
-            for change in self._drift.get(read.target, ())
-            for path in paths
-        )
+        changed = set()
+        for change in self._drift.get(read.target, ()):
+            before, after = mapping(change.get("before")), mapping(change.get("after"))
+            names = before.keys() | after.keys() if () in paths else {path[0] for path in paths}
+            changed.update(name for name in names if after and before.get(name) != after.get(name))
+        return changed
 
     def _of_any_instance(self, read: Reference) -> Reference:
         """Return a read without its instance key. All instances count, so a read of each need not visit them all."""
