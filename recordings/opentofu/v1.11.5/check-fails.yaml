@@ -4,7 +4,7 @@ description: A check with a data source fails. The stack is in sync, with a note
 repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.11.5}
-digest: sha256:df873d1f4c4ac9c2afa3e23c8487c8402667f2defa1bc79cf627b51ac9b628fe
+digest: sha256:bc17bacadc80e9e8ef84dc30b5b4bc3d9d60f6a0952296def8da131a20cb4034
 steps:
 - preview: preview
   files:
@@ -56,7 +56,7 @@ steps:
       - terraform.io/builtin/terraform is built in to OpenTofu
 
       OpenTofu has been successfully initialized!
-  - run: tofu plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |

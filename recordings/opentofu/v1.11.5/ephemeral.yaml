@@ -4,7 +4,7 @@ description: An ephemeral variable is not in the plan, so the deploy gets the va
 repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.11.5}
-digest: sha256:d67d20171b210bb949c55d366b855621fa67864c2aef3a9941a7340d1642f0a0
+digest: sha256:75999d103f5d1d88a29ddb1a74ba157315518ac9fad4728024aae137c1ffad45
 steps:
 - deploy: deploy
   files:
@@ -64,9 +64,8 @@ steps:
 
       Initializing provider plugins...
       - Finding latest version of example.test/acme/shelf...
-      - Installing example.test/acme/shelf v1.0.0 to the shared cache directory...
+      - Installing example.test/acme/shelf v1.0.0...
       - Installed example.test/acme/shelf v1.0.0 (unauthenticated)
-      - Using example.test/acme/shelf v1.0.0 from the shared cache directory
 
       OpenTofu has created a lock file .terraform.lock.hcl to record the provider
       selections it made above. Include this file in your version control repository
@@ -88,10 +87,10 @@ steps:
       (where linux_amd64 is the platform to generate)
 
       OpenTofu has been successfully initialized!
-  - run: tofu plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan> -var-file=login.tfvars
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan> -var-file=login.tfvars
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
-    stdout: |
+    stdout: &plan |
       {"@level":"info","@message":"OpenTofu 1.11.5","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.11.5","type":"version","ui":"1.2"}
       {"@level":"info","@message":"ephemeral.shelf_token.session: Opening...","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"ephemeral.shelf_token.session","module":"","resource":"ephemeral.shelf_token.session","implied_provider":"shelf","resource_type":"shelf_token","resource_name":"session","resource_key":null},"Msg":"Opening..."},"type":"ephemeral_action_started"}
       {"@level":"info","@message":"ephemeral.shelf_token.session: Open complete","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"ephemeral.shelf_token.session","module":"","resource":"ephemeral.shelf_token.session","implied_provider":"shelf","resource_type":"shelf_token","resource_name":"session","resource_key":null},"Msg":"Open complete"},"type":"ephemeral_action_complete"}
@@ -102,12 +101,16 @@ steps:
       {"@level":"info","@message":"shelf_item.client: Plan to create","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.client","module":"","resource":"shelf_item.client","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"client","resource_key":null},"action":"create"},"type":"planned_change"}
       {"@level":"info","@message":"shelf_item.db: Plan to create","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"create"},"type":"planned_change"}
       {"@level":"info","@message":"Plan: 3 to add, 0 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":3,"change":0,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
-  - run: tofu show -json -var-file=login.tfvars <plan>
+  - run: tofu plan -input=false -no-color -json -lock-timeout=60s -out=<plan-refreshed> -var-file=login.tfvars
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *plan
+  - run: tofu show -json -var-file=login.tfvars <plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
       {"format_version":"1.2","terraform_version":"1.11.5","planned_values":{"root_module":{"resources":[{"address":"ephemeral.shelf_token.session","mode":"ephemeral","type":"shelf_token","name":"session","provider_name":"example.test/acme/shelf","schema_version":0,"sensitive_values":false},{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"any":null,"labels":null,"name":"app","password":null,"region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner"},"tags_all":{"banner":"CANARY-app-banner"},"wait":null,"zone":null},"sensitive_values":{"access":{},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}}},{"address":"shelf_item.client","mode":"managed","type":"shelf_item","name":"client","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"any":null,"labels":null,"name":"client","password":null,"region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":null},"sensitive_values":{"access":{},"password":true,"rule":[],"step":[]}},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"any":null,"labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"sensitive_values":{"access":{},"password":true,"rule":[],"step":[]}}]}},"resource_changes":[{"address":"ephemeral.shelf_token.session","mode":"ephemeral","type":"shelf_token","name":"session","provider_name":"example.test/acme/shelf","change":{"actions":["open"],"before":null,"after":null,"after_unknown":{},"before_sensitive":false,"after_sensitive":false}},{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","change":{"actions":["create"],"before":null,"after":{"any":null,"labels":null,"name":"app","password":null,"region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner"},"tags_all":{"banner":"CANARY-app-banner"},"wait":null,"zone":null},"after_unknown":{"access":true,"id":true,"revision":true,"rule":[],"step":[],"tags":{"db":true},"tags_all":{"db":true}},"before_sensitive":false,"after_sensitive":{"access":{},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}}}},{"address":"shelf_item.client","mode":"managed","type":"shelf_item","name":"client","provider_name":"example.test/acme/shelf","change":{"actions":["create"],"before":null,"after":{"any":null,"labels":null,"name":"client","password":null,"region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":null},"after_unknown":{"access":true,"id":true,"revision":true,"rule":[],"step":[]},"before_sensitive":false,"after_sensitive":{"access":{},"password":true,"rule":[],"step":[]}}},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","change":{"actions":["create"],"before":null,"after":{"any":null,"labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"after_unknown":{"access":true,"id":true,"revision":true,"rule":[],"step":[]},"before_sensitive":false,"after_sensitive":{"access":{},"password":true,"rule":[],"step":[]}}}],"configuration":{"provider_config":{"shelf":{"name":"shelf","full_name":"example.test/acme/shelf"}},"root_module":{"resources":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_config_key":"shelf","expressions":{"name":{"constant_value":"app"},"tags":{"references":["shelf_item.db.id","shelf_item.db"]}},"schema_version":0},{"address":"shelf_item.client","mode":"managed","type":"shelf_item","name":"client","provider_config_key":"shelf","expressions":{"name":{"constant_value":"client"},"secret_wo":{"references":["var.login","ephemeral.shelf_token.session.value","ephemeral.shelf_token.session"]}},"schema_version":0},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_config_key":"shelf","expressions":{"name":{"constant_value":"db"},"password":{"constant_value":"CANARY-credentials-password"},"size":{"constant_value":10},"zone":{"constant_value":"north"}},"schema_version":0},{"address":"ephemeral.shelf_token.session","mode":"ephemeral","type":"shelf_token","name":"session","provider_config_key":"shelf","schema_version":0}],"variables":{"login":{"type":"string","required":true,"ephemeral":true}}}},"relevant_attributes":[{"resource":"ephemeral.shelf_token.session","attribute":["value"]},{"resource":"shelf_item.db","attribute":["id"]}],"timestamp":"<time>","errored":false}
-  - run: tofu apply -input=false -no-color -json -lock-timeout=5m -var-file=login.tfvars <plan>
+  - run: tofu apply -input=false -no-color -json -lock-timeout=5m -var-file=login.tfvars <plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
@@ -136,7 +139,7 @@ steps:
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: *init
-  - run: tofu plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan> -var-file=login.tfvars
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan> -var-file=login.tfvars
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |

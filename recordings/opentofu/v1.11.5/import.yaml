@@ -4,7 +4,7 @@ description: Two items that were made by hand are imported, and one of them chan
 repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.11.5}
-digest: sha256:93d6d1b78b9e21ab20b8d91a79b7e08b229beb302c76a5aaf63a334b328ea2e3
+digest: sha256:bc91ea18b842ad3a3de2ad1653b0f809b87fe1b355392e705d0574044d42f561
 steps:
 - preview: preview
   files:
@@ -64,9 +64,8 @@ steps:
 
       Initializing provider plugins...
       - Finding latest version of example.test/acme/shelf...
-      - Installing example.test/acme/shelf v1.0.0 to the shared cache directory...
+      - Installing example.test/acme/shelf v1.0.0...
       - Installed example.test/acme/shelf v1.0.0 (unauthenticated)
-      - Using example.test/acme/shelf v1.0.0 from the shared cache directory
 
       OpenTofu has created a lock file .terraform.lock.hcl to record the provider
       selections it made above. Include this file in your version control repository
@@ -88,7 +87,7 @@ steps:
       (where linux_amd64 is the platform to generate)
 
       OpenTofu has been successfully initialized!
-  - run: tofu plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
@@ -100,7 +99,23 @@ steps:
       {"@level":"info","@message":"shelf_item.bucket: Plan to import","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.bucket","module":"","resource":"shelf_item.bucket","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"bucket","resource_key":null},"action":"import","importing":{"id":"item-CANARY-bucket"}},"type":"planned_change"}
       {"@level":"info","@message":"shelf_item.queue: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.queue","module":"","resource":"shelf_item.queue","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"queue","resource_key":null},"action":"update","importing":{"id":"item-queue"}},"type":"planned_change"}
       {"@level":"info","@message":"Plan: 2 to import, 0 to add, 1 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":1,"import":2,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
-  - run: tofu show -json <plan>
+  - run: tofu plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.11.5","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.11.5","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"shelf_item.app: Refreshing state... [id=item-app]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.app: Refresh complete [id=item-app]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.bucket: Refreshing state... [id=item-CANARY-bucket]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.bucket","module":"","resource":"shelf_item.bucket","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"bucket","resource_key":null},"id_key":"id","id_value":"item-CANARY-bucket"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.bucket: Refresh complete [id=item-CANARY-bucket]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.bucket","module":"","resource":"shelf_item.bucket","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"bucket","resource_key":null},"id_key":"id","id_value":"item-CANARY-bucket"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.db: Refreshing state... [id=item-db]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.db: Refresh complete [id=item-db]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.queue: Refreshing state... [id=item-queue]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.queue","module":"","resource":"shelf_item.queue","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"queue","resource_key":null},"id_key":"id","id_value":"item-queue"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.queue: Refresh complete [id=item-queue]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.queue","module":"","resource":"shelf_item.queue","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"queue","resource_key":null},"id_key":"id","id_value":"item-queue"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.bucket: Plan to import","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.bucket","module":"","resource":"shelf_item.bucket","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"bucket","resource_key":null},"action":"import","importing":{"id":"item-CANARY-bucket"}},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.queue: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.queue","module":"","resource":"shelf_item.queue","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"queue","resource_key":null},"action":"update","importing":{"id":"item-queue"}},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 2 to import, 0 to add, 1 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":1,"import":2,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
+  - run: tofu show -json <plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
@@ -114,7 +129,7 @@ steps:
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: *init
-  - run: tofu plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     exit: 1

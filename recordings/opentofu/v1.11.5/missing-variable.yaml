@@ -4,7 +4,7 @@ description: A variable has no value.
 repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.11.5}
-digest: sha256:165a3acda99540bdc2269df9cb92c28efb3d4c320746616899dc82ec7d466812
+digest: sha256:e3c13be2ce235d5f093c24c97635851c225cb55b81f59b93e5578320beb3ac14
 steps:
 - preview: preview
   files:
@@ -44,7 +44,7 @@ steps:
       - terraform.io/builtin/terraform is built in to OpenTofu
 
       OpenTofu has been successfully initialized!
-  - run: tofu plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     exit: 1

@@ -4,7 +4,7 @@ description: Nothing is deployed yet, and a module has keys with dots, blanks an
 repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.11.5}
-digest: sha256:2056019b29b941c6ccbbf0486eff698781fa2e2aac2116d01c76005bd84c0502
+digest: sha256:3d46c708e12516bd2feb27046ae3adaaabb366f26e97e07d3f0c585c9d72683c
 steps:
 - preview: preview
   files:
@@ -53,16 +53,20 @@ steps:
       - terraform.io/builtin/terraform is built in to OpenTofu
 
       OpenTofu has been successfully initialized!
-  - run: tofu plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
-    stdout: |
+    stdout: &plan |
       {"@level":"info","@message":"OpenTofu 1.11.5","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.11.5","type":"version","ui":"1.2"}
       {"@level":"info","@message":"module.net[\"eu.1\"].terraform_data.vpc[\"a.b/c \\\"q\\\"\"]: Plan to create","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"module.net[\"eu.1\"].terraform_data.vpc[\"a.b/c \\\"q\\\"\"]","module":"module.net[\"eu.1\"]","resource":"terraform_data.vpc[\"a.b/c \\\"q\\\"\"]","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"vpc","resource_key":"a.b/c \"q\""},"action":"create"},"type":"planned_change"}
       {"@level":"info","@message":"terraform_data.login: Plan to create","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.login","module":"","resource":"terraform_data.login","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"login","resource_key":null},"action":"create"},"type":"planned_change"}
       {"@level":"info","@message":"terraform_data.settings: Plan to create","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.settings","module":"","resource":"terraform_data.settings","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"settings","resource_key":null},"action":"create"},"type":"planned_change"}
       {"@level":"info","@message":"Plan: 3 to add, 0 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":3,"change":0,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
-  - run: tofu show -json <plan>
+  - run: tofu plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *plan
+  - run: tofu show -json <plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |

@@ -4,7 +4,7 @@ description: The lock file has a checksum that the provider does not have. Then 
 repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.11.5}
-digest: sha256:6262252cb2a6d1e4efa8b7babaa5c4ad7fbb4cd5ac7233b7abec1f86eba4d635
+digest: sha256:900b77fcc18d92ccf4c3149b23e6bff028162b081b71726accbafa1ba08c449b
 steps:
 - preview: wrong-checksum
   files:
@@ -56,7 +56,7 @@ steps:
 
       Initializing provider plugins...
       - Reusing previous version of example.test/acme/shelf from the dependency lock file
-      - Installing example.test/acme/shelf v1.0.0 to the shared cache directory...
+      - Installing example.test/acme/shelf v1.0.0...
     stderr: |2+
 
       Error: Failed to install provider

@@ -4,7 +4,7 @@ description: A check with a data source fails. The stack is in sync, with a note
 repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.12.6}
-digest: sha256:2f4d023c7403f277a102f8c5f3ec749ee1e39618276175c5fa76ab899c91196f
+digest: sha256:46db1183c66e68e0a7c2520eaef0c4684b9dc56f0f30a37f74b434a4a82af38f
 steps:
 - preview: preview
   files:
@@ -56,7 +56,7 @@ steps:
       - terraform.io/builtin/terraform is built in to OpenTofu
 
       OpenTofu has been successfully initialized!
-  - run: tofu plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |

@@ -4,7 +4,7 @@ description: 'A real provider: the time of a time_rotating is over, so it is gon
 repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.12.6}
-digest: sha256:e1140891dc37aba3f6918bb82145178092dd61eeeed33ad6f1521be160eaad36
+digest: sha256:b8eb445d146741b4af2773df1843d581b578245ba6249d0c362b71d49aa20796
 steps:
 - drift: drift
   files:
@@ -42,9 +42,8 @@ steps:
 
       Initializing provider plugins...
       - Finding latest version of example.test/acme/time...
-      - Installing example.test/acme/time v0.14.2 to the shared cache directory...
+      - Installing example.test/acme/time v0.14.2...
       - Installed example.test/acme/time v0.14.2 (unauthenticated)
-      - Using example.test/acme/time v0.14.2 from the shared cache directory
 
       OpenTofu has created a lock file .terraform.lock.hcl to record the provider
       selections it made above. Include this file in your version control repository
@@ -66,18 +65,7 @@ steps:
       (where linux_amd64 is the platform to generate)
 
       OpenTofu has been successfully initialized!
-  - run: tofu plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
-    in: <root>/shop
-    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
-    stdout: |
-      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
-      {"@level":"info","@message":"Plan: 0 to add, 0 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
-  - run: tofu show -json <plan>
-    in: <root>/shop
-    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
-    stdout: |
-      {"format_version":"1.2","terraform_version":"1.12.6","planned_values":{"root_module":{"resources":[{"address":"time_rotating.key","mode":"managed","type":"time_rotating","name":"key","provider_name":"example.test/acme/time","schema_version":0,"values":{"day":2,"hour":0,"id":"2020-01-01T00:00:00Z","minute":0,"month":1,"rfc3339":"2020-01-01T00:00:00Z","rotation_days":null,"rotation_hours":null,"rotation_minutes":null,"rotation_months":null,"rotation_rfc3339":"2020-01-02T00:00:00Z","rotation_years":null,"second":0,"triggers":null,"unix":1577923200,"year":2020},"sensitive_values":{}}]}},"resource_changes":[{"address":"time_rotating.key","mode":"managed","type":"time_rotating","name":"key","provider_name":"example.test/acme/time","change":{"actions":["no-op"],"before":{"day":2,"hour":0,"id":"2020-01-01T00:00:00Z","minute":0,"month":1,"rfc3339":"2020-01-01T00:00:00Z","rotation_days":null,"rotation_hours":null,"rotation_minutes":null,"rotation_months":null,"rotation_rfc3339":"2020-01-02T00:00:00Z","rotation_years":null,"second":0,"triggers":null,"unix":1577923200,"year":2020},"after":{"day":2,"hour":0,"id":"2020-01-01T00:00:00Z","minute":0,"month":1,"rfc3339":"2020-01-01T00:00:00Z","rotation_days":null,"rotation_hours":null,"rotation_minutes":null,"rotation_months":null,"rotation_rfc3339":"2020-01-02T00:00:00Z","rotation_years":null,"second":0,"triggers":null,"unix":1577923200,"year":2020},"after_unknown":{},"before_sensitive":{},"after_sensitive":{}}}],"prior_state":{"format_version":"1.0","terraform_version":"1.12.6","values":{"root_module":{"resources":[{"address":"time_rotating.key","mode":"managed","type":"time_rotating","name":"key","provider_name":"example.test/acme/time","schema_version":0,"values":{"day":2,"hour":0,"id":"2020-01-01T00:00:00Z","minute":0,"month":1,"rfc3339":"2020-01-01T00:00:00Z","rotation_days":null,"rotation_hours":null,"rotation_minutes":null,"rotation_months":null,"rotation_rfc3339":"2020-01-02T00:00:00Z","rotation_years":null,"second":0,"triggers":null,"unix":1577923200,"year":2020},"sensitive_values":{}}]}}},"configuration":{"provider_config":{"time":{"name":"time","full_name":"example.test/acme/time"}},"root_module":{"resources":[{"address":"time_rotating.key","mode":"managed","type":"time_rotating","name":"key","provider_config_key":"time","expressions":{"rfc3339":{"constant_value":"2020-01-01T00:00:00Z"},"rotation_rfc3339":{"constant_value":"2020-01-02T00:00:00Z"}},"schema_version":0}]}},"timestamp":"<time>","errored":false}
-  - run: tofu plan -input=false -no-color -json -lock-timeout=60s -out=<plan-drift>
+  - run: tofu plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
@@ -87,8 +75,14 @@ steps:
       {"@level":"info","@message":"time_rotating.key: Drift detected (delete)","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"time_rotating.key","module":"","resource":"time_rotating.key","implied_provider":"time","resource_type":"time_rotating","resource_name":"key","resource_key":null},"action":"delete"},"type":"resource_drift"}
       {"@level":"info","@message":"time_rotating.key: Plan to create","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"time_rotating.key","module":"","resource":"time_rotating.key","implied_provider":"time","resource_type":"time_rotating","resource_name":"key","resource_key":null},"action":"create"},"type":"planned_change"}
       {"@level":"info","@message":"Plan: 1 to add, 0 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":1,"change":0,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
-  - run: tofu show -json <plan-drift>
+  - run: tofu show -json <plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
       {"format_version":"1.2","terraform_version":"1.12.6","planned_values":{"root_module":{"resources":[{"address":"time_rotating.key","mode":"managed","type":"time_rotating","name":"key","provider_name":"example.test/acme/time","schema_version":0,"values":{"rfc3339":"2020-01-01T00:00:00Z","rotation_days":null,"rotation_hours":null,"rotation_minutes":null,"rotation_months":null,"rotation_rfc3339":"2020-01-02T00:00:00Z","rotation_years":null,"triggers":null},"sensitive_values":{}}]}},"resource_drift":[{"address":"time_rotating.key","mode":"managed","type":"time_rotating","name":"key","provider_name":"example.test/acme/time","change":{"actions":["delete"],"before":{"day":2,"hour":0,"id":"2020-01-01T00:00:00Z","minute":0,"month":1,"rfc3339":"2020-01-01T00:00:00Z","rotation_days":null,"rotation_hours":null,"rotation_minutes":null,"rotation_months":null,"rotation_rfc3339":"2020-01-02T00:00:00Z","rotation_years":null,"second":0,"triggers":null,"unix":1577923200,"year":2020},"after":null,"after_unknown":{},"before_sensitive":{},"after_sensitive":false}}],"resource_changes":[{"address":"time_rotating.key","mode":"managed","type":"time_rotating","name":"key","provider_name":"example.test/acme/time","change":{"actions":["create"],"before":null,"after":{"rfc3339":"2020-01-01T00:00:00Z","rotation_days":null,"rotation_hours":null,"rotation_minutes":null,"rotation_months":null,"rotation_rfc3339":"2020-01-02T00:00:00Z","rotation_years":null,"triggers":null},"after_unknown":{"day":true,"hour":true,"id":true,"minute":true,"month":true,"second":true,"unix":true,"year":true},"before_sensitive":false,"after_sensitive":{}}}],"configuration":{"provider_config":{"time":{"name":"time","full_name":"example.test/acme/time"}},"root_module":{"resources":[{"address":"time_rotating.key","mode":"managed","type":"time_rotating","name":"key","provider_config_key":"time","expressions":{"rfc3339":{"constant_value":"2020-01-01T00:00:00Z"},"rotation_rfc3339":{"constant_value":"2020-01-02T00:00:00Z"}},"schema_version":0}]}},"timestamp":"<time>","errored":false}
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"Plan: 0 to add, 0 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}

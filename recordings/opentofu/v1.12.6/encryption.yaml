@@ -4,7 +4,7 @@ description: State and plan are encrypted with a passphrase from a var file. The
 repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.12.6}
-digest: sha256:b339f1a29a0a3dc6328ed32d45903444c7c8077876baad221f52af1c973beaa2
+digest: sha256:5195edf6d229c7c8dd8f1d9119e5b986753a34736de6b3875e58bbe7577fe392
 steps:
 - deploy: deploy
   files:
@@ -62,15 +62,19 @@ steps:
       - terraform.io/builtin/terraform is built in to OpenTofu
 
       OpenTofu has been successfully initialized!
-  - run: tofu plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan> -var-file=key.tfvars
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan> -var-file=key.tfvars
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
-    stdout: |
+    stdout: &plan |
       {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
       {"@level":"info","@message":"terraform_data.login: Plan to create","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.login","module":"","resource":"terraform_data.login","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"login","resource_key":null},"action":"create"},"type":"planned_change"}
       {"@level":"info","@message":"terraform_data.settings: Plan to create","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.settings","module":"","resource":"terraform_data.settings","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"settings","resource_key":null},"action":"create"},"type":"planned_change"}
       {"@level":"info","@message":"Plan: 2 to add, 0 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":2,"change":0,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
-  - run: tofu show -json -var-file=key.tfvars <plan>
+  - run: tofu plan -input=false -no-color -json -lock-timeout=60s -out=<plan-refreshed> -var-file=key.tfvars
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *plan
+  - run: tofu show -json -var-file=key.tfvars <plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
@@ -78,7 +82,7 @@ steps:
   - run: tofu state pull -var-file=key.tfvars
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
-  - run: tofu apply -input=false -no-color -json -lock-timeout=5m -var-file=key.tfvars <plan>
+  - run: tofu apply -input=false -no-color -json -lock-timeout=5m -var-file=key.tfvars <plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |

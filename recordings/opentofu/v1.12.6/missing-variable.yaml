@@ -4,7 +4,7 @@ description: A variable has no value.
 repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.12.6}
-digest: sha256:5668d673b21ef056e9270e5a8dc87dfd1b450182c69ff28807f43ea91641b978
+digest: sha256:419607217e8c5a1218a5349e5fe0eef2d7182a347fc5b98800c13bdfa897b33f
 steps:
 - preview: preview
   files:
@@ -44,7 +44,7 @@ steps:
       - terraform.io/builtin/terraform is built in to OpenTofu
 
       OpenTofu has been successfully initialized!
-  - run: tofu plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     exit: 1

@@ -4,7 +4,7 @@ description: Two objects get new addresses, and one of them changes as well.
 repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.12.6}
-digest: sha256:b42fc911f1ad656e8eedec0ae30cc7218c87250eb8f503bea78bdadd3b31dde8
+digest: sha256:30aea184b4d389fc78aa3537f3e58c9b0847484f63402699e79102de90e5062b
 steps:
 - preview: preview
   files:
@@ -51,7 +51,7 @@ steps:
       - terraform.io/builtin/terraform is built in to OpenTofu
 
       OpenTofu has been successfully initialized!
-  - run: tofu plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
@@ -59,7 +59,19 @@ steps:
       {"@level":"info","@message":"terraform_data.account: Plan to move","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.account","module":"","resource":"terraform_data.account","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"account","resource_key":null},"previous_resource":{"addr":"terraform_data.login","module":"","resource":"terraform_data.login","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"login","resource_key":null},"action":"move"},"type":"planned_change"}
       {"@level":"info","@message":"terraform_data.options: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.options","module":"","resource":"terraform_data.options","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"options","resource_key":null},"previous_resource":{"addr":"terraform_data.settings","module":"","resource":"terraform_data.settings","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"settings","resource_key":null},"action":"update"},"type":"planned_change"}
       {"@level":"info","@message":"Plan: 0 to add, 1 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":1,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
-  - run: tofu show -json <plan>
+  - run: tofu plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"terraform_data.account: Refreshing state... [id=<id-1>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.account","module":"","resource":"terraform_data.account","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"account","resource_key":null},"id_key":"id","id_value":"<id-1>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.account: Refresh complete [id=<id-1>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.account","module":"","resource":"terraform_data.account","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"account","resource_key":null},"id_key":"id","id_value":"<id-1>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.options: Refreshing state... [id=<id-2>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.options","module":"","resource":"terraform_data.options","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"options","resource_key":null},"id_key":"id","id_value":"<id-2>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.options: Refresh complete [id=<id-2>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.options","module":"","resource":"terraform_data.options","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"options","resource_key":null},"id_key":"id","id_value":"<id-2>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.account: Plan to move","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.account","module":"","resource":"terraform_data.account","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"account","resource_key":null},"previous_resource":{"addr":"terraform_data.login","module":"","resource":"terraform_data.login","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"login","resource_key":null},"action":"move"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.options: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.options","module":"","resource":"terraform_data.options","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"options","resource_key":null},"previous_resource":{"addr":"terraform_data.settings","module":"","resource":"terraform_data.settings","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"settings","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 0 to add, 1 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":1,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
+  - run: tofu show -json <plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |

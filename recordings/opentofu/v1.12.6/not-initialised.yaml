@@ -4,7 +4,7 @@ description: The lock file has a checksum that the provider does not have. Then 
 repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.12.6}
-digest: sha256:c6b792dc2917ae5acb803be2bcb6a3e71f3df5f1e78983ddd0cfb0d3d8cb9d2b
+digest: sha256:3c7615ddba823942cbe658a654e18b4d14e45a2cf9967af9b1105270056798c7
 steps:
 - preview: wrong-checksum
   files:
@@ -56,7 +56,7 @@ steps:
 
       Initializing provider plugins...
       - Reusing previous version of example.test/acme/shelf from the dependency lock file
-      - Installing example.test/acme/shelf v1.0.0 to the shared cache directory...
+      - Installing example.test/acme/shelf v1.0.0...
     stderr: |2+
 
       Error: Failed to install provider

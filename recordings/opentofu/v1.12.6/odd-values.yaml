@@ -4,7 +4,7 @@ description: Keys hold dots, blanks and quotes. Numbers differ beyond a float's 
 repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.12.6}
-digest: sha256:f5f4b05494fae70a7d4d523680190aed49678798fc8e67ec8078b6e4f7e61066
+digest: sha256:c2ac0eab612511c20b33f1d0e0175b0c404f78a1435fc523f572dc83766e9d9f
 steps:
 - preview: preview
   files:
@@ -56,9 +56,8 @@ steps:
 
       Initializing provider plugins...
       - Finding latest version of example.test/acme/shelf...
-      - Installing example.test/acme/shelf v1.0.0 to the shared cache directory...
+      - Installing example.test/acme/shelf v1.0.0...
       - Installed example.test/acme/shelf v1.0.0 (unauthenticated)
-      - Using example.test/acme/shelf v1.0.0 from the shared cache directory
 
       OpenTofu has created a lock file .terraform.lock.hcl to record the provider
       selections it made above. Include this file in your version control repository
@@ -80,14 +79,27 @@ steps:
       (where linux_amd64 is the platform to generate)
 
       OpenTofu has been successfully initialized!
-  - run: tofu plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
       {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
       {"@level":"info","@message":"shelf_item.odd: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.odd","module":"","resource":"shelf_item.odd","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"odd","resource_key":null},"action":"update"},"type":"planned_change"}
       {"@level":"info","@message":"Plan: 0 to add, 1 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":1,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
-  - run: tofu show -json <plan>
+  - run: tofu plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"shelf_item.app: Refreshing state... [id=item-app]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.app: Refresh complete [id=item-app]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.db: Refreshing state... [id=item-db]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.db: Refresh complete [id=item-db]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.odd: Refreshing state... [id=item-odd]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.odd","module":"","resource":"shelf_item.odd","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"odd","resource_key":null},"id_key":"id","id_value":"item-odd"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.odd: Refresh complete [id=item-odd]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.odd","module":"","resource":"shelf_item.odd","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"odd","resource_key":null},"id_key":"id","id_value":"item-odd"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.odd: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.odd","module":"","resource":"shelf_item.odd","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"odd","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 0 to add, 1 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":1,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
+  - run: tofu show -json <plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |

@@ -4,7 +4,7 @@ description: 'The zone of two items changes: one is deleted first, the other cre
 repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.12.6}
-digest: sha256:ca2bcd863fee0105c091d81f311bfde92ba0e9317b0cab9c1d84cc92d2bb220a
+digest: sha256:f47682a0210f2ab33f59a173238b281ce6a14bfe073000b11cf7a6f6ec0e8270
 steps:
 - preview: preview
   files:
@@ -58,9 +58,8 @@ steps:
       Initializing provider plugins...
       - terraform.io/builtin/terraform is built in to OpenTofu
       - Finding latest version of example.test/acme/shelf...
-      - Installing example.test/acme/shelf v1.0.0 to the shared cache directory...
+      - Installing example.test/acme/shelf v1.0.0...
       - Installed example.test/acme/shelf v1.0.0 (unauthenticated)
-      - Using example.test/acme/shelf v1.0.0 from the shared cache directory
 
       OpenTofu has created a lock file .terraform.lock.hcl to record the provider
       selections it made above. Include this file in your version control repository
@@ -82,7 +81,7 @@ steps:
       (where linux_amd64 is the platform to generate)
 
       OpenTofu has been successfully initialized!
-  - run: tofu plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
@@ -92,7 +91,25 @@ steps:
       {"@level":"info","@message":"shelf_item.db: Plan to replace","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
       {"@level":"info","@message":"terraform_data.job: Plan to replace","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.job","module":"","resource":"terraform_data.job","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"job","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
       {"@level":"info","@message":"Plan: 3 to add, 1 to change, 3 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":3,"change":1,"import":0,"remove":3,"forget":0,"operation":"plan"},"type":"change_summary"}
-  - run: tofu show -json <plan>
+  - run: tofu plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"shelf_item.app: Refreshing state... [id=item-app]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.app: Refresh complete [id=item-app]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.cache: Refreshing state... [id=item-cache]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.cache","module":"","resource":"shelf_item.cache","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"cache","resource_key":null},"id_key":"id","id_value":"item-cache"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.cache: Refresh complete [id=item-cache]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.cache","module":"","resource":"shelf_item.cache","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"cache","resource_key":null},"id_key":"id","id_value":"item-cache"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.db: Refreshing state... [id=item-db]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.db: Refresh complete [id=item-db]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.job: Refreshing state... [id=<id-1>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.job","module":"","resource":"terraform_data.job","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"job","resource_key":null},"id_key":"id","id_value":"<id-1>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.job: Refresh complete [id=<id-1>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.job","module":"","resource":"terraform_data.job","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"job","resource_key":null},"id_key":"id","id_value":"<id-1>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.app: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.cache: Plan to replace","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.cache","module":"","resource":"shelf_item.cache","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"cache","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.db: Plan to replace","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.job: Plan to replace","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.job","module":"","resource":"terraform_data.job","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"job","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 3 to add, 1 to change, 3 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":3,"change":1,"import":0,"remove":3,"forget":0,"operation":"plan"},"type":"change_summary"}
+  - run: tofu show -json <plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |

@@ -4,7 +4,7 @@ description: A check with a data source fails. The stack is in sync, with a note
 repository: octo-org/shop
 cluster: none
 versions: {terraform: v1.14.9}
-digest: sha256:bd866ff7d166a7b34dbbeec8c76ec8ae5427a4d5d560561ce7a209308c31ff4a
+digest: sha256:10cd162f347b0ed9f56d0dcb42cc5a8ed11342513bf76815927ec7c087b81d23
 steps:
 - preview: preview
   files:
@@ -55,7 +55,7 @@ steps:
       - terraform.io/builtin/terraform is built in to Terraform
 
       Terraform has been successfully initialized!
-  - run: terraform plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |

@@ -4,7 +4,7 @@ description: 'A real provider: the time of a time_rotating is over, so it is gon
 repository: octo-org/shop
 cluster: none
 versions: {terraform: v1.14.9}
-digest: sha256:fc88aa7a009d206f8efdde5802d8cf5ee87111900c57703930f781c1e507bc58
+digest: sha256:d413cdc3573a09da825e338cea40037d4b6cbb200720f2a0a3befb74c77edf80
 steps:
 - drift: drift
   files:
@@ -63,18 +63,7 @@ steps:
         terraform providers lock -platform=linux_amd64
       (where linux_amd64 is the platform to generate)
       Terraform has been successfully initialized!
-  - run: terraform plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
-    in: <root>/shop
-    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
-    stdout: |
-      {"@level":"info","@message":"Terraform 1.14.9","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.14.9","type":"version","ui":"1.2"}
-      {"@level":"info","@message":"Plan: 0 to add, 0 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
-  - run: terraform show -json <plan>
-    in: <root>/shop
-    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
-    stdout: |
-      {"format_version":"1.2","terraform_version":"1.14.9","planned_values":{"root_module":{"resources":[{"address":"time_rotating.key","mode":"managed","type":"time_rotating","name":"key","provider_name":"example.test/acme/time","schema_version":0,"values":{"day":2,"hour":0,"id":"2020-01-01T00:00:00Z","minute":0,"month":1,"rfc3339":"2020-01-01T00:00:00Z","rotation_days":null,"rotation_hours":null,"rotation_minutes":null,"rotation_months":null,"rotation_rfc3339":"2020-01-02T00:00:00Z","rotation_years":null,"second":0,"triggers":null,"unix":1577923200,"year":2020},"sensitive_values":{}}]}},"resource_changes":[{"address":"time_rotating.key","mode":"managed","type":"time_rotating","name":"key","provider_name":"example.test/acme/time","change":{"actions":["no-op"],"before":{"day":2,"hour":0,"id":"2020-01-01T00:00:00Z","minute":0,"month":1,"rfc3339":"2020-01-01T00:00:00Z","rotation_days":null,"rotation_hours":null,"rotation_minutes":null,"rotation_months":null,"rotation_rfc3339":"2020-01-02T00:00:00Z","rotation_years":null,"second":0,"triggers":null,"unix":1577923200,"year":2020},"after":{"day":2,"hour":0,"id":"2020-01-01T00:00:00Z","minute":0,"month":1,"rfc3339":"2020-01-01T00:00:00Z","rotation_days":null,"rotation_hours":null,"rotation_minutes":null,"rotation_months":null,"rotation_rfc3339":"2020-01-02T00:00:00Z","rotation_years":null,"second":0,"triggers":null,"unix":1577923200,"year":2020},"after_unknown":{},"before_sensitive":{},"after_sensitive":{}}}],"prior_state":{"format_version":"1.0","terraform_version":"1.14.9","values":{"root_module":{"resources":[{"address":"time_rotating.key","mode":"managed","type":"time_rotating","name":"key","provider_name":"example.test/acme/time","schema_version":0,"values":{"day":2,"hour":0,"id":"2020-01-01T00:00:00Z","minute":0,"month":1,"rfc3339":"2020-01-01T00:00:00Z","rotation_days":null,"rotation_hours":null,"rotation_minutes":null,"rotation_months":null,"rotation_rfc3339":"2020-01-02T00:00:00Z","rotation_years":null,"second":0,"triggers":null,"unix":1577923200,"year":2020},"sensitive_values":{}}]}}},"configuration":{"provider_config":{"time":{"name":"time","full_name":"example.test/acme/time"}},"root_module":{"resources":[{"address":"time_rotating.key","mode":"managed","type":"time_rotating","name":"key","provider_config_key":"time","expressions":{"rfc3339":{"constant_value":"2020-01-01T00:00:00Z"},"rotation_rfc3339":{"constant_value":"2020-01-02T00:00:00Z"}},"schema_version":0}]}},"timestamp":"<time>","applyable":false,"complete":true,"errored":false}
-  - run: terraform plan -input=false -no-color -json -lock-timeout=60s -out=<plan-drift>
+  - run: terraform plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
@@ -84,8 +73,14 @@ steps:
       {"@level":"info","@message":"time_rotating.key: Drift detected (delete)","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"time_rotating.key","module":"","resource":"time_rotating.key","implied_provider":"time","resource_type":"time_rotating","resource_name":"key","resource_key":null},"action":"delete"},"type":"resource_drift"}
       {"@level":"info","@message":"time_rotating.key: Plan to create","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"time_rotating.key","module":"","resource":"time_rotating.key","implied_provider":"time","resource_type":"time_rotating","resource_name":"key","resource_key":null},"action":"create"},"type":"planned_change"}
       {"@level":"info","@message":"Plan: 1 to add, 0 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":1,"change":0,"import":0,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
-  - run: terraform show -json <plan-drift>
+  - run: terraform show -json <plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
       {"format_version":"1.2","terraform_version":"1.14.9","planned_values":{"root_module":{"resources":[{"address":"time_rotating.key","mode":"managed","type":"time_rotating","name":"key","provider_name":"example.test/acme/time","schema_version":0,"values":{"rfc3339":"2020-01-01T00:00:00Z","rotation_days":null,"rotation_hours":null,"rotation_minutes":null,"rotation_months":null,"rotation_rfc3339":"2020-01-02T00:00:00Z","rotation_years":null,"triggers":null},"sensitive_values":{}}]}},"resource_drift":[{"address":"time_rotating.key","mode":"managed","type":"time_rotating","name":"key","provider_name":"example.test/acme/time","change":{"actions":["delete"],"before":{"day":2,"hour":0,"id":"2020-01-01T00:00:00Z","minute":0,"month":1,"rfc3339":"2020-01-01T00:00:00Z","rotation_days":null,"rotation_hours":null,"rotation_minutes":null,"rotation_months":null,"rotation_rfc3339":"2020-01-02T00:00:00Z","rotation_years":null,"second":0,"triggers":null,"unix":1577923200,"year":2020},"after":null,"after_unknown":{},"before_sensitive":{},"after_sensitive":false}}],"resource_changes":[{"address":"time_rotating.key","mode":"managed","type":"time_rotating","name":"key","provider_name":"example.test/acme/time","change":{"actions":["create"],"before":null,"after":{"rfc3339":"2020-01-01T00:00:00Z","rotation_days":null,"rotation_hours":null,"rotation_minutes":null,"rotation_months":null,"rotation_rfc3339":"2020-01-02T00:00:00Z","rotation_years":null,"triggers":null},"after_unknown":{"day":true,"hour":true,"id":true,"minute":true,"month":true,"second":true,"unix":true,"year":true},"before_sensitive":false,"after_sensitive":{}}}],"configuration":{"provider_config":{"time":{"name":"time","full_name":"example.test/acme/time"}},"root_module":{"resources":[{"address":"time_rotating.key","mode":"managed","type":"time_rotating","name":"key","provider_config_key":"time","expressions":{"rfc3339":{"constant_value":"2020-01-01T00:00:00Z"},"rotation_rfc3339":{"constant_value":"2020-01-02T00:00:00Z"}},"schema_version":0}]}},"timestamp":"<time>","applyable":true,"complete":true,"errored":false}
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"Terraform 1.14.9","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.14.9","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"Plan: 0 to add, 0 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}

@@ -4,7 +4,7 @@ description: An object leaves the state and is not deleted.
 repository: octo-org/shop
 cluster: none
 versions: {terraform: v1.14.9}
-digest: sha256:a94b0194d1f40ac240322727cb2c5bdce80e37ca99dda159359fa1641d82f252
+digest: sha256:401adc4e5c6cdef74628f21a25cda3c364545f68bba24bdf2bd2aaf6c4fbf845
 steps:
 - preview: preview
   files:
@@ -46,7 +46,7 @@ steps:
       - terraform.io/builtin/terraform is built in to Terraform
 
       Terraform has been successfully initialized!
-  - run: terraform plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
@@ -54,7 +54,19 @@ steps:
       {"@level":"info","@message":"terraform_data.old: Plan to remove","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.old","module":"","resource":"terraform_data.old","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"old","resource_key":null},"action":"remove","reason":"delete_because_no_resource_config"},"type":"planned_change"}
       {"@level":"info","@message":"Plan: 0 to add, 0 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
       {"@level":"warn","@message":"Warning: Some objects will no longer be managed by Terraform","@module":"terraform.ui","@timestamp":"<time>","diagnostic":{"severity":"warning","summary":"Some objects will no longer be managed by Terraform","detail":"If you apply this plan, Terraform will discard its tracking information for the following objects, but it will not delete them:\n - terraform_data.old\n\nAfter applying this plan, Terraform will no longer manage these objects. You will need to import them into Terraform to manage them again."},"type":"diagnostic"}
-  - run: terraform show -json <plan>
+  - run: terraform plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"Terraform 1.14.9","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.14.9","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"terraform_data.login: Refreshing state... [id=<id-1>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.login","module":"","resource":"terraform_data.login","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"login","resource_key":null},"id_key":"id","id_value":"<id-1>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.login: Refresh complete [id=<id-1>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.login","module":"","resource":"terraform_data.login","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"login","resource_key":null},"id_key":"id","id_value":"<id-1>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.settings: Refreshing state... [id=<id-2>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.settings","module":"","resource":"terraform_data.settings","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"settings","resource_key":null},"id_key":"id","id_value":"<id-2>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.settings: Refresh complete [id=<id-2>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.settings","module":"","resource":"terraform_data.settings","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"settings","resource_key":null},"id_key":"id","id_value":"<id-2>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.old: Plan to remove","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.old","module":"","resource":"terraform_data.old","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"old","resource_key":null},"action":"remove","reason":"delete_because_no_resource_config"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 0 to add, 0 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
+      {"@level":"warn","@message":"Warning: Some objects will no longer be managed by Terraform","@module":"terraform.ui","@timestamp":"<time>","diagnostic":{"severity":"warning","summary":"Some objects will no longer be managed by Terraform","detail":"If you apply this plan, Terraform will discard its tracking information for the following objects, but it will not delete them:\n - terraform_data.old\n\nAfter applying this plan, Terraform will no longer manage these objects. You will need to import them into Terraform to manage them again."},"type":"diagnostic"}
+  - run: terraform show -json <plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |

@@ -4,7 +4,7 @@ description: Two items that were made by hand are imported, and one of them chan
 repository: octo-org/shop
 cluster: none
 versions: {terraform: v1.14.9}
-digest: sha256:55b8cdb94f073867d4c3cbea62f14d44fc7fac3d5e68281179af509b1f8ca900
+digest: sha256:1b7cea8256cde6c9f91e19424c183cf3854e8d03d15c02416e74d954f4bf7ddc
 steps:
 - preview: preview
   files:
@@ -85,7 +85,7 @@ steps:
         terraform providers lock -platform=linux_amd64
       (where linux_amd64 is the platform to generate)
       Terraform has been successfully initialized!
-  - run: terraform plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
@@ -97,7 +97,23 @@ steps:
       {"@level":"info","@message":"shelf_item.bucket: Plan to import","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.bucket","module":"","resource":"shelf_item.bucket","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"bucket","resource_key":null},"action":"import","importing":{"id":"item-CANARY-bucket"}},"type":"planned_change"}
       {"@level":"info","@message":"shelf_item.queue: Plan to update","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.queue","module":"","resource":"shelf_item.queue","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"queue","resource_key":null},"action":"update","importing":{"id":"item-queue"}},"type":"planned_change"}
       {"@level":"info","@message":"Plan: 2 to import, 0 to add, 1 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":1,"import":2,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
-  - run: terraform show -json <plan>
+  - run: terraform plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"Terraform 1.14.9","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.14.9","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"shelf_item.app: Refreshing state... [id=item-app]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.app: Refresh complete [id=item-app]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.bucket: Refreshing state... [id=item-CANARY-bucket]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.bucket","module":"","resource":"shelf_item.bucket","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"bucket","resource_key":null},"id_key":"id","id_value":"item-CANARY-bucket"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.bucket: Refresh complete [id=item-CANARY-bucket]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.bucket","module":"","resource":"shelf_item.bucket","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"bucket","resource_key":null},"id_key":"id","id_value":"item-CANARY-bucket"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.db: Refreshing state... [id=item-db]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.db: Refresh complete [id=item-db]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.queue: Refreshing state... [id=item-queue]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.queue","module":"","resource":"shelf_item.queue","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"queue","resource_key":null},"id_key":"id","id_value":"item-queue"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.queue: Refresh complete [id=item-queue]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.queue","module":"","resource":"shelf_item.queue","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"queue","resource_key":null},"id_key":"id","id_value":"item-queue"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.bucket: Plan to import","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.bucket","module":"","resource":"shelf_item.bucket","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"bucket","resource_key":null},"action":"import","importing":{"id":"item-CANARY-bucket"}},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.queue: Plan to update","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.queue","module":"","resource":"shelf_item.queue","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"queue","resource_key":null},"action":"update","importing":{"id":"item-queue"}},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 2 to import, 0 to add, 1 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":1,"import":2,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
+  - run: terraform show -json <plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
@@ -111,7 +127,7 @@ steps:
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: *init
-  - run: terraform plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     exit: 1

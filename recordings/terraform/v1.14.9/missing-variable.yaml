@@ -4,7 +4,7 @@ description: A variable has no value.
 repository: octo-org/shop
 cluster: none
 versions: {terraform: v1.14.9}
-digest: sha256:5e3e15a9387168d1210c1931fa754c960aeaa9d770947667a0dbd0001aedfec8
+digest: sha256:1f124703274191990efde54c913b8846ed7fd7d33d0182a0c8960135fcc03d61
 steps:
 - preview: preview
   files:
@@ -43,7 +43,7 @@ steps:
       - terraform.io/builtin/terraform is built in to Terraform
 
       Terraform has been successfully initialized!
-  - run: terraform plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     exit: 1

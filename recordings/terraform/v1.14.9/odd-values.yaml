@@ -4,7 +4,7 @@ description: Keys hold dots, blanks and quotes. Numbers differ beyond a float's 
 repository: octo-org/shop
 cluster: none
 versions: {terraform: v1.14.9}
-digest: sha256:9cb1c204a865874b878855fec3d76060ab1f8bde264c7add19424855cc9da33d
+digest: sha256:ed8feebdc0a944f098069e4337a95f212a0ef4001fcdbff79ccaa36c4b066cde
 steps:
 - preview: preview
   files:
@@ -77,14 +77,27 @@ steps:
         terraform providers lock -platform=linux_amd64
       (where linux_amd64 is the platform to generate)
       Terraform has been successfully initialized!
-  - run: terraform plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
       {"@level":"info","@message":"Terraform 1.14.9","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.14.9","type":"version","ui":"1.2"}
       {"@level":"info","@message":"shelf_item.odd: Plan to update","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.odd","module":"","resource":"shelf_item.odd","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"odd","resource_key":null},"action":"update"},"type":"planned_change"}
       {"@level":"info","@message":"Plan: 0 to add, 1 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":1,"import":0,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
-  - run: terraform show -json <plan>
+  - run: terraform plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"Terraform 1.14.9","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.14.9","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"shelf_item.app: Refreshing state... [id=item-app]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.app: Refresh complete [id=item-app]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.db: Refreshing state... [id=item-db]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.db: Refresh complete [id=item-db]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.odd: Refreshing state... [id=item-odd]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.odd","module":"","resource":"shelf_item.odd","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"odd","resource_key":null},"id_key":"id","id_value":"item-odd"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.odd: Refresh complete [id=item-odd]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.odd","module":"","resource":"shelf_item.odd","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"odd","resource_key":null},"id_key":"id","id_value":"item-odd"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.odd: Plan to update","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.odd","module":"","resource":"shelf_item.odd","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"odd","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 0 to add, 1 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":1,"import":0,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
+  - run: terraform show -json <plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |

@@ -4,7 +4,7 @@ description: 'The zone of two items changes: one is deleted first, the other cre
 repository: octo-org/shop
 cluster: none
 versions: {terraform: v1.14.9}
-digest: sha256:87ab482a7c8e8b3521cdabc8c85e79bb25b632730a728bb460df948fbc6b4ec9
+digest: sha256:628926dacf052e4cf4aadd88a70083eb70b0e4faee10b56f53e04946fdfb13ca
 steps:
 - preview: preview
   files:
@@ -79,7 +79,7 @@ steps:
         terraform providers lock -platform=linux_amd64
       (where linux_amd64 is the platform to generate)
       Terraform has been successfully initialized!
-  - run: terraform plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
@@ -89,7 +89,25 @@ steps:
       {"@level":"info","@message":"shelf_item.db: Plan to replace","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
       {"@level":"info","@message":"terraform_data.job: Plan to replace","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.job","module":"","resource":"terraform_data.job","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"job","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
       {"@level":"info","@message":"Plan: 3 to add, 1 to change, 3 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":3,"change":1,"import":0,"remove":3,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
-  - run: terraform show -json <plan>
+  - run: terraform plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"Terraform 1.14.9","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.14.9","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"shelf_item.app: Refreshing state... [id=item-app]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.app: Refresh complete [id=item-app]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.cache: Refreshing state... [id=item-cache]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.cache","module":"","resource":"shelf_item.cache","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"cache","resource_key":null},"id_key":"id","id_value":"item-cache"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.cache: Refresh complete [id=item-cache]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.cache","module":"","resource":"shelf_item.cache","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"cache","resource_key":null},"id_key":"id","id_value":"item-cache"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.db: Refreshing state... [id=item-db]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.db: Refresh complete [id=item-db]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.job: Refreshing state... [id=<id-1>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.job","module":"","resource":"terraform_data.job","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"job","resource_key":null},"id_key":"id","id_value":"<id-1>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.job: Refresh complete [id=<id-1>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.job","module":"","resource":"terraform_data.job","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"job","resource_key":null},"id_key":"id","id_value":"<id-1>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.app: Plan to update","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.cache: Plan to replace","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.cache","module":"","resource":"shelf_item.cache","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"cache","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.db: Plan to replace","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.job: Plan to replace","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.job","module":"","resource":"terraform_data.job","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"job","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 3 to add, 1 to change, 3 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":3,"change":1,"import":0,"remove":3,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
+  - run: terraform show -json <plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |

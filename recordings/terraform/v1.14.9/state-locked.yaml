@@ -1,10 +1,10 @@
 format: 2
 scenario: state-locked
-description: Someone else's apply holds the lock. A preview waits a minute and fails, and so does a deploy.
+description: Someone else's apply holds the lock. A preview does not need it. A deploy waits a minute and fails.
 repository: octo-org/shop
 cluster: none
 versions: {terraform: v1.14.9}
-digest: sha256:382833dd964cdc7922303880b8523ae1355ed46720dc8be44e0f02b1ce13f38b
+digest: sha256:f81d4664175cd4283c39007634cde72645258f717bdc2db64c2e1ada9dbda472
 steps:
 - preview: preview
   files:
@@ -45,14 +45,12 @@ steps:
       - terraform.io/builtin/terraform is built in to Terraform
 
       Terraform has been successfully initialized!
-  - run: terraform plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
-    exit: 1
     stdout: &plan |
       {"@level":"info","@message":"Terraform 1.14.9","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.14.9","type":"version","ui":"1.2"}
-      {"@level":"info","@message":"Acquiring state lock. This may take a few moments...","@module":"terraform.ui","@timestamp":"<time>","type":"state_lock_acquire"}
-      {"@level":"error","@message":"Error: Error acquiring the state lock","@module":"terraform.ui","@timestamp":"<time>","diagnostic":{"severity":"error","summary":"Error acquiring the state lock","detail":"Error message: resource temporarily unavailable\nLock Info:\n  ID:        <id-1>\n  Path:      terraform.tfstate\n  Operation: OperationTypeApply\n  Who:       <who>\n  Version:   1.14.9\n  Created:   <time>\n  Info:      \n\n\nTerraform acquires a state lock to protect the state from being written\nby multiple users at the same time. Please resolve the issue above and try\nagain. For most commands, you can disable locking with the \"-lock=false\"\nflag, but this is not recommended."},"type":"diagnostic"}
+      {"@level":"info","@message":"Plan: 0 to add, 0 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
 - deploy: deploy
   commands:
   - run: terraform version -json
@@ -62,8 +60,7 @@ steps:
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: *init
-  - run: terraform plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
-    exit: 1
     stdout: *plan

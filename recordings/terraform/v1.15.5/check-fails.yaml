@@ -4,7 +4,7 @@ description: A check with a data source fails. The stack is in sync, with a note
 repository: octo-org/shop
 cluster: none
 versions: {terraform: v1.15.5}
-digest: sha256:fae198d42c1a792693f9be64fe35909b0ed09e9f459fd3476172db4ea11f62d4
+digest: sha256:bc82f66350b03404ee50cc0ae99f81364afe109944a2532cbc0e17a0deefeff5
 steps:
 - preview: preview
   files:
@@ -60,7 +60,7 @@ steps:
 
 
       Terraform has been successfully initialized!
-  - run: terraform plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |

@@ -4,7 +4,7 @@ description: Two items that were made by hand are imported, and one of them chan
 repository: octo-org/shop
 cluster: none
 versions: {terraform: v1.15.5}
-digest: sha256:e60eb3671768748ac701fc94782d17f195db9343d2516e9ddd19776e62b9c712
+digest: sha256:8da2721658ec5e19db50d9efa01bc7973f682d482d23052a8ffc93a4b83aad82
 steps:
 - preview: preview
   files:
@@ -91,7 +91,7 @@ steps:
         terraform providers lock -platform=linux_amd64
       (where linux_amd64 is the platform to generate)
       Terraform has been successfully initialized!
-  - run: terraform plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
@@ -103,7 +103,23 @@ steps:
       {"@level":"info","@message":"shelf_item.bucket: Plan to import","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.bucket","module":"","resource":"shelf_item.bucket","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"bucket","resource_key":null},"action":"import","importing":{"id":"item-CANARY-bucket"}},"type":"planned_change"}
       {"@level":"info","@message":"shelf_item.queue: Plan to update","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.queue","module":"","resource":"shelf_item.queue","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"queue","resource_key":null},"action":"update","importing":{"id":"item-queue"}},"type":"planned_change"}
       {"@level":"info","@message":"Plan: 2 to import, 0 to add, 1 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":1,"import":2,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
-  - run: terraform show -json <plan>
+  - run: terraform plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"Terraform 1.15.5","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.15.5","type":"version","ui":"1.3"}
+      {"@level":"info","@message":"shelf_item.app: Refreshing state... [id=item-app]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.app: Refresh complete [id=item-app]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.bucket: Refreshing state... [id=item-CANARY-bucket]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.bucket","module":"","resource":"shelf_item.bucket","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"bucket","resource_key":null},"id_key":"id","id_value":"item-CANARY-bucket"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.bucket: Refresh complete [id=item-CANARY-bucket]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.bucket","module":"","resource":"shelf_item.bucket","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"bucket","resource_key":null},"id_key":"id","id_value":"item-CANARY-bucket"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.db: Refreshing state... [id=item-db]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.db: Refresh complete [id=item-db]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.queue: Refreshing state... [id=item-queue]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.queue","module":"","resource":"shelf_item.queue","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"queue","resource_key":null},"id_key":"id","id_value":"item-queue"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.queue: Refresh complete [id=item-queue]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.queue","module":"","resource":"shelf_item.queue","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"queue","resource_key":null},"id_key":"id","id_value":"item-queue"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.bucket: Plan to import","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.bucket","module":"","resource":"shelf_item.bucket","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"bucket","resource_key":null},"action":"import","importing":{"id":"item-CANARY-bucket"}},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.queue: Plan to update","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.queue","module":"","resource":"shelf_item.queue","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"queue","resource_key":null},"action":"update","importing":{"id":"item-queue"}},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 2 to import, 0 to add, 1 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":1,"import":2,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
+  - run: terraform show -json <plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
@@ -117,7 +133,7 @@ steps:
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: *init
-  - run: terraform plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     exit: 1

@@ -4,7 +4,7 @@ description: A variable has no value.
 repository: octo-org/shop
 cluster: none
 versions: {terraform: v1.15.5}
-digest: sha256:ed2ea5a04cbf1289b550b982e76880a3ecc4138477d556e4e27362a2f6f609d7
+digest: sha256:70a2d4a14a1e881c25d026f5cc142ac51b1321ee78613a7cfcbb998f8e5ed9c8
 steps:
 - preview: preview
   files:
@@ -46,7 +46,7 @@ steps:
 
 
       Terraform has been successfully initialized!
-  - run: terraform plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     exit: 1

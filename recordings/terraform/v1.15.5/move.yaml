@@ -4,7 +4,7 @@ description: Two objects get new addresses, and one of them changes as well.
 repository: octo-org/shop
 cluster: none
 versions: {terraform: v1.15.5}
-digest: sha256:8ef9c41cc8564f25cc6e4806cdd70cfaf9c51cc7fed4f4addb8d9faa1448c966
+digest: sha256:1bd8a58aa70e227a511414a47f983387d4558d0a6781008945f9f636365b8b2e
 steps:
 - preview: preview
   files:
@@ -55,7 +55,7 @@ steps:
 
 
       Terraform has been successfully initialized!
-  - run: terraform plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
@@ -63,7 +63,19 @@ steps:
       {"@level":"info","@message":"terraform_data.account: Plan to move","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.account","module":"","resource":"terraform_data.account","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"account","resource_key":null},"previous_resource":{"addr":"terraform_data.login","module":"","resource":"terraform_data.login","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"login","resource_key":null},"action":"move"},"type":"planned_change"}
       {"@level":"info","@message":"terraform_data.options: Plan to update","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.options","module":"","resource":"terraform_data.options","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"options","resource_key":null},"previous_resource":{"addr":"terraform_data.settings","module":"","resource":"terraform_data.settings","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"settings","resource_key":null},"action":"update"},"type":"planned_change"}
       {"@level":"info","@message":"Plan: 0 to add, 1 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":1,"import":0,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
-  - run: terraform show -json <plan>
+  - run: terraform plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"Terraform 1.15.5","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.15.5","type":"version","ui":"1.3"}
+      {"@level":"info","@message":"terraform_data.account: Refreshing state... [id=<id-1>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.account","module":"","resource":"terraform_data.account","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"account","resource_key":null},"id_key":"id","id_value":"<id-1>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.account: Refresh complete [id=<id-1>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.account","module":"","resource":"terraform_data.account","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"account","resource_key":null},"id_key":"id","id_value":"<id-1>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.options: Refreshing state... [id=<id-2>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.options","module":"","resource":"terraform_data.options","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"options","resource_key":null},"id_key":"id","id_value":"<id-2>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.options: Refresh complete [id=<id-2>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.options","module":"","resource":"terraform_data.options","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"options","resource_key":null},"id_key":"id","id_value":"<id-2>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.account: Plan to move","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.account","module":"","resource":"terraform_data.account","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"account","resource_key":null},"previous_resource":{"addr":"terraform_data.login","module":"","resource":"terraform_data.login","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"login","resource_key":null},"action":"move"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.options: Plan to update","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.options","module":"","resource":"terraform_data.options","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"options","resource_key":null},"previous_resource":{"addr":"terraform_data.settings","module":"","resource":"terraform_data.settings","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"settings","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 0 to add, 1 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":1,"import":0,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
+  - run: terraform show -json <plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |

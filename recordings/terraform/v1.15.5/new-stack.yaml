@@ -4,7 +4,7 @@ description: Nothing is deployed yet, and a module has keys with dots, blanks an
 repository: octo-org/shop
 cluster: none
 versions: {terraform: v1.15.5}
-digest: sha256:a97dc77d297650175e9f28e1b267b43d7efa02b95f48ef21307b6d5b5b5a4fcd
+digest: sha256:acac7f5a145e3880c5b0514ac70968419ab1054f7c7df1048869d845dc05cbad
 steps:
 - preview: preview
   files:
@@ -55,16 +55,20 @@ steps:
 
 
       Terraform has been successfully initialized!
-  - run: terraform plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
-    stdout: |
+    stdout: &plan |
       {"@level":"info","@message":"Terraform 1.15.5","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.15.5","type":"version","ui":"1.3"}
       {"@level":"info","@message":"module.net[\"eu.1\"].terraform_data.vpc[\"a.b/c \\\"q\\\"\"]: Plan to create","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"module.net[\"eu.1\"].terraform_data.vpc[\"a.b/c \\\"q\\\"\"]","module":"module.net[\"eu.1\"]","resource":"terraform_data.vpc[\"a.b/c \\\"q\\\"\"]","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"vpc","resource_key":"a.b/c \"q\""},"action":"create"},"type":"planned_change"}
       {"@level":"info","@message":"terraform_data.login: Plan to create","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.login","module":"","resource":"terraform_data.login","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"login","resource_key":null},"action":"create"},"type":"planned_change"}
       {"@level":"info","@message":"terraform_data.settings: Plan to create","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.settings","module":"","resource":"terraform_data.settings","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"settings","resource_key":null},"action":"create"},"type":"planned_change"}
       {"@level":"info","@message":"Plan: 3 to add, 0 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":3,"change":0,"import":0,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
-  - run: terraform show -json <plan>
+  - run: terraform plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *plan
+  - run: terraform show -json <plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |

@@ -4,7 +4,7 @@ description: After a good plan, a precondition fails. The tool still writes half
 repository: octo-org/shop
 cluster: none
 versions: {terraform: v1.15.5}
-digest: sha256:f93913b8e1f9d291113d64de10ef47218a19966bd53992fe33e3a7f1fd1e7fb0
+digest: sha256:47fd20e577375f090d70ad6691ce55bb2ad660e16f5e6631686266f0ba964a31
 steps:
 - preview: preview
   files:
@@ -54,16 +54,20 @@ steps:
 
 
       Terraform has been successfully initialized!
-  - run: terraform plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
-    stdout: |
+    stdout: &plan |
       {"@level":"info","@message":"Terraform 1.15.5","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.15.5","type":"version","ui":"1.3"}
       {"@level":"info","@message":"terraform_data.guarded: Plan to create","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.guarded","module":"","resource":"terraform_data.guarded","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"guarded","resource_key":null},"action":"create"},"type":"planned_change"}
       {"@level":"info","@message":"terraform_data.login: Plan to create","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.login","module":"","resource":"terraform_data.login","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"login","resource_key":null},"action":"create"},"type":"planned_change"}
       {"@level":"info","@message":"terraform_data.settings: Plan to create","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.settings","module":"","resource":"terraform_data.settings","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"settings","resource_key":null},"action":"create"},"type":"planned_change"}
       {"@level":"info","@message":"Plan: 3 to add, 0 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":3,"change":0,"import":0,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
-  - run: terraform show -json <plan>
+  - run: terraform plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *plan
+  - run: terraform show -json <plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
@@ -88,7 +92,7 @@ steps:
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: *init
-  - run: terraform plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     exit: 1
@@ -98,3 +102,6 @@ steps:
       {"@level":"info","@message":"terraform_data.settings: Plan to create","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.settings","module":"","resource":"terraform_data.settings","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"settings","resource_key":null},"action":"create"},"type":"planned_change"}
       {"@level":"info","@message":"Plan: 2 to add, 0 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":2,"change":0,"import":0,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
       {"@level":"error","@message":"Error: Resource precondition failed","@module":"terraform.ui","@timestamp":"<time>","diagnostic":{"severity":"error","summary":"Resource precondition failed","detail":"The mode is wrong.","range":{"filename":"more.tf","start":{"line":5,"column":23,"byte":141},"end":{"line":5,"column":49,"byte":167}},"snippet":{"context":"resource \"terraform_data\" \"guarded\"","code":"      condition     = endswith(var.mode, \"good\")","start_line":5,"highlight_start_offset":22,"highlight_end_offset":48,"values":[{"traversal":"var.mode","statement":"is \"CANARY-mode-bad\""}]}},"type":"diagnostic"}
+  - run: terraform state pull
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}

@@ -4,7 +4,7 @@ description: A value that is known only after the deploy stands in a list, a map
 repository: octo-org/shop
 cluster: none
 versions: {terraform: v1.15.5}
-digest: sha256:6b119cbc4cb12beb0e17e9678572ce367aa376c50d8bff33dd327b4070878864
+digest: sha256:5b12a0d49aea5445fc6f61712e66037d772f82b1243dba33718eb7d4c1b51220
 steps:
 - preview: preview
   files:
@@ -87,7 +87,7 @@ steps:
         terraform providers lock -platform=linux_amd64
       (where linux_amd64 is the platform to generate)
       Terraform has been successfully initialized!
-  - run: terraform plan -input=false -no-color -json -refresh=false -lock-timeout=60s -out=<plan>
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
@@ -95,7 +95,21 @@ steps:
       {"@level":"info","@message":"shelf_item.db: Plan to update","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"update"},"type":"planned_change"}
       {"@level":"info","@message":"shelf_item.report: Plan to update","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.report","module":"","resource":"shelf_item.report","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"report","resource_key":null},"action":"update"},"type":"planned_change"}
       {"@level":"info","@message":"Plan: 0 to add, 2 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":2,"import":0,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
-  - run: terraform show -json <plan>
+  - run: terraform plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"Terraform 1.15.5","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.15.5","type":"version","ui":"1.3"}
+      {"@level":"info","@message":"shelf_item.app: Refreshing state... [id=item-app]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.app: Refresh complete [id=item-app]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.db: Refreshing state... [id=item-db]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.db: Refresh complete [id=item-db]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.report: Refreshing state... [id=item-report]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.report","module":"","resource":"shelf_item.report","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"report","resource_key":null},"id_key":"id","id_value":"item-report"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.report: Refresh complete [id=item-report]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.report","module":"","resource":"shelf_item.report","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"report","resource_key":null},"id_key":"id","id_value":"item-report"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.db: Plan to update","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.report: Plan to update","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.report","module":"","resource":"shelf_item.report","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"report","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 0 to add, 2 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":2,"import":0,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
+  - run: terraform show -json <plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
