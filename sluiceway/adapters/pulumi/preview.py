@@ -21,7 +21,7 @@ from sluiceway.adapters.pulumi.projects import Project, read_project
 from sluiceway.adapters.pulumi.properties import Secrets
 from sluiceway.adapters.pulumi.random_names import RandomNames
 from sluiceway.adapters.pulumi.resource_options import ResourceOptions
-from sluiceway.adapters.pulumi.saved_plan import leave_open
+from sluiceway.adapters.pulumi.saved_plan import leave_file_assets_open, leave_open
 from sluiceway.adapters.pulumi.stack_file import private_copy
 from sluiceway.adapters.pulumi.state import Config, State
 from sluiceway.adapters.unreadable import Unreadable
@@ -222,6 +222,8 @@ def _read(place: Workplace, request: _Request, context: Context, outcome: Outcom
     file = request.plan if place.stack.options.get("exactPlan", True) else None
     if file and root:
         leave_open(file, root, values.of(root))
+    if file and context.project.program_directory != context.project.file.parent:
+        leave_file_assets_open(file, values.new_values)
     sealer = Sealer(place, context, values, options, names)
     return Reading(
         context,

@@ -2,7 +2,7 @@
 
 import json
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -10,6 +10,7 @@ from sluiceway.adapters.json_trees import Tree, child, mapping
 from sluiceway.adapters.pulumi.changes import DELETED_FIRST, Planned
 from sluiceway.adapters.pulumi.events import Step, Stream
 from sluiceway.adapters.pulumi.properties import UNKNOWN, holds_resource
+from sluiceway.adapters.pulumi.unstated import assets_without_hash
 from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.reasons import Reason
 
@@ -28,6 +29,28 @@ def leave_open(file: Path, root: Step, outputs: Tree) -> None:
         for planned in (mapping(differences.get("adds")), mapping(differences.get("updates"))):
             planned.update(dict.fromkeys(whole & planned.keys(), UNKNOWN))
         file.write_text(json.dumps(plan), "ascii")
+
+
+def leave_file_assets_open(file: Path, inputs: Mapping[str, Tree]) -> None:
+    """Make each of the changed ``inputs``, by URN, unknown in the plan ``file`` if it holds a path without a hash.
+
+    Pulumi compares such an asset by its content, and looks for that beside the project file. If ``main`` names another
+    directory it finds none, and no deploy could match its plan. The seal covers the content.
+    """
+    keys = {
+        urn: {key for key, value in values.items() if _holds_unhashed_path(value)} for urn, values in inputs.items()
+    }
+    plan = _read(file) if any(keys.values()) else {}
+    for urn, resource_plan in mapping(plan.get("resourcePlans")).items():
+        differences = mapping(child(child(resource_plan, "goal"), "inputDiff"))
+        for planned in (mapping(differences.get("adds")), mapping(differences.get("updates"))):
+            planned.update(dict.fromkeys(keys.get(urn, set()) & planned.keys(), UNKNOWN))
+    if plan:
+        file.write_text(json.dumps(plan), "ascii")
+
+
+def _holds_unhashed_path(value: Any) -> bool:
+    return any(asset.get("path") for asset in assets_without_hash(value))
 
 
 def _read(file: Path) -> Tree:

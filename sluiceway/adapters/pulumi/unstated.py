@@ -63,7 +63,7 @@ def _add_values(unstated: Unstated, step: Step, values: PlannedValues, names: Ra
             unstated.add(is_unsealed=is_withheld(value))
         if names.are_in(canonical(value)):
             unstated.add(is_unsealed=False)
-    for asset in _assets_without_hash([printed, planned]):
+    for asset in assets_without_hash([printed, planned]):
         unstated.add(is_unsealed=False)
         unstated.asset_paths.update(filter(None, [text(asset.get("path"))]))
         unstated.has_remote_asset |= bool(asset.get("uri"))
@@ -75,11 +75,11 @@ def _changes_without_keys(step: Step) -> bool:
     return step.op in ("update", "replace") and not (has_keys or step.is_component or is_provider(step.urn))
 
 
-def _assets_without_hash(tree: Any) -> Iterator[Tree]:
+def assets_without_hash(tree: Any) -> Iterator[Tree]:
     """Yield assets and archives that have no hash, and any other special value that this reader does not know."""
     if isinstance(tree, dict) and SIGNATURE in tree:
         if is_marked(tree) or tree.get("hash") or tree[SIGNATURE] == _RESOURCE_REFERENCE:
             return
         yield tree
     for value in (*mapping(tree).values(), *items(tree)):
-        yield from _assets_without_hash(value)
+        yield from assets_without_hash(value)

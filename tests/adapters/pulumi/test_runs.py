@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from sluiceway.adapters.pulumi.errors import WITHHELD
-from sluiceway.adapters.pulumi.properties import EXPORTED, UNKNOWN
+from sluiceway.adapters.pulumi.properties import EXPORTED, SIGNATURE, UNKNOWN
 from sluiceway.processes import Outcome
 from sluiceway.processes.environment import command_environment
 from tests.adapters.pulumi.stand_in import (
@@ -18,6 +18,7 @@ from tests.adapters.pulumi.stand_in import (
     failing,
     lines,
     outputs,
+    plan_of,
     printed,
     replacement,
     said,
@@ -134,6 +135,17 @@ def test_a_resource_that_is_exported_as_a_whole_is_left_open_in_the_plan(pulumi)
 
     assert deployed(pulumi, [outputs({}, planned)], printed(outputs({}, planned))).outcome == "deployed"
     assert pulumi.plan["resourcePlans"][ROOT]["goal"]["outputDiff"] == {"adds": {"whole": UNKNOWN, "number": 1.5}}
+
+
+@pytest.mark.parametrize("main", ["bin", "./"])
+def test_an_asset_that_pulumi_cant_find_from_the_project_is_left_open_in_the_plan(pulumi, tmp_path, main):
+    (tmp_path / "app/bin").mkdir()
+    (tmp_path / "app/Pulumi.yaml").write_text(f"name: app\nruntime: python\nmain: {main}")
+    inputs = {"box": {SIGNATURE: "c44067f5952c0a294b673a41bacd8c17", "path": "a.txt"}, "text": "1"}
+    pulumi.plan = plan_of(db=inputs)
+
+    assert deployed(pulumi, [create(**inputs)], printed(create(**inputs))).outcome == "deployed"
+    assert pulumi.plan == plan_of(db=inputs | ({"box": UNKNOWN} if main == "bin" else {}))
 
 
 VIOLATED = said(f"resource {urn('app')} violates plan: properties changed: ~~text[{{CANARY, ~~CANARY[}}!={{b}}]")

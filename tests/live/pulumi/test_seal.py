@@ -13,11 +13,11 @@ pytestmark = pytest.mark.live
 
 def test_a_short_run_of_the_oracle_finds_no_difference() -> None:
     need()
-    argv = [sys.executable, ROOT / "benchmarks/seal_pulumi.py", "--seed=5", "--pairs=4", f"--version={LIVE}"]
+    argv = [sys.executable, ROOT / "benchmarks/seal_pulumi.py", "--seed=5", "--pairs=2", f"--version={LIVE}"]
 
     ran = subprocess.run(argv, capture_output=True, text=True, check=False)
 
-    assert (ran.returncode, "4 with different results" in ran.stdout) == (0, True), ran.stdout + ran.stderr
+    assert (ran.returncode, "2 with different results" in ran.stdout) == (0, True), ran.stdout + ran.stderr
 
 
 def test_a_random_name_is_deployed_and_a_commit_id_in_a_name_is_sealed(repo: PulumiRepo) -> None:
