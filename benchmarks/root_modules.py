@@ -177,7 +177,7 @@ def from_data(checkout: Checkout, chance: random.Random) -> str:
     repeat, use = chance.choice(
         (
             ("", f"{data}.outputs.role"),
-            ("", f'{data}["outputs"]["role"]'),
+            ("", f'{data}.outputs["role"]'),
             ("", f"[for key, value in {data}.outputs : value][0]"),
             ("", f"[{data}][0].outputs.role"),
             ("", f"one({data}[*].outputs.role)"),
