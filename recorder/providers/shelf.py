@@ -2,6 +2,7 @@
 
 import json
 import re
+import shutil
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
@@ -34,12 +35,14 @@ def read(arguments: Sequence[str]) -> tuple[str, str, dict[str, Any]]:
 def by_hand(directory: Path, arguments: Sequence[str]) -> None:
     """Change an item in ``directory``.
 
-    ``set`` overwrites fields, or makes the item. ``remove`` deletes it. After ``jam``, the provider fails to delete it.
+    ``set`` overwrites fields, or makes the item. ``remove`` deletes it. After ``jam``, the provider fails to read or
+    delete it, until ``set`` makes it anew.
     """
     verb, item, fields = read(arguments)
     file = directory / f"{item}.json"
     if verb == "set":
         directory.mkdir(parents=True, exist_ok=True)
+        shutil.rmtree(file, ignore_errors=True)
         before = json.loads(file.read_bytes()) if file.is_file() else {"revision": 1}
         file.write_text(json.dumps(before | fields), "utf-8")
         return

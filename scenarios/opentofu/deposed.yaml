@@ -14,5 +14,6 @@ steps:
   - outside: [shelf, jam, cache-1]
   - {edit: shop/more.tf, old: cache-1, new: cache-2}
   - {deploy: arranged, may_fail: true}
+  - outside: [shelf, set, cache-1, '{"size": 1}']
   - {edit: shop/more.tf, old: size = 1, new: size = 2}
   - preview: recorded

@@ -10,5 +10,6 @@ steps:
       }
   - outside: [<tool>, -chdir=shop, apply, -auto-approve, -no-color]
     running: '(local-exec): working'
+  - {write: shop/new.tf, text: 'resource "terraform_data" "new" {}'}
   - preview: recorded
   - deploy: recorded

@@ -4,7 +4,7 @@ description: The provider makes two items and refuses the third, in words that q
 repository: octo-org/shop
 cluster: none
 versions: {terraform: v1.14.9}
-digest: sha256:c3d5580244789ce705c9d8cdcea1fc397d8bf6db3a59f9fab269e6bfcb0dc62d
+digest: sha256:e5361e1290a89070ea4d04110502d7676ea394f9865d8b9cc88a908044d5e631
 steps:
 - deploy: deploy
   files:
@@ -118,7 +118,7 @@ steps:
       {
         "version": 4,
         "terraform_version": "1.14.9",
-        "serial": 4,
+        "serial": 1,
         "lineage": "<id-1>",
         "outputs": {},
         "resources": [

@@ -4,7 +4,7 @@ description: A replace creates the new item and fails to delete the old one. The
 repository: octo-org/shop
 cluster: none
 versions: {terraform: v1.14.9}
-digest: sha256:eeb454aee46c99c41a3cae164374450c58e28a619be47b1d77ed9863871e4cb5
+digest: sha256:f09d8a899818d09f446d3c9572b8d6a22392266919612b5a8e149e90238bd3b8
 steps:
 - preview: preview
   files:
@@ -87,199 +87,18 @@ steps:
   - run: terraform plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
-    exit: 1
     stdout: |
       {"@level":"info","@message":"Terraform 1.14.9","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.14.9","type":"version","ui":"1.2"}
       {"@level":"info","@message":"shelf_item.app: Refreshing state... [id=item-app]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_start"}
       {"@level":"info","@message":"shelf_item.app: Refresh complete [id=item-app]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_complete"}
       {"@level":"info","@message":"shelf_item.cache: Refreshing state... [id=item-cache-1]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.cache","module":"","resource":"shelf_item.cache","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"cache","resource_key":null},"id_key":"id","id_value":"item-cache-1"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.cache: Refresh complete [id=item-cache-1]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.cache","module":"","resource":"shelf_item.cache","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"cache","resource_key":null},"id_key":"id","id_value":"item-cache-1"},"type":"refresh_complete"}
       {"@level":"info","@message":"shelf_item.db: Refreshing state... [id=item-db]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_start"}
       {"@level":"info","@message":"shelf_item.db: Refresh complete [id=item-db]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_complete"}
-      {"@level":"info","@message":"Plan: 0 to add, 0 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
-      {"@level":"error","@message":"Error: Can't read the shelf","@module":"terraform.ui","@timestamp":"<time>","diagnostic":{"severity":"error","summary":"Can't read the shelf","detail":"read <tmp>/state/shelf/cache-1.json: is a directory","address":"shelf_item.cache","range":{"filename":"more.tf","start":{"line":1,"column":31,"byte":30},"end":{"line":1,"column":32,"byte":31}},"snippet":{"context":"resource \"shelf_item\" \"cache\"","code":"resource \"shelf_item\" \"cache\" {","start_line":1,"highlight_start_offset":30,"highlight_end_offset":31,"values":[]}},"type":"diagnostic"}
-  - run: terraform state pull
-    in: <root>/shop
-    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
-    stdout: |+
-      {
-        "version": 4,
-        "terraform_version": "1.14.9",
-        "serial": 4,
-        "lineage": "<id-1>",
-        "outputs": {},
-        "resources": [
-          {
-            "mode": "managed",
-            "type": "shelf_item",
-            "name": "app",
-            "provider": "provider[\"example.test/acme/shelf\"]",
-            "instances": [
-              {
-                "schema_version": 0,
-                "attributes": {
-                  "access": {
-                    "token": "CANARY-TOKEN-1",
-                    "url": "shelf://app"
-                  },
-                  "any": null,
-                  "id": "item-app",
-                  "labels": null,
-                  "name": "app",
-                  "password": null,
-                  "region": null,
-                  "revision": 1,
-                  "rule": [],
-                  "secret_wo": null,
-                  "secret_wo_version": null,
-                  "size": null,
-                  "step": [],
-                  "tags": {
-                    "banner": "CANARY-app-banner",
-                    "db": "item-db"
-                  },
-                  "tags_all": {
-                    "banner": "CANARY-app-banner",
-                    "db": "item-db"
-                  },
-                  "wait": null,
-                  "zone": null
-                },
-                "sensitive_attributes": [
-                  [
-                    {
-                      "type": "get_attr",
-                      "value": "access"
-                    },
-                    {
-                      "type": "get_attr",
-                      "value": "token"
-                    }
-                  ],
-                  [
-                    {
-                      "type": "get_attr",
-                      "value": "password"
-                    }
-                  ]
-                ],
-                "identity_schema_version": 0,
-                "dependencies": [
-                  "shelf_item.db"
-                ]
-              }
-            ]
-          },
-          {
-            "mode": "managed",
-            "type": "shelf_item",
-            "name": "cache",
-            "provider": "provider[\"example.test/acme/shelf\"]",
-            "instances": [
-              {
-                "schema_version": 0,
-                "attributes": {
-                  "access": {
-                    "token": "CANARY-TOKEN-1",
-                    "url": "shelf://cache-1"
-                  },
-                  "any": null,
-                  "id": "item-cache-1",
-                  "labels": null,
-                  "name": "cache-1",
-                  "password": null,
-                  "region": null,
-                  "revision": 1,
-                  "rule": [],
-                  "secret_wo": null,
-                  "secret_wo_version": null,
-                  "size": 1,
-                  "step": [],
-                  "tags": null,
-                  "tags_all": null,
-                  "wait": null,
-                  "zone": null
-                },
-                "sensitive_attributes": [
-                  [
-                    {
-                      "type": "get_attr",
-                      "value": "access"
-                    },
-                    {
-                      "type": "get_attr",
-                      "value": "token"
-                    }
-                  ],
-                  [
-                    {
-                      "type": "get_attr",
-                      "value": "password"
-                    }
-                  ]
-                ],
-                "identity_schema_version": 0,
-                "create_before_destroy": true
-              }
-            ]
-          },
-          {
-            "mode": "managed",
-            "type": "shelf_item",
-            "name": "db",
-            "provider": "provider[\"example.test/acme/shelf\"]",
-            "instances": [
-              {
-                "schema_version": 0,
-                "attributes": {
-                  "access": {
-                    "token": "CANARY-TOKEN-1",
-                    "url": "shelf://db"
-                  },
-                  "any": null,
-                  "id": "item-db",
-                  "labels": null,
-                  "name": "db",
-                  "password": "CANARY-credentials-password",
-                  "region": null,
-                  "revision": 1,
-                  "rule": [],
-                  "secret_wo": null,
-                  "secret_wo_version": null,
-                  "size": 10,
-                  "step": [],
-                  "tags": null,
-                  "tags_all": null,
-                  "wait": null,
-                  "zone": "north"
-                },
-                "sensitive_attributes": [
-                  [
-                    {
-                      "type": "get_attr",
-                      "value": "access"
-                    },
-                    {
-                      "type": "get_attr",
-                      "value": "token"
-                    }
-                  ],
-                  [
-                    {
-                      "type": "get_attr",
-                      "value": "password"
-                    }
-                  ]
-                ],
-                "identity_schema_version": 0
-              }
-            ]
-          }
-        ],
-        "check_results": null
-      }
-
-  - run: terraform providers schema -json
+      {"@level":"info","@message":"shelf_item.cache: Plan to replace","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.cache","module":"","resource":"shelf_item.cache","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"cache","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 1 to add, 0 to change, 1 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":1,"change":0,"import":0,"remove":1,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
+  - run: terraform show -json <plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
-      {"format_version":"1.0","provider_schemas":{"example.test/acme/shelf":{"provider":{"version":0,"block":{"attributes":{"dir":{"type":"string","description":"Where the items are kept; else SHELF_DIR.","description_kind":"plain","optional":true}},"description_kind":"plain"}},"resource_schemas":{"shelf_item":{"version":0,"block":{"attributes":{"access":{"nested_type":{"attributes":{"token":{"type":"string","description_kind":"plain","computed":true,"sensitive":true},"url":{"type":"string","description_kind":"plain","computed":true}},"nesting_mode":"single"},"description_kind":"plain","computed":true},"any":{"type":"dynamic","description_kind":"plain","optional":true},"id":{"type":"string","description_kind":"plain","computed":true},"labels":{"type":["set","string"],"description_kind":"plain","optional":true},"name":{"type":"string","description_kind":"plain","required":true},"password":{"type":"string","description_kind":"plain","optional":true,"sensitive":true},"region":{"type":"string","description":"Comes back in lower case, as some APIs do it.","description_kind":"plain","optional":true},"revision":{"type":"number","description_kind":"plain","computed":true},"secret_wo":{"type":"string","description_kind":"plain","optional":true,"write_only":true},"secret_wo_version":{"type":"number","description_kind":"plain","optional":true},"size":{"type":"number","description_kind":"plain","optional":true},"tags":{"type":["map","string"],"description_kind":"plain","optional":true},"tags_all":{"type":["map","string"],"description":"A copy of tags, known when planned; marks do not travel.","description_kind":"plain","computed":true},"wait":{"type":"number","description":"Seconds that a write takes.","description_kind":"plain","optional":true},"zone":{"type":"string","description_kind":"plain","optional":true}},"block_types":{"rule":{"nesting_mode":"set","block":{"attributes":{"key":{"type":"string","description_kind":"plain","optional":true,"sensitive":true},"note":{"type":"string","description_kind":"plain","optional":true},"port":{"type":"number","description_kind":"plain","optional":true}},"description_kind":"plain"}},"step":{"nesting_mode":"list","block":{"attributes":{"key":{"type":"string","description_kind":"plain","optional":true,"sensitive":true},"note":{"type":"string","description_kind":"plain","optional":true},"port":{"type":"number","description_kind":"plain","optional":true}},"description_kind":"plain"}}},"description_kind":"plain"}}},"data_source_schemas":{"shelf_item":{"version":0,"block":{"attributes":{"name":{"type":"string","description_kind":"plain","required":true},"revision":{"type":"number","description_kind":"plain","computed":true},"size":{"type":"number","description_kind":"plain","computed":true}},"description_kind":"plain"}}},"ephemeral_resource_schemas":{"shelf_token":{"version":0,"block":{"attributes":{"value":{"type":"string","description_kind":"plain","computed":true}},"description_kind":"plain"}}},"action_schemas":{"shelf_ring":{"block":{"attributes":{"text":{"type":"string","description_kind":"plain","required":true}},"description_kind":"plain"}}}}}}
+      {"format_version":"1.2","terraform_version":"1.14.9","planned_values":{"root_module":{"resources":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://app"},"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner","db":"item-db"},"tags_all":{"banner":"CANARY-app-banner","db":"item-db"},"wait":null,"zone":null},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}}},{"address":"shelf_item.cache","mode":"managed","type":"shelf_item","name":"cache","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"any":null,"labels":null,"name":"cache-2","password":null,"region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":2,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":null},"sensitive_values":{"access":{},"rule":[],"step":[]}},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://db"},"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[]}}]}},"resource_changes":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","change":{"actions":["no-op"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://app"},"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner","db":"item-db"},"tags_all":{"banner":"CANARY-app-banner","db":"item-db"},"wait":null,"zone":null},"after":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://app"},"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner","db":"item-db"},"tags_all":{"banner":"CANARY-app-banner","db":"item-db"},"wait":null,"zone":null},"after_unknown":{},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}},"after_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}}}},{"address":"shelf_item.cache","mode":"managed","type":"shelf_item","name":"cache","provider_name":"example.test/acme/shelf","change":{"actions":["create","delete"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://cache-1"},"any":null,"id":"item-cache-1","labels":null,"name":"cache-1","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":1,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":null},"after":{"any":null,"labels":null,"name":"cache-2","password":null,"region":null,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":2,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":null},"after_unknown":{"access":true,"id":true,"revision":true,"rule":[],"step":[]},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[]},"after_sensitive":{"access":{},"password":true,"rule":[],"step":[]},"replace_paths":[["name"]]},"action_reason":"replace_because_cannot_update"},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","change":{"actions":["no-op"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://db"},"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"after":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://db"},"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"after_unknown":{},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[]},"after_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[]}}}],"prior_state":{"format_version":"1.0","terraform_version":"1.14.9","values":{"root_module":{"resources":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://app"},"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner","db":"item-db"},"tags_all":{"banner":"CANARY-app-banner","db":"item-db"},"wait":null,"zone":null},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}},"depends_on":["shelf_item.db"]},{"address":"shelf_item.cache","mode":"managed","type":"shelf_item","name":"cache","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://cache-1"},"any":null,"id":"item-cache-1","labels":null,"name":"cache-1","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":1,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":null},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[]}},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://db"},"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[]}}]}}},"configuration":{"provider_config":{"shelf":{"name":"shelf","full_name":"example.test/acme/shelf"}},"root_module":{"resources":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_config_key":"shelf","expressions":{"name":{"constant_value":"app"},"tags":{"references":["shelf_item.db.id","shelf_item.db"]}},"schema_version":0},{"address":"shelf_item.cache","mode":"managed","type":"shelf_item","name":"cache","provider_config_key":"shelf","expressions":{"name":{"constant_value":"cache-2"},"size":{"constant_value":2}},"schema_version":0},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_config_key":"shelf","expressions":{"name":{"constant_value":"db"},"password":{"constant_value":"CANARY-credentials-password"},"size":{"constant_value":10},"zone":{"constant_value":"north"}},"schema_version":0}]}},"timestamp":"<time>","applyable":true,"complete":true,"errored":false}

@@ -4,7 +4,7 @@ description: A plan fails, and a provider quotes a secret of the state. Only the
 repository: octo-org/shop
 cluster: none
 versions: {terraform: v1.14.9}
-digest: sha256:3ad0ebf224a219bcf6143fb5f4eb4a7142f83506448927cb0574ca4f0e865b97
+digest: sha256:329e9ac527aeb25ab8ccbbaca7a10e8020d4d28629d261fe005ae8657da8da93
 steps:
 - preview: preview
   files:
@@ -89,7 +89,7 @@ steps:
       {
         "version": 4,
         "terraform_version": "1.14.9",
-        "serial": 3,
+        "serial": 1,
         "lineage": "<id-1>",
         "outputs": {},
         "resources": [

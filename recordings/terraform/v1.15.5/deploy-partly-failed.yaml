@@ -4,7 +4,7 @@ description: The provider makes two items and refuses the third, in words that q
 repository: octo-org/shop
 cluster: none
 versions: {terraform: v1.15.5}
-digest: sha256:abd5da3948955ebd4322ef09607923e790946f4a14693f75b01557e5b7ce8c3e
+digest: sha256:8bcf598d5f8a30de19d5b2fc87609d12ea6b768880a2f22d4f96fca1595d743f
 steps:
 - deploy: deploy
   files:
@@ -121,7 +121,7 @@ steps:
       {
         "version": 4,
         "terraform_version": "1.15.5",
-        "serial": 4,
+        "serial": 1,
         "lineage": "<id-1>",
         "outputs": {},
         "resources": [

@@ -4,7 +4,7 @@ description: A plan fails, and a provider quotes a secret of the state. Only the
 repository: octo-org/shop
 cluster: none
 versions: {terraform: v1.15.5}
-digest: sha256:1f9ba72cd20b0c7d3904ab35b62022f7e015e5933f78e24517c38c67b6971c1a
+digest: sha256:21a46d7b537cb9c28e94006eb4e9fdeee75dfc39bf1ae383aef9b7db90f85ba8
 steps:
 - preview: preview
   files:
@@ -95,7 +95,7 @@ steps:
       {
         "version": 4,
         "terraform_version": "1.15.5",
-        "serial": 3,
+        "serial": 1,
         "lineage": "<id-1>",
         "outputs": {},
         "resources": [

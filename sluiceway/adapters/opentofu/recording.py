@@ -12,6 +12,7 @@ def rules(tool: Tool) -> RecordingRules:
             Fixed("time", r'"@?timestamp":"([^"]+)"'),
             Fixed("time", r"Created: +(\d{4}-[^\\\n]+)"),
             Fixed("who", r"Who: +([^\\\n]+)"),
+            Fixed("serial", r'"serial": ?([1-9]\d*)', text="1"),
             Fixed("seconds", r'"elapsed_seconds":(\d+)', text="0"),
             Fixed("took", r"(?:after|\[) ?((?:\d+m)?\d+s)\b"),
             Numbered("id", r"\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b"),
