@@ -2,11 +2,11 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
-from functools import cached_property
 from typing import Any
 
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.json_trees import Tree, child, loaded, mapping
+from sluiceway.adapters.lazy import lazy
 from sluiceway.adapters.opentofu.commands import Commands
 from sluiceway.adapters.opentofu.plan.secrets import state_secrets
 from sluiceway.adapters.opentofu.tools import json_of
@@ -37,7 +37,7 @@ class Hindsight:
             self._names[kind, resource_type] = names if blocks else None
         return self._names[kind, resource_type]
 
-    @cached_property
+    @lazy
     def _providers(self) -> list[Any]:
         pull = self._commands.state()  # takes the same variables, for a backend or an encryption that needs them
         argv = (pull.argv[0], "providers", "schema", "-json", *pull.argv[3:])

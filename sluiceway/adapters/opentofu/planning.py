@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
-from functools import cached_property
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.json_trees import Tree, loaded, text
+from sluiceway.adapters.lazy import lazy
 from sluiceway.adapters.opentofu.code.configuration import Configuration
 from sluiceway.adapters.opentofu.errors import StepFailed, failure
 from sluiceway.adapters.opentofu.initialising import ReadyStack, initialised
@@ -58,7 +58,7 @@ class PlanRun:
             raise StepFailed(Failure(reason) if reason else failure(command, outcome, self.heard.diagnostics))
         self.digest, self.replayed = digest_of(self.file), outcome.replayed
 
-    @cached_property
+    @lazy
     def reading(self) -> Reading:
         """The content of the plan. Reading it masks its secrets."""
         if self.heard.outline.is_empty and self.heard.version is not None:
@@ -77,7 +77,7 @@ class PlanRun:
         if self.reading.tree:
             report_diagnostics(self.ready, self.heard.diagnostics, shown=True)
 
-    @cached_property
+    @lazy
     def configuration(self) -> Configuration:
         """The code that the plan was made from."""
         return load_configuration(self.ready.commands, (scope for scope, _ in configured_modules(self.reading.tree)))
@@ -124,7 +124,7 @@ class Planner:
             self._plain = self._run(PlanRun(self.ready, "plan", refresh=False), is_quiet=is_quiet)
         return self._plain
 
-    @cached_property
+    @lazy
     def refreshing(self) -> PlanRun:
         """The plan that reads every object first, which is what a deploy does."""
         run = self._run(PlanRun(self.ready, "plan-refreshed", refresh=True, lock=self.keep), is_quiet=False)
@@ -140,7 +140,7 @@ class Planner:
         plain = self.plain(is_quiet=is_quiet)
         return plain.heard.outline.has_changes or bool(plain.reading.changes) or self._changes_a_provider
 
-    @cached_property
+    @lazy
     def _changes_a_provider(self) -> bool:
         commands = self.ready.commands
         if not any("alias" in code for module in commands.modules for code in module.files.values()):

@@ -2,6 +2,7 @@
 
 import json
 import stat
+import threading
 import zipfile
 from contextlib import nullcontext
 from dataclasses import dataclass, field, replace
@@ -14,7 +15,7 @@ from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome
 from sluiceway.processes.environment import command_environment
 from sluiceway.runs.deploy import Approved, deploy_stack
-from sluiceway.runs.preview import preview_stack
+from sluiceway.runs.preview import preview_stack, preview_stacks
 from tests.fakes import CONFLICT, World
 
 PRINTED = {path.stem: path.read_text(encoding="utf-8") for path in Path(__file__).with_name("update").iterdir()}
@@ -284,3 +285,18 @@ def test_with_an_unknown_argument_all_code_counts_but_not_its_layout(tofu, old, 
         return tofu.preview().hash
 
     assert (hash_of(CODE) != hash_of(CODE.replace(old, new))) == counts
+
+
+def test_stacks_run_each_command_concurrently(tofu):
+    both_running = threading.Barrier(2, timeout=20)
+
+    class Meeting(Tofu):
+        def wait(self):
+            if self.asked[-1].argv[1] in ("plan", "show"):
+                both_running.wait()
+            return super().wait()
+
+    stacks = [NET, replace(NET, id="b", options={**NET.options, "workspace": "b"})]
+    job = replace(tofu.job(*stacks), concurrency=2, open_runner=lambda *_given: nullcontext(Meeting(tofu.world)))
+
+    assert [row.state for row in preview_stacks(job, stacks)] == ["pending"] * 2

@@ -58,7 +58,7 @@ class PlanValues:
     def changed_in_refresh(self, read: Reference) -> set[str]:
         """Return the attributes that ``read`` selects and for which the refresh found another value."""
         paths = {path[:1] for _, path in self._selections(read)} if read.target in self._drift else set()
-        changed = set()
+        changed = set[str]()
         for change in self._drift.get(read.target, ()):
             before, after = mapping(change.get("before")), mapping(change.get("after"))
             names = before.keys() | after.keys() if () in paths else {path[0] for path in paths}
