@@ -156,7 +156,7 @@ def _measure_time(bench: _Bench, rounds: int) -> None:
 
 def _measure_disk(bench: _Bench) -> None:
     """Note the size of the checkout and the temporary directory before each plan. ``du`` counts a file only once."""
-    bench.wrap_tool('[ "$1" != plan ] || du -smc "$HOME/repo" "$TMPDIR" 2>/dev/null | tail -n 1 >> "$HOME/sizes"')
+    bench.wrap_tool('[ "$1" != plan ] || du -smc "$HOME/repo" "$HOME/tmp" 2>/dev/null | tail -n 1 >> "$HOME/sizes"')
     names = [f"stack{number}" for number in range(STACKS)]
     bench.write(dict.fromkeys(names, ""))
     for name in names:
