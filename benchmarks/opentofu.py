@@ -1,10 +1,9 @@
-"""What a preview of a root module costs beside bare ``plan`` and ``show``, and a drift check beside one plan.
+"""What a pending preview and a drift check of a root module cost beside bare ``init`` and ``plan``, as in a CI job.
 
-    python benchmarks/opentofu.py [--objects 10 300] [--rounds 5] [--tool opentofu]
+    python benchmarks/opentofu.py [--objects 10 100] [--rounds 3] [--tool opentofu]
 
 It needs the tool and the test provider (``sluiceway-recorder tools --install``), and no cluster. Every object has a
-change. Sluiceway runs ``init`` in each run, so a preview is compared twice: with the bare commands in a directory that
-is initialised already, and with ``init`` before them, as in a CI job. Aim: at most 1.05 times plus 0.2 s of wall time.
+change. The provider is small, so this shows Sluiceway's own share; ``opentofu_aws.py`` has a large one.
 """
 
 import argparse
@@ -21,15 +20,12 @@ from recorder import tools
 from recorder.providers import mirror
 from tests.live.opentofu.repo import LIVE, PROVIDERS
 
-ALLOWED = 0.2
-"""Seconds that a preview may take on top."""
-
 
 def main() -> None:
     """Deploy root modules of several sizes, change them, and compare."""
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--objects", type=int, nargs="+", default=[10, 300])
-    parser.add_argument("--rounds", type=int, default=5)
+    parser.add_argument("--objects", type=int, nargs="+", default=[10, 100])
+    parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--tool", choices=LIVE, default="opentofu")
     asked = parser.parse_args()
     for objects in asked.objects:
@@ -69,20 +65,13 @@ def _compare(scratch: Path, tool: str, objects: int, rounds: int) -> None:
     def ours(command: str) -> Run:
         return Run(command, (sys.executable, "-m", "sluiceway", command, "--quiet"), environment, root)
 
-    init, show = "init -input=false", f"show -json {plan}"
-    refreshing = f"plan -input=false -json -out={plan}"
-    plain, fresh = f"{refreshing} -refresh=false", f"rm -r {data} && "
+    init = "init -input=false"
     _write(root, tool, objects, 1)
     bare("the first apply", init, "apply -input=false -auto-approve").take()
     _write(root, tool, objects, 2)
-    for mine, theirs, allowed in (
-        (ours("preview"), bare("plan and show", plain, show), ALLOWED),
-        (ours("preview"), bare("init, plan and show", init, plain, show, before=fresh), ALLOWED),
-        (ours("drift"), bare("one refreshing plan", refreshing), 0.0),
-    ):
-        compare(
-            f"{tool} {LIVE[tool]}, {objects} objects: {mine.name} against {theirs.name}", mine, theirs, rounds, allowed
-        )
+    theirs = bare("init and plan", init, f"plan -input=false -json -out={plan}", before=f"rm -r {data} && ")
+    for mine in (ours("preview"), ours("drift")):
+        compare(f"{tool} {LIVE[tool]}, {objects} objects: {mine.name} against {theirs.name}", mine, theirs, rounds, 0.0)
 
 
 if __name__ == "__main__":

@@ -3,6 +3,7 @@ example: opentofu-basic
 repository: octo-org/shop
 stacks: [{path: shop, tool: <tool>, options: {localState: true}}]
 steps:
+  - deploy: arranged
   - write: shop/more.tf
     text: |
       resource "terraform_data" "slow" {

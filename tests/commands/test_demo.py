@@ -84,7 +84,7 @@ def test_the_whole_tour_needs_no_tool(program: Program, monkeypatch: pytest.Monk
         "by kubectl (Update, subresource scale",
         "by kubectl-patch (Update, 2026-11-30T12:30:04Z)",  # the recording holds a stand-in for the time
         "another field manager holds",
-        "update  shelf_item db\n",
+        "a deploy would replace shelf_item.db",
         "REPLACE shelf_item db\n",
         "~ zone  (forces the replace)\n",
         "DELETE  shelf:index:Item db#db-1\n",
