@@ -85,7 +85,7 @@ class OpenTofuAdapter:
     def build(self, stacks: Sequence[Stack], root: Path, runner: Runner, private: Path) -> dict[str, Path | Failure]:  # noqa: ARG002
         """Give the stacks the directory in which ``init`` keeps its results for as long as the job lasts."""
         lasting = private / self.tool
-        (lasting / "plugins").mkdir(parents=True, exist_ok=True)
+        lasting.mkdir(parents=True, exist_ok=True)
         return {stack.id: lasting for stack in stacks}
 
     def preview(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:

@@ -4,10 +4,12 @@
 """
 
 import json
+import random
 
 import pytest
 
 from sluiceway.runs.deploy import Approved
+from tests.adapters.opentofu.test_hcl import PIECES
 from tests.adapters.opentofu.test_runs import PRINTED, tofu  # noqa: F401 - a fixture
 
 # ruff: noqa: F811
@@ -107,3 +109,21 @@ def test_a_file_that_is_edited_during_the_prompt_is_not_deployed(tofu):
 def test_an_ephemeral_setting_of_a_provider_is_named_on_the_row(tofu):
     arrange(tofu, 'variable "role" { ephemeral = true }\nprovider "aws" { role = var.role }')
     assert "only providers take from the environment or read (var.role)" in tofu.preview().notes[-1]
+
+
+FRAGMENTS = [
+    *PIECES,
+    *("file(", "fileset(", "format(", "templatefile(", "for x in ", " : ", ",", ".", "[", ")", "*", "?", "../", "%s"),
+    *("var.v", "local.l", "module.m", "data.aws_caller_identity.me", "each.key", "path.module", "x", "\\u0000", "\0"),
+]
+
+
+@pytest.mark.parametrize("rounds", [60, pytest.param(600, marks=pytest.mark.slow)])
+def test_any_code_is_sealed_without_a_crash(tofu, rounds):
+    chance = random.Random(rounds)  # noqa: S311 - seeded
+    for _ in range(rounds):
+        first, second = ("".join(chance.choices(FRAGMENTS, k=chance.randrange(1, 14))) for _ in range(2))
+        blocks = [f'resource "terraform_data" "a" {{\noutput = [local.l, {first}]\n}}', f"locals {{\nl = {second}\n}}"]
+        arrange(tofu, "\n".join([*blocks, chance.choice(["", "provider {}", "output {}", "module {}", "data {}"])]))
+        row = tofu.preview()
+        assert row.hash, (blocks, row.reason)

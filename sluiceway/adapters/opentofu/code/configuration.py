@@ -186,7 +186,7 @@ class Configuration:
                 if block.type == "locals":
                     for name, expression in block.attributes.items():
                         index.setdefault(("local", name), []).append(Block(attributes={name: expression}))
-                else:
+                elif block.labels or block.type not in ("module", "output", "variable"):  # else the tool refuses it
                     alias = (block.text("alias"),) if block.type == "provider" else ()
                     index.setdefault(tuple(map(str, (block.type, *block.labels, *alias))), []).append(block)
         return self._indexes[module]

@@ -10,6 +10,8 @@ from typing import Any
 from sluiceway.adapters.opentofu.code import hcl
 from sluiceway.adapters.opentofu.code.hcl import Block, Expression, Quoted
 
+MANIFEST = "modules.json"
+
 LARGEST = 32 << 20
 """Bytes. A larger file is not read; in a root module it is a problem."""
 
@@ -124,6 +126,15 @@ def text_of(file: Path) -> str:
         return file.read_bytes().decode("utf-8-sig", "replace") if is_readable else ""
     except (OSError, ValueError):
         return ""
+
+
+def installed_modules(directory: Path) -> dict[str, dict[str, Any]]:
+    """Return the entries of the manifest that ``init`` keeps in ``directory``, by key, such as ``vpc.subnets``."""
+    try:
+        entries = json.loads(text_of(directory / MANIFEST))["Modules"]
+        return {entry["Key"]: entry for entry in entries if type(entry["Key"]) is type(entry["Dir"]) is str}
+    except (ValueError, LookupError, TypeError, RecursionError):
+        return {}
 
 
 def settings_in(file: Path) -> dict[str, Expression]:

@@ -4,7 +4,6 @@ A failed plan has no marks to read, and a provider drops the mark when it copies
 "secret": whatever can't be followed counts as one, and ``nonsensitive()`` changes nothing.
 """
 
-import json
 import os
 import re
 from collections.abc import Callable, Container, Iterable, Iterator, Sequence
@@ -13,9 +12,8 @@ from enum import Flag, auto
 from functools import cached_property
 from pathlib import Path
 
-from sluiceway.adapters.json_trees import child, items, text
 from sluiceway.adapters.opentofu.code.hcl import Block, Expression, Quoted
-from sluiceway.adapters.opentofu.code.modules import Module, is_local, text_of
+from sluiceway.adapters.opentofu.code.modules import Module, installed_modules, is_local
 
 SensitiveNames = Callable[[str, str], Container[str] | None]
 """Takes ``resource`` or ``data`` and a type. Returns the attributes that its provider marks, or None if unknown."""
@@ -194,7 +192,7 @@ class Sensitivity:
     @cached_property
     def _callers(self) -> dict[Module, set[tuple[Module, str]]]:
         """For each module, the modules that call it and the names of those calls."""
-        installed = _installed_modules(self._data_directory)
+        installed = [(key, entry["Dir"]) for key, entry in installed_modules(self._data_directory / "modules").items()]
         directories = {"": self.root} | {key: self.module_in(self.root.directory / path) for key, path in installed}
         callers: dict[Module, set[tuple[Module, str]]] = {}
         for key, module in directories.items():
@@ -206,15 +204,6 @@ class Sensitivity:
                 if block.labels and is_local(source := block.text("source")):
                     callers.setdefault(self.module_in(module.directory / source), set()).add((module, block.labels[0]))
         return callers
-
-
-def _installed_modules(data_directory: Path) -> list[tuple[str, str]]:
-    """Return the key, such as ``vpc.subnets``, and the directory of each module that ``init`` listed."""
-    try:
-        manifest = json.loads(text_of(data_directory / "modules" / "modules.json"))
-    except (ValueError, RecursionError):
-        return []
-    return [(text(child(entry, "Key")), text(child(entry, "Dir"))) for entry in items(child(manifest, "Modules"))]
 
 
 def _named(module: Module, blocks: Iterable[Block], name: str) -> list[Value]:

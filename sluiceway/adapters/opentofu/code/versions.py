@@ -107,7 +107,10 @@ def _required(tool: str, directory: Path) -> Iterator[_Constraint]:
     constraints = _required_versions(module)
     if tool == "opentofu":
         # Since 1.12 it ignores required_version in *.tf, which is often about an old Terraform.
-        supported = [*_TESTED[tool], *(each.lowest for each in constraints if each.lowest >= TOOLS[tool].floor)]
+        supported = [
+            *_TESTED[tool],
+            *(constraint.lowest for constraint in constraints if constraint.lowest >= TOOLS[tool].floor),
+        ]
         if not any(_allow(constraints, version) for version in supported[:_MAX_CANDIDATES]):
             constraints = _required_versions(Module(directory, (".tofu", ".tofu.json")))
         for block in (inner for outer in module.blocks("language") for inner in outer.of("compatible_with")):
@@ -117,7 +120,9 @@ def _required(tool: str, directory: Path) -> Iterator[_Constraint]:
 
 def _required_versions(module: Module) -> list[_Constraint]:
     blocks = (block for body in module.bodies("required_version") for block in body.of("terraform"))
-    return [each for block in blocks for each in _parsed(block.text("required_version"), "required_version")]
+    return [
+        constraint for block in blocks for constraint in _parsed(block.text("required_version"), "required_version")
+    ]
 
 
 def _parsed(text: str, origin: str) -> Iterator[_Constraint]:

@@ -12,27 +12,22 @@ from typing import Any
 
 from sluiceway.adapters.input_files import digest_of_files, real_path, walk_files
 from sluiceway.adapters.opentofu.code.configuration import Configuration, Node, Scope
-from sluiceway.adapters.opentofu.code.modules import Module, is_local, text_of
+from sluiceway.adapters.opentofu.code.modules import MANIFEST, Module, installed_modules, is_local
 from sluiceway.adapters.opentofu.commands import Commands
 from sluiceway.adapters.private_files import write_atomically
-
-_MANIFEST = "modules.json"
-
-_Records = dict[str, dict[str, Any]]
-"""The entries of a manifest by their key: the names of the calls, joined by dots."""
 
 
 def reuse_fetched_modules(commands: Commands) -> None:
     """Before ``init``: tell it which modules the checkout has, so that it fetches only what it would for the user."""
     shutil.rmtree(commands.data / "modules", ignore_errors=True)
-    if records := _read(commands.place.directory / commands.fetched_modules):
+    if records := installed_modules(commands.place.directory / commands.fetched_modules):
         _write(commands.data / "modules", records)
 
 
 def keep_fetched_modules(commands: Commands) -> None:
     """After ``init``: move what it fetched into the checkout, and correct both manifests."""
     private, relative = commands.data / "modules", commands.fetched_modules
-    kept, records = commands.place.directory / relative, _read(private)
+    kept, records = commands.place.directory / relative, installed_modules(private)
     fetched = sorted(path for path in private.glob("*") if path.is_dir())
     if not fetched:
         return
@@ -71,7 +66,7 @@ def _content(package: Path) -> str:
 
 def load_configuration(commands: Commands, scopes: Iterable[Scope]) -> Configuration:
     """Return the code of the modules that ``scopes`` lead to. Each caller has to come before what it calls."""
-    records, root = _read(commands.data / "modules"), commands.modules[0]
+    records, root = installed_modules(commands.data / "modules"), commands.modules[0]
     by_directory = {real_path(module.directory): module for module in commands.modules}
     modules: dict[Scope, Module | None] = {(): root}
     configuration = Configuration(modules)
@@ -88,13 +83,5 @@ def load_configuration(commands: Commands, scopes: Iterable[Scope]) -> Configura
     return configuration
 
 
-def _read(directory: Path) -> _Records:
-    try:
-        records = json.loads(text_of(directory / _MANIFEST))["Modules"]
-        return {record["Key"]: record for record in records if isinstance(record["Dir"], str)}
-    except (ValueError, LookupError, TypeError, RecursionError):
-        return {}
-
-
-def _write(directory: Path, records: _Records) -> None:
-    write_atomically(directory / _MANIFEST, json.dumps({"Modules": list(records.values())}).encode())
+def _write(directory: Path, records: dict[str, dict[str, Any]]) -> None:
+    write_atomically(directory / MANIFEST, json.dumps({"Modules": list(records.values())}).encode())
