@@ -84,4 +84,4 @@ def test_a_failed_function_does_not_quote_the_copy_of_a_secret(repo: TofuRepo) -
     repo.put_out()
     repo.write("app/copy.tf", 'resource "terraform_data" "b" { input = tonumber(terraform_data.a.output) }')
 
-    assert '"v" parameter: cannot convert "***" to number' in repo.preview().err
+    assert '"v" parameter, in tonumber() (the rest is left out' in repo.preview().err
