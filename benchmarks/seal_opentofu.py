@@ -24,7 +24,6 @@ import time
 import zipfile
 from collections import Counter
 from collections.abc import Iterator
-from contextlib import contextmanager
 from itertools import count
 from pathlib import Path
 
@@ -35,6 +34,7 @@ from recorder.providers import mirror, shelf
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import ProcessRunner
+from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.runs.deploy import Approved, deploy_stack
 from sluiceway.runs.job import Job
 from sluiceway.runs.preview import preview_stack
@@ -132,11 +132,6 @@ class Workspace:
             raise RuntimeError(f"{words[0]} failed:\n{process.stderr.decode()}")
 
     def _job(self) -> Job:
-        @contextmanager
-        def private_directory() -> Iterator[Path]:
-            with tempfile.TemporaryDirectory() as name:
-                yield Path(name)
-
         def report_bug(_stack: Stack, error: Exception) -> None:
             raise error
 

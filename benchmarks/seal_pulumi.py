@@ -24,7 +24,6 @@ import tempfile
 import time
 from collections import Counter
 from collections.abc import Iterator
-from contextlib import contextmanager
 from dataclasses import dataclass
 from itertools import count, islice
 from pathlib import Path
@@ -39,6 +38,7 @@ from sluiceway.adapters.pulumi import adapter
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import ProcessRunner
+from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.runs.deploy import Approved, deploy_stack
 from sluiceway.runs.job import Job
 from sluiceway.runs.preview import preview_stack
@@ -188,11 +188,6 @@ class Workspace:
 
     def job(self) -> Job:
         """Return what Sluiceway runs in."""
-
-        @contextmanager
-        def private_directory() -> Iterator[Path]:
-            with tempfile.TemporaryDirectory() as name:
-                yield Path(name)
 
         def report_bug(_stack: Stack, error: Exception) -> None:
             raise error

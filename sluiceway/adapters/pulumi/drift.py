@@ -83,5 +83,5 @@ def _with_repair(coded: Sequence[Change], repair: Reading, found: Sequence[Chang
 
 
 def _all_gone(steps: Sequence[Step]) -> bool:
-    ops = [it.op for it in steps if not it.is_component and not is_provider(it.urn)]
+    ops = [step.op for step in steps if not step.is_component and not is_provider(step.urn)]
     return len(ops) > 1 and set(ops) == {"delete"}
