@@ -91,8 +91,13 @@ def _begin_copy(private: Path, missing: Iterable[Dependency]) -> Path:
     """Make a chart in ``private`` that lists ``missing`` and holds nothing else, for helm to build."""
     copy = private / f"chart-{os.urandom(8).hex()}"
     copy.mkdir(0o700)
-    says = {"apiVersion": "v2", "name": "missing", "version": "1.0.0", "dependencies": list(map(asdict, missing))}
-    (copy / charts.FILE).write_text(json.dumps(says, ensure_ascii=False), "utf-8", "surrogateescape")
+    # Helm refuses a name that is listed twice without an alias. Packages are named after the chart, so any alias does.
+    entries = [
+        {**asdict(dependency), "alias": f"dependency-{number}"}
+        for number, dependency in enumerate(dict.fromkeys(missing))
+    ]
+    metadata = {"apiVersion": "v2", "name": "missing", "version": "1.0.0", "dependencies": entries}
+    (copy / charts.FILE).write_text(json.dumps(metadata, ensure_ascii=False), "utf-8", "surrogateescape")
     (copy / dependencies.SUBCHARTS).mkdir()
     return copy
 
