@@ -1,4 +1,4 @@
-description: helm and its diff plugin say which version they are. No cluster is reached.
+description: helm says which version it is. No cluster is reached.
 example: helm-basic
 repository: octo-org/shop
 steps:

@@ -29,6 +29,9 @@ from sluiceway.recordings.reading import find, load_recording
 _TIME = re.compile(r"<time-step-(\d+)>")
 """What a recording holds in the place of a time."""
 
+_ONCE_ALWAYS_RUN = {("helm", "diff", "version")}
+"""The commands that older recordings have in every step, and that today only some steps need."""
+
 
 class Replay:
     """Answers the commands of one recorded step: each recorded command once, in order, from any thread.
@@ -103,7 +106,9 @@ class Replay:
         return tuple(
             f"{command.asked} (step {self.step.name}, command {number})"
             for number, command in enumerate(self.step.commands, 1)
-            if number not in self._used and number not in self._older.optional
+            if number not in self._used
+            and number not in self._older.optional
+            and command.asked.argv not in _ONCE_ALWAYS_RUN
         )
 
     def take(

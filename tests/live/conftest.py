@@ -1,5 +1,6 @@
 """A cluster for each version, started once and shared, and for each test a repo with a namespace of its own."""
 
+import os
 import re
 import secrets
 from collections.abc import Iterator
@@ -21,6 +22,9 @@ from tests.recorded import CLIENTS, VERSIONS, minor_of
 pytest.register_assert_rewrite("tests.live.reader")  # so that a page that differs is shown as a diff
 
 
+_TOOL_BY_FIXTURE = {"kubectl_version": "kubectl", "helm_version": "helm"}
+
+
 @pytest.fixture(scope="session", params=VERSIONS["kubectl"])
 def kubectl_version(request: pytest.FixtureRequest) -> str:
     return request.param
@@ -29,6 +33,21 @@ def kubectl_version(request: pytest.FixtureRequest) -> str:
 @pytest.fixture(scope="session", params=VERSIONS["helm"], ids=lambda version: f"helm-{version[1:]}")
 def helm_version(request: pytest.FixtureRequest) -> str:
     return request.param
+
+
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """Run only tests marked ``every_version`` with the older kubectl and helm, unless ``LIVE_VERSIONS=all``."""
+    if os.environ.get("LIVE_VERSIONS") == "all":
+        return
+    left_out = [item for item in items if _uses_older_version(item) and not item.get_closest_marker("every_version")]
+    config.hook.pytest_deselected(items=left_out)
+    left_out_ids = {item.nodeid for item in left_out}
+    items[:] = [item for item in items if item.nodeid not in left_out_ids]
+
+
+def _uses_older_version(item: pytest.Item) -> bool:
+    params = item.callspec.params if hasattr(item, "callspec") else {}
+    return any(params.get(fixture) in VERSIONS[tool][:-1] for fixture, tool in _TOOL_BY_FIXTURE.items())
 
 
 @pytest.fixture(scope="session")
@@ -91,10 +110,7 @@ def widgets(repo: Repo) -> Iterator[dict[str, Any]]:
 
 @pytest.fixture(scope="session")
 def helm_cluster(helm_version: str) -> Iterator[LocalCluster]:
-    """A control plane with a node, that the tests of one helm share. Without the diff plugin they are skipped."""
-    missing = helm_repo.missing()
-    if missing:
-        pytest.skip(missing)
+    """A control plane with a node, that the tests of one helm share."""
     try:
         with LocalCluster(minor_of("helm", helm_version), nodes=1) as cluster:
             yield cluster
@@ -122,7 +138,7 @@ def shop(
         f"{name}-{secrets.token_hex(3)}",
         helm_home,
         helm=tools.need("helm", helm_version[1:]).path,
-        plugins=tools.need(tools.PLUGIN, tools.PLUGIN_WANTED).path.parent,
+        plugins=helm_repo.plugin_directory(),
     )
     made.server.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": made.namespace}})
     return made

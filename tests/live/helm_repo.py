@@ -5,17 +5,18 @@ import shlex
 import shutil
 import subprocess
 import time
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+import pytest
 import yaml
 
 from recorder import tools
 from sluiceway.model.paths import write_path
 from sluiceway.model.trees import changed_paths
-from tests.live.repo import CANARY, ROOT, SECONDS, Answer, Repo, documents
+from tests.live.repo import CANARY, MODULE, ROOT, SECONDS, Answer, Repo, documents
 from tests.live.server import ServerError
 
 EXAMPLE = ROOT / "examples" / "helm-basic"
@@ -33,15 +34,17 @@ Objects = dict[str, Any]
 class HelmRepo(Repo):
     """A repo whose stacks are releases in ``namespace``. ``helm`` is the real one, ``plugins`` its plugin directory.
 
-    On PATH stands a script that notes each command line of helm; kubectl is for the person alone.
+    On PATH stands a script that notes each command line of helm; kubectl is for the person alone. Without ``plugins``
+    a test is skipped when it reaches a command that runs the diff plugin.
     """
 
     helm: Path = Path()
-    plugins: Path = Path()
+    plugins: Path | None = None
 
     def __post_init__(self) -> None:
         super().__post_init__()
-        self.environment["HELM_PLUGINS"] = str(self.plugins)
+        if self.plugins:
+            self.environment["HELM_PLUGINS"] = str(self.plugins)
 
     @property
     def major(self) -> int:
@@ -99,6 +102,11 @@ class HelmRepo(Repo):
         return file
 
     # The person.
+
+    def start(self, *arguments: str, python: Sequence[str] = MODULE, **environment: str) -> "subprocess.Popen[str]":
+        if self.plugins is None and "HELM_PLUGINS" not in environment and runs_plugin(arguments):
+            pytest.skip(missing())
+        return super().start(*arguments, python=python, **environment)
 
     def ended(self, process: "subprocess.Popen[str]", before: int = 0, *, shows: bool = False) -> Answer:
         answer = super().ended(process, before, shows=shows)
@@ -245,6 +253,17 @@ def custom_kind(group: str, kind: str) -> Any:
             "versions": [version],
         },
     }
+
+
+def runs_plugin(arguments: Sequence[str]) -> bool:
+    """Tell whether a command of the product needs the diff plugin for a Helm stack."""
+    return arguments[0] in ("drift", "diff") or "--repair-drift" in arguments
+
+
+def plugin_directory() -> Path | None:
+    """Return the value for ``HELM_PLUGINS``; None if the diff plugin is not installed."""
+    plugin = tools.find(tools.PLUGIN, tools.PLUGIN_WANTED)
+    return plugin.path.parent if isinstance(plugin, tools.Found) else None
 
 
 def missing() -> str:

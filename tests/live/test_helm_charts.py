@@ -4,6 +4,7 @@ import shutil
 from typing import Any
 
 import pytest
+import yaml
 
 from sluiceway.recordings.reading import files_in
 from tests.live.helm_repo import HelmRepo
@@ -154,32 +155,40 @@ def failing(shop: HelmRepo, **environment: str) -> Any:
     return seen.row["reason"]
 
 
-def test_a_machine_without_helm_or_its_plugin(shop: HelmRepo) -> None:
+@pytest.mark.every_version
+def test_only_drift_and_diff_need_the_plugin(shop: HelmRepo) -> None:
+    shop.configure(shop.stack())
+    shop.chart(config_map("c"))
+    without = {"HELM_PLUGINS": str(shop.machine / "nowhere")}
+
+    shop.put_out(**without)
+    assert shop.config_maps() == {"c"}
+
+    checked = shop.drift(**without)
+    reason = checked.row["driftReason"]
+    assert (checked.code, reason["kind"], reason["names"]["needed"]) == (1, "tool-missing", "3.15.11")
+    assert "helm plugin install" in reason["text"]
+    assert ("--verify=false" in reason["text"]) == (shop.major == 4)
+    shown = shop.run("diff", "app", **without)
+    assert (shown.code, "helm plugin install" in shown.out + shown.err) == (1, True)
+
+    shop.write("broken/diff/plugin.yaml", "name: diff\nversion: 3.15.11\ncommand: $HELM_PLUGIN_DIR/bin/diff\n")
+    reason = shop.drift(HELM_PLUGINS=str(shop.root / "broken")).row["driftReason"]
+    assert (reason["kind"], "can't be started" in reason["text"]) == ("tool-missing", True)
+
+    shop.hook('if [ "$1 $2" = "diff version" ]; then echo 3.15.10; exit; fi')
+    reason = shop.drift(**without).row["driftReason"]
+    assert reason["kind"] == "tool-too-old"
+    assert (reason["names"]["found"], reason["names"]["needed"]) == ("3.15.10", "3.15.11")
+
+
+def test_a_helm_that_is_missing_or_too_old(shop: HelmRepo) -> None:
     shop.configure(shop.stack())
     shop.chart(config_map("c"))
 
     reason = failing(shop, PATH="/usr/bin:/bin")
     assert (reason["kind"], reason["names"]["tool"]) == ("tool-missing", "helm")
-
-    nowhere = shop.machine / "nowhere"
-    reason = failing(shop, HELM_PLUGINS=str(nowhere))
-    assert (reason["kind"], reason["names"]["needed"]) == ("tool-missing", "3.15.11")
-    assert "helm plugin install" in reason["text"]
-
-    broken = shop.machine / "broken"
-    shutil.copytree(shop.plugins / "diff", broken / "diff", ignore=shutil.ignore_patterns("bin"))
-    reason = failing(shop, HELM_PLUGINS=str(broken))
-    assert reason["kind"] == "tool-missing", reason
-    assert "can't be started" in reason["text"]
-
-    # check and stacks need no tool.
     assert shop.run("check", PATH="/usr/bin:/bin").code == 0
-    assert shop.preview().code == 0
-
-
-def test_a_helm_or_a_plugin_that_is_too_old(shop: HelmRepo) -> None:
-    shop.configure(shop.stack())
-    shop.chart(config_map("c"))
 
     shop.hook('if [ "$1" = version ]; then printf v3.17.3; exit; fi')
     reason = failing(shop)
@@ -188,10 +197,25 @@ def test_a_helm_or_a_plugin_that_is_too_old(shop: HelmRepo) -> None:
         {"tool": "helm", "found": "v3.17.3", "needed": "v3.18.0"},
     )
 
-    shop.hook('if [ "$1 $2" = "diff version" ]; then echo 3.15.10; exit; fi')
-    reason = failing(shop)
-    assert reason["kind"] == "tool-too-old"
-    assert (reason["names"]["found"], reason["names"]["needed"]) == ("3.15.10", "3.15.11")
-
     shop.hook('if [ "$1" = version ]; then echo "no version here"; exit; fi')
     assert failing(shop)["kind"] == "unreadable-output"
+
+
+@pytest.mark.every_version
+def test_a_dependency_under_several_aliases(shop: HelmRepo) -> None:
+    named = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: '{{ .Chart.Name }}-{{ .Chart.Version }}'}\n"
+    shop.chart(path="one/worker", text=named)
+    shop.chart(path="two/worker", text=named, version="2.0.0")
+    first = {"name": "worker", "version": "1.0.0", "repository": "file://../one/worker"}
+    second = {"name": "worker", "version": "^2", "repository": "file://../two/worker"}
+    aliases = [first, {**first, "alias": "mails"}, {**first, "alias": "orders"}, {**second, "alias": "next"}]
+    shop.chart(config_map("c"), dependencies=aliases)
+    shop.configure(shop.stack())
+
+    shop.put_out()
+
+    deployed = shop.config_maps()
+    shop.by_hand_helm("dependency", "build", "app")
+    bare = yaml.safe_load_all(shop.by_hand_helm("template", "app", "./app"))
+    assert deployed == {document["metadata"]["name"] for document in bare}
+    assert deployed >= {"c", "mails-1.0.0", "orders-1.0.0", "next-2.0.0"}

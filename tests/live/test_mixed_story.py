@@ -18,7 +18,7 @@ from tests.recorded import HELMS, VERSIONS
 pytestmark = pytest.mark.live
 
 
-def write_repo(repo: Repo, stacks: list[str]) -> None:
+def write_repo(repo: Repo, *, helm_drift: bool) -> None:
     """Write ``store`` (OpenTofu), ``queue:dev`` (Pulumi, found without an entry), ``net`` (kubectl), ``site`` (Helm).
 
     ``net`` depends on the first two, and ``site`` on ``net``.
@@ -33,9 +33,9 @@ def write_repo(repo: Repo, stacks: list[str]) -> None:
     entries = [
         {"path": "store", "tool": "opentofu", "options": {"localState": True}},
         repo.stack("net", {"dependsOn": ["store", "queue:dev"]}, prune=True),
-        {"path": "site", "tool": "helm", "dependsOn": ["net"], "options": release},
+        {"path": "site", "tool": "helm", "dependsOn": ["net"], "options": release, "drift": {"enabled": helm_drift}},
     ]
-    repo.configure(*(entry for entry in entries if entry["path"] in stacks), drift={"enabled": True})
+    repo.configure(*entries, drift={"enabled": True})
 
 
 def install(repo: Repo, name: str, program: Path) -> None:
@@ -54,17 +54,18 @@ def set_up_pulumi(repo: Repo) -> None:
 
 @pytest.mark.parametrize("kubectl_version", VERSIONS["kubectl"][-1:], indirect=True)
 def test_four_tools_on_one_dashboard(repo: Repo, capsys: pytest.CaptureFixture[str]) -> None:
-    stacks = ["store", "queue:dev", "net"]
+    stacks = ["store", "queue:dev", "net", "site"]
     install(repo, "tofu", need("opentofu"))
     repo.environment |= mirror.variables(repo.machine)
-    if missing := helm_repo.missing():
-        with capsys.disabled():
-            print(f"\nHelm's part of this story is left out. {missing}")  # noqa: T201 - the run must say so
+    install(repo, "helm", tools.need("helm", HELMS[repo.minor]).path)
+    drifting = stacks
+    if plugins := helm_repo.plugin_directory():
+        repo.environment["HELM_PLUGINS"] = str(plugins)
     else:
-        stacks.append("site")
-        install(repo, "helm", tools.need("helm", HELMS[repo.minor]).path)
-        repo.environment["HELM_PLUGINS"] = str(tools.need(tools.PLUGIN, tools.PLUGIN_WANTED).path.parent)
-    write_repo(repo, stacks)
+        drifting = stacks[:-1]
+        with capsys.disabled():
+            print(f"\nHelm's drift is left out of this story. {helm_repo.missing()}")  # noqa: T201 - the run must say so
+    write_repo(repo, helm_drift="site" in drifting)
     set_up_pulumi(repo)
     database, jobs = (repo.machine / "shelf" / f"{name}.json" for name in ("db", "jobs-1"))
 
@@ -84,7 +85,7 @@ def test_four_tools_on_one_dashboard(repo: Repo, capsys: pytest.CaptureFixture[s
             ada.tick(1, f"**`{stack}`**")
         done = runner.woken()
         assert (done.code, runner.states) == (0, dict.fromkeys(stacks, "in-sync")), done.err
-        writes = ["tofu apply", "pulumi up", "apply", "helm upgrade"][: len(stacks)]
+        writes = ["tofu apply", "pulumi up", "apply", "helm upgrade"]
         order = list(dict.fromkeys(call[0] for call in done.commands if call[0] in writes))
         assert (set(order[:2]), order[2:]) == (set(writes[:2]), writes[2:])
         assert repo.config_maps() == set(stacks[2:])
@@ -93,19 +94,19 @@ def test_four_tools_on_one_dashboard(repo: Repo, capsys: pytest.CaptureFixture[s
         # Someone changes an object of each tool. The scheduled scan shows it, and that two of the repairs replace.
         shelf.by_hand(database.parent, ["set", "db", '{"zone": "south", "revision": 7}'])
         shelf.by_hand(jobs.parent, ["set", jobs.stem, '{"shelf": "south"}'])
-        for name in stacks[2:]:
+        for name in drifting[2:]:
             repo.by_hand("delete", "configmap", name)
         assert runner.job("schedule").code == 0
-        assert [runner.row(stack).drift for stack in stacks] == [1] * len(stacks)
+        assert [runner.row(stack).drift for stack in drifting] == [1] * len(drifting)
         assert ["replace" in runner.row(stack).text() for stack in stacks[:3]] == [True, True, False]
         assert CANARY not in runner.body + (repo.machine / "summary.md").read_text()
 
         # A tick on each row puts it back.
-        for stack in stacks:
+        for stack in drifting:
             ada.tick(1, f"**`{stack}`**")
         repaired = runner.woken()
         assert (repaired.code, runner.states) == (0, dict.fromkeys(stacks, "in-sync")), repaired.err
         assert json.loads(database.read_bytes()).items() >= {"zone": "north", "revision": 1}.items()
         assert (jobs.exists(), json.loads(jobs.with_stem("jobs-2").read_bytes())["shelf"]) == (False, "north")
         assert repo.config_maps() == set(stacks[2:])
-        assert [runner.records(stack) for stack in stacks] == [["success", "success"]] * len(stacks)
+        assert [runner.records(stack) for stack in drifting] == [["success", "success"]] * len(drifting)

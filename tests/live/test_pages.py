@@ -72,11 +72,12 @@ def reader(empty: list[LocalCluster], tmp_path: Path, guide: str) -> Reader:
         "GITHUB_REPOSITORY": "octo-org/shop",
     }
     if "tool: helm" in guide:
-        if missing := helm_repo.missing():
-            pytest.skip(missing)
+        if plugins := helm_repo.plugin_directory():
+            environment["HELM_PLUGINS"] = str(plugins)
+        elif "$ sluiceway drift" in guide:
+            pytest.skip(helm_repo.missing())
         programs["helm"] = tools.need("helm", HELMS[MINOR]).path
         programs["helm3"] = tools.need("helm", "3").path
-        environment["HELM_PLUGINS"] = str(tools.need(tools.PLUGIN, tools.PLUGIN_WANTED).path.parent)
     return Reader(tmp_path / "repo", programs, environment, rewrites=wants_rewriting())
 
 

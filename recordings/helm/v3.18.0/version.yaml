@@ -1,10 +1,10 @@
 format: 2
 scenario: version
-description: helm and its diff plugin say which version they are. No cluster is reached.
+description: helm says which version it is. No cluster is reached.
 repository: octo-org/shop
 cluster: none
 versions: {helm: v3.18.0, helm-diff: v3.15.11}
-digest: sha256:86c0a891b19c5a46964e25911e660e5d94ed4acfb49145eb4ddfb1180fe27adf
+digest: sha256:f0230db5037888563c5b9b2a70486c0fa9c9457b9161356241e0937cbc5dc7b0
 steps:
 - check_version: check_version
   files:
@@ -239,6 +239,3 @@ steps:
   - run: helm version '--template={{.Version}}'
     stdout: |-
       v3.18.0
-  - run: helm diff version
-    stdout: |
-      3.15.11

@@ -1,10 +1,10 @@
 format: 2
 scenario: version
-description: helm and its diff plugin say which version they are. No cluster is reached.
+description: helm says which version it is. No cluster is reached.
 repository: octo-org/shop
 cluster: none
 versions: {helm: v4.3.0, helm-diff: v3.15.11}
-digest: sha256:d701458170eb7a1515e391f028a3a3d65973ef5ec5783e5d53a6f52310acf1f1
+digest: sha256:18e32b179131f0ef11be49a0cfa4b4cc9ac58337aac0c0d173c4a1b0770ca690
 steps:
 - check_version: check_version
   files:
@@ -239,6 +239,3 @@ steps:
   - run: helm version '--template={{.Version}}'
     stdout: |-
       v4.3.0
-  - run: helm diff version
-    stdout: |
-      3.15.11

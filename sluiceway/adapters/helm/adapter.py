@@ -33,7 +33,7 @@ class HelmAdapter:
         return check.check(stack, root)
 
     def check_version(self, runner: Runner, root: Path) -> Reason | None:
-        """Return why helm or its diff plugin can't be used, or None."""
+        """Return why helm can't be used, or None. Only ``drift`` and ``tool_diff`` need the diff plugin."""
         from sluiceway.adapters.helm import versions
 
         return versions.check(runner, root)
@@ -56,18 +56,22 @@ class HelmAdapter:
 
     def drift(self, place: Workplace, preview: Preview) -> DriftFound | CannotCheck | Failure:
         """Return what was changed outside the code."""
+        from sluiceway.adapters.helm import versions
         from sluiceway.adapters.helm.drift import drift
         from sluiceway.adapters.helm.preview.row import HelmPreview
 
         if not isinstance(preview, HelmPreview):
             raise TypeError("a preview of another adapter")
-        return drift(place, preview)
+        reason = versions.check_plugin(place)
+        return Failure(reason) if reason else drift(place, preview)
 
     def tool_diff(self, place: Workplace) -> ToolDiff | Failure:
         """Show the diff plugin's own diff."""
+        from sluiceway.adapters.helm import versions
         from sluiceway.adapters.helm.tool_diff import tool_diff
 
-        return tool_diff(place)
+        reason = versions.check_plugin(place)
+        return Failure(reason) if reason else tool_diff(place)
 
     def deploy(self, place: Workplace, plan: Plan, *, repair_drift: bool = False) -> Deployed | Failure:
         """Deploy exactly ``plan``. A repair takes fields back from other field managers where that is needed."""

@@ -115,7 +115,7 @@ def helm_version(root: Path) -> Command:
 
 def plugin_version(root: Path) -> Command:
     """Ask for the diff plugin's version; reaches no cluster."""
-    return Command(("helm", "diff", "version"), root, without=PLUGIN_VARIABLES)
+    return if_recorded(Command(("helm", "diff", "version"), root, without=PLUGIN_VARIABLES))
 
 
 def build_dependencies(copy: Path, originals: Mapping[str, str]) -> Command:

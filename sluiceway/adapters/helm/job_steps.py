@@ -1,4 +1,4 @@
-"""What a GitHub job needs for helm: the diff plugin, which no runner of GitHub's has."""
+"""What a GitHub job needs for helm: the diff plugin for drift checks, which GitHub's runners don't have."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -27,7 +27,7 @@ def lacks(runner: str, steps: Sequence[Mapping[str, Any]]) -> str:
     said = "\n".join(str(step.get(key, "")) for step in steps for key in ("uses", "with", "run"))
     flag = "" if _has_helm_3(runner, steps) else f" {commands.UNSIGNED}"
     if not _MAY_BRING_IT.search(said):
-        return f"has no step that installs helm's diff plugin, so each Helm stack fails: add `{commands.INSTALL}{flag}`"
+        return f"has no step that installs helm's diff plugin, which drift checks need: add `{commands.INSTALL}{flag}`"
     if flag and "--verify" not in said and re.search(r"helm plugin install \S{1,200}/helm-diff(?:\.git)?\s", said):
         return f"installs helm's diff plugin from git, which Helm 4 refuses for want of a signature: add `{flag[1:]}`"
     return ""

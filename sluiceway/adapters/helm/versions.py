@@ -2,6 +2,8 @@
 
 from pathlib import Path
 
+from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import commands
 from sluiceway.adapters.helm.errors import failed, how_to_install, no_plugin
 from sluiceway.adapters.kubernetes.tool_versions import Version, dotted, read
@@ -10,10 +12,22 @@ from sluiceway.processes import Outcome, Runner
 
 
 def check(runner: Runner, root: Path) -> Reason | None:
-    """Return why helm or its diff plugin can't be used, or None: can't be started, prints no version, or is too old."""
-    helm, plugin = (runner.start(command) for command in (commands.helm_version(root), commands.plugin_version(root)))
-    outcomes = helm.wait(), plugin.wait()
-    return unfit(outcomes[0]) or _unfit_plugin(outcomes[1], _version(outcomes[0]))
+    """Return why helm can't be used, or None: it can't be started, prints no version, or is too old."""
+    return unfit(runner.run(commands.helm_version(root)))
+
+
+def check_plugin(place: Workplace) -> Reason | None:
+    """Return why the diff plugin can't be used, or None. Stacks with the same environment ask once."""
+    command = commands.plugin_version(place.root)
+    if command.argv in place.shared:
+        return None
+    outcome = place.runner.run(command)
+    is_unrecorded = outcome.replayed and succeeded(outcome) and not outcome.stdout
+    if is_unrecorded or _unfit_plugin(outcome, None) is None:
+        place.shared[command.argv] = True
+        return None
+    helm = place.runner.run(commands.helm_version(place.root))  # the install command depends on it
+    return _unfit_plugin(outcome, _version(helm))
 
 
 def unfit(outcome: Outcome) -> Reason | None:

@@ -1,7 +1,9 @@
 from pathlib import Path
 
+from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm import versions
 from sluiceway.model.reasons import Reason
+from sluiceway.model.stacks import Stack
 from sluiceway.processes import Outcome
 from tests.adapters.helm.answering import Answering, exited, printed
 from tests.adapters.helm.made import crossed
@@ -17,7 +19,12 @@ INSTALL = {
 
 
 def check(helm: Outcome, plugin: Outcome) -> Reason | None:
-    return versions.check(Answering({"helm version": helm, "helm diff version": plugin}), Path("/repo"))
+    runner = Answering({"helm version": helm, "helm diff version": plugin})
+    return versions.check(runner, Path("/repo")) or versions.check_plugin(workplace(runner))
+
+
+def workplace(runner: Answering) -> Workplace:
+    return Workplace(Stack("app", "app", "helm"), Path("/repo"), runner, Path("/private"))
 
 
 def of_helm(version: str) -> Reason | None:
@@ -28,10 +35,13 @@ def of_plugin(version: str) -> Reason | None:
     return check(printed("v4.3.0"), printed(f"{version}\n"))
 
 
-def test_both_are_asked_side_by_side_in_the_root() -> None:
+def test_the_plugin_is_asked_only_when_it_is_needed_and_once() -> None:
     runner = Answering({"helm version": printed("v3.18.0"), "helm diff version": printed("3.15.11\n")})
     assert versions.check(runner, Path("/repo")) is None
-    assert runner.lines == ["helm version --template={{.Version}}", "helm diff version"]
+    assert runner.lines == ["helm version --template={{.Version}}"]
+    place = workplace(runner)
+    assert (versions.check_plugin(place), versions.check_plugin(place)) == (None, None)
+    assert runner.lines[1:] == ["helm diff version"]
     assert [command.cwd for command in runner.asked] == [Path("/repo")] * 2
     assert runner.asked[1].without == ("HELM_DIFF_*", "HELM_DEBUG")
     assert runner.waited == ["helm version", "helm diff version"]
