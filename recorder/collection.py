@@ -9,14 +9,15 @@ from typing import Any, Final, Self
 import pytest
 from syrupy.assertion import SnapshotAssertion
 
-from recorder import orphans
+from recorder import orphans, snapshots, store
 from recorder.clusters.base import ClusterError
 from recorder.clusters.client import AdminError
+from recorder.failures import commands_failure, snapshot_failure
 from recorder.record.scheduler import Scheduler
 from recorder.record.take import TakeError
-from recorder.replay import Replays
+from recorder.replay import CommandsDifferError, Replays, replay
 from recorder.scenarios.check import tools_of
-from recorder.snapshots import ScenarioSnapshots, document
+from recorder.snapshots import DataSnapshots, WordingSnapshots
 from recorder.tools import MissingToolError
 from recorder.versions import FILE as VERSIONS
 from recorder.versions import versions
@@ -190,32 +191,50 @@ class ScenarioTest(pytest.Function):
     def repr_failure(self, excinfo: pytest.ExceptionInfo[BaseException], style: Any = None) -> Any:
         """Show what is wrong with a scenario or a recording as it reads, without the way there."""
         del style
-        if excinfo.errisinstance(AssertionError) and excinfo.traceback[-1].name == plays.__name__:
-            _assertion, _, difference = str(excinfo.value).partition("\n")
-            return (
-                f"What Sluiceway shows (+) is not what the snapshot holds (-).\n{difference}\n"
-                "If it is right, run again with --snapshot-update."
-            )
-        return str(excinfo.value) if excinfo.errisinstance(READABLE) else super().repr_failure(excinfo)
+        is_readable = excinfo.errisinstance((*READABLE, SnapshotError))
+        return str(excinfo.value) if is_readable else super().repr_failure(excinfo)
+
+
+class SnapshotError(Exception):
+    """A replay that differs from its snapshots."""
 
 
 def plays(request: pytest.FixtureRequest, snapshot: SnapshotAssertion, record_mode: str) -> None:
-    """Play a scenario with one version of its tool, and hold what Sluiceway shows against the snapshot."""
+    """Play a scenario with one version of its tool, and compare what Sluiceway shows with the snapshots."""
     test: ScenarioTest = request.node
     if test.file.mistake:
         raise test.file.mistake
-    scheduler = request.config.stash[SCHEDULER]
-    snapshot = snapshot.use_extension(ScenarioSnapshots)
-    if test.played not in scheduler.due(record_mode):
-        shown = document(request.config.stash[REPLAYS].of(*test.played).seen)
-        assert shown == snapshot  # noqa: S101 # this is a test
+    scheduler, replays = request.config.stash[SCHEDULER], request.config.stash[REPLAYS]
+    scenario = replays.checked(test.path)
+    name = f"{scenario.tool}/{scenario.name} {test.version}"
+    file = store.snapshot(scenario, test.version)
+    is_updating = request.config.option.update_snapshots
+    old_format = not is_updating and snapshots.has_old_format(file)
+    if test.played in scheduler.due(record_mode):
+        try:
+            replayed = scheduler.recorded(test.played)
+        except Exception:
+            test.add_report_section("call", "stderr of the tools", scheduler.stderr(test.played))
+            raise
+        if old_format:
+            replayed = replay(scenario, replayed.recording, old_format=True)
+        if not _matches(snapshot, replayed.shown, old_format=old_format):
+            raise SnapshotError(
+                "Recorded, but its snapshot is missing or differs. Review it, or: pytest --snapshot-update"
+            )
         return
     try:
-        replayed = scheduler.recorded(test.played)
-    except Exception:
-        test.add_report_section("call", "stderr of the tools", scheduler.stderr(test.played))
-        raise
-    if snapshot != document(replayed.seen):
-        raise RecordingError(
-            "Recorded, but its snapshot is missing or differs. Review it, or: pytest --snapshot-update"
-        )
+        replayed = replays.of(*test.played, old_format=old_format)
+    except CommandsDifferError as error:
+        expected = {} if is_updating else snapshots.read(file)
+        advice = store.how_to_record(scenario, test.version)
+        raise SnapshotError(commands_failure(name, expected, error, advice)) from None
+    if not _matches(snapshot, replayed.shown, old_format=old_format):
+        raise SnapshotError(snapshot_failure(name, snapshots.read(file), replayed.shown))
+
+
+def _matches(snapshot: SnapshotAssertion, shown: snapshots.Steps, *, old_format: bool) -> bool:
+    """Compare both snapshots. With ``--snapshot-update``, syrupy writes them instead."""
+    has_data = snapshot.use_extension(DataSnapshots) == snapshots.data_document(shown, old_format=old_format)
+    has_wording = old_format or snapshot.use_extension(WordingSnapshots) == snapshots.wording_document(shown)
+    return has_data and has_wording

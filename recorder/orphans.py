@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 
-from recorder.store import SNAPSHOTS, added_files
+from recorder.store import SNAPSHOTS, WORDING, added_files
 from recorder.versions import FILE, versions
 from recorder.yaml_lines import ScenarioError
 from sluiceway.recordings import RecordingError
@@ -48,8 +48,8 @@ def snapshots(scenarios: Path) -> Iterator[Orphan]:
     """Yield the orphans among the snapshots in the directory ``scenarios``."""
     for directory in sorted(scenarios.glob(f"*/{SNAPSHOTS}")):
         played = Played(directory.parent)
-        for path in sorted(directory.glob("*/[!.]*.json")):
-            if why := played.why_not(path.parent.name, path.stem):
+        for path in sorted(directory.glob("*/[!.]*")):
+            if path.suffix in (".json", WORDING) and (why := played.why_not(path.parent.name, path.stem)):
                 yield path, why
 
 

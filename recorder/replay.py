@@ -1,30 +1,50 @@
 """Plays a scenario from its recording: no tool, no cluster, no network."""
 
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+import json
+import re
+from collections import defaultdict
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 
 from recorder.scenarios.check import Files, check
 from recorder.scenarios.model import Ask, Scenario
-from recorder.scenarios.player import OpenRunner, Player, Seen
+from recorder.scenarios.player import Player, Seen
+from recorder.shown import Printed, Shown, shown
 from recorder.store import how_to_record, kept, refuse_copied
-from sluiceway.job_log.masking import Concealed
+from sluiceway.job_log.escapes import without_escapes, writable
+from sluiceway.job_log.masking import Concealed, without_logins
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Runner
 from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.recordings import Recording, RecordingError, Replay
+from sluiceway.recordings.paths import ROOT, TMP
 
 
 @dataclass
 class Replayed:
-    """What a scenario's recording gives: ``seen`` by step, the rows, and the lines of tools as a job log has them."""
+    """What a scenario's recording gives: ``seen`` and ``shown`` by step, the rows, and all masked lines of the log."""
 
     recording: Recording
     seen: dict[str, list[Seen]] = field(default_factory=dict)
     rows: list[Row] = field(default_factory=list)
     relayed: list[str] = field(default_factory=list)
+    shown: dict[str, list[Shown]] = field(default_factory=dict)
+
+
+class CommandsDifferError(RecordingError):
+    """A step did not run exactly its recorded commands. The text gives no advice: a bug may be the cause.
+
+    ``replayed`` holds the steps up to ``step``. ``is_complete``: the step ran to its end, and left commands over.
+    """
+
+    def __init__(self, text: str, replayed: Replayed, step: str, *, is_complete: bool) -> None:
+        super().__init__(text)
+        self.replayed = replayed
+        self.step = step
+        self.is_complete = is_complete
 
 
 class Replays:
@@ -32,7 +52,7 @@ class Replays:
 
     def __init__(self) -> None:
         self._checked: dict[Path, tuple[Scenario, Files]] = {}
-        self._replayed: dict[tuple[Path, str], Replayed] = {}
+        self._replayed: dict[tuple[Path, str, bool], Replayed] = {}
 
     def checked(self, file: Path) -> Scenario:
         """Return the scenario in ``file``; raise ``ScenarioError`` for a mistake in it."""
@@ -41,74 +61,134 @@ class Replays:
             self._checked[file] = scenario, check(scenario)
         return self._checked[file][0]
 
-    def of(self, file: Path, version: str) -> Replayed:
+    def of(self, file: Path, version: str, *, old_format: bool = False) -> Replayed:
         """Return the replay of its recording with ``version``. Raises as :func:`replay` does."""
-        if (file, version) not in self._replayed:
+        key = file, version, old_format
+        if key not in self._replayed:
             scenario = self.checked(file)
             recording = kept(scenario, version)
             refuse_copied(scenario, version, recording)
-            self._replayed[file, version] = replay(scenario, recording, self._checked[file][1])
-        return self._replayed[file, version]
+            self._replayed[key] = replay(scenario, recording, self._checked[file][1], old_format=old_format)
+        return self._replayed[key]
 
 
-def replay(scenario: Scenario, recording: Recording, files: Files | None = None) -> Replayed:
-    """Play ``scenario`` from ``recording``. ``files`` are what ``check`` gave, where it has run already.
+def replay(
+    scenario: Scenario, recording: Recording, files: Files | None = None, *, old_format: bool = False
+) -> Replayed:
+    """Play ``scenario`` from ``recording``. ``files`` are what ``check`` gave, if it has run already.
 
-    Raises ``RecordingError`` when the recording is of another scenario, when a command has no answer, and when one is
-    left over.
+    With ``old_format`` the result is what a snapshot of format 1 holds. Raises ``RecordingError`` when the recording
+    is of another scenario, when a command has no answer, and when one is left over.
     """
-    _refuse_outdated(scenario, recording, files or check(scenario))
+    refuse_outdated(scenario, recording, files or check(scenario))
     result = Replayed(recording)
     with private_directory() as scratch:
         for ask in scenario.recorded:
-            result.seen[ask.name] = _step(scenario, recording, ask, scratch, result)
+            _play_step(scenario, ask, scratch, result, old_format=old_format)
     return result
 
 
-def replay_step(scenario: Scenario, recording: Recording, name: str) -> list[Seen]:
-    """Play one step, with the files that ``recording`` holds for it, and return what was seen."""
+def replay_step(scenario: Scenario, recording: Recording, name: str, *, old_format: bool = False) -> list[Shown]:
+    """Play one step, with the files that ``recording`` holds for it, and return what it showed."""
     ask = next(ask for ask in scenario.recorded if ask.name == name)
+    result = Replayed(recording)
     with private_directory() as scratch:
-        return _step(scenario, recording, ask, scratch, Replayed(recording))
+        _play_step(scenario, ask, scratch, result, old_format=old_format)
+    return result.shown[name]
 
 
-def _step(scenario: Scenario, recording: Recording, ask: Ask, scratch: Path, result: Replayed) -> list[Seen]:
-    replay = Replay(recording, recording.step(ask.name))
-    concealed = Concealed()
+class _StepReplay:
+    """One play of one step. It masks and keeps what a job would print."""
 
-    def relay(line: str) -> None:
-        result.relayed.append(concealed.clean(line))
+    def __init__(self, recording: Recording, ask: Ask, scratch: Path) -> None:
+        self.replay = Replay(recording, recording.step(ask.name))
+        self.printed: dict[str, Printed] = defaultdict(Printed)
+        self.lines: list[str] = []
+        self._ask = ask
+        self._concealed = Concealed()
+        self._private_paths = re.compile(rf"{re.escape(str(scratch))}(?:/private-\w+)?")
+        self.player = Player(
+            self.replay.root, self.replay.repository, self._open_runner, scratch, self._concealed, relay=self._relay
+        )
 
-    player = Player(replay.root, replay.repository, _opener(replay, relay), scratch, concealed.add, relay=relay)
-    try:
-        seen = player.play(ask)
-    finally:
-        replay.close()
-        result.rows += player.rows
-        if replay.missing:
-            raise RecordingError("\n".join(replay.missing))
-    if left := replay.leftovers():
-        raise RecordingError("Recorded and not asked for:\n  " + "\n  ".join(left) + how_to_record(scenario))
-    return seen
+    def play(self) -> None:
+        """Play the step. An exception that a missing answer caused is dropped: ``replay.missing`` tells more."""
+        with closing(self.replay):
+            try:
+                self.player.play(self._ask)
+            except Exception:
+                if not self.replay.missing:
+                    raise
 
-
-def _opener(replay: Replay, relay: Callable[[str], None]) -> OpenRunner:
     @contextmanager
-    def open_runner(stack: Stack, _minutes: float | None, private: Path) -> Iterator[Runner]:
-        with replay.runner(stack, private=private, relay=relay, shown=relay) as runner:
+    def _open_runner(self, stack: Stack, _minutes: float | None, private: Path) -> Iterator[Runner]:
+        def log(line: str) -> None:
+            self._keep(self.printed[stack.id].log, without_logins(self._concealed.clean(line)))
+
+        def show(line: str) -> None:
+            self._keep(self.printed[stack.id].diff, self._concealed.clean_coloured(line))
+
+        with self.replay.runner(stack, private=private, relay=log, shown=show) as runner:
             yield runner
 
-    return open_runner
+    def _relay(self, stack: Stack, text: str, *, is_masked: bool) -> None:
+        self._keep(self.printed[stack.id].messages, without_logins(self._concealed.clean(text)) if is_masked else text)
+
+    def _keep(self, lines: list[str], text: str) -> None:
+        text = self._private_paths.sub(TMP, text.replace(str(self.replay.root), ROOT))
+        new_lines = [without_escapes(line).rstrip() for line in re.split(r"\r\n|\n|\r", writable(text, "utf-8"))]
+        lines += new_lines
+        self.lines += new_lines
 
 
-def _refuse_outdated(scenario: Scenario, recording: Recording, expected: Files) -> None:
+def _play_step(scenario: Scenario, ask: Ask, scratch: Path, result: Replayed, *, old_format: bool) -> None:
+    step = _StepReplay(result.recording, ask, scratch)
+    player = step.player
+    player.show_values, player.old_format = scenario.show_values, old_format
+    try:
+        step.play()
+    except Exception as error:
+        error.add_note(f"in step {ask.name} of {result.recording.path}")
+        raise
+    result.rows += player.rows
+    result.relayed += step.lines
+    result.seen[ask.name] = player.seen
+    if old_format:
+        result.shown[ask.name] = [Shown(json.loads(json.dumps(seen)), []) for seen in player.seen]
+    else:
+        rows = {row.stack: row for row in player.rows}
+        is_worth_repeating = player.has_hidden_values and ask.does != "deploy" and not step.replay.missing
+        full_rows = _rows_with_all_values(result.recording, ask, scratch) if is_worth_repeating else {}
+        result.shown[ask.name] = [
+            shown(seen, rows.get(seen["stack"]), step.printed[seen["stack"]], full_rows.get(seen["stack"]))
+            for seen in player.seen
+        ]
+    if step.replay.missing:
+        raise CommandsDifferError("\n".join(step.replay.missing), result, ask.name, is_complete=False)
+    if left := step.replay.leftovers():
+        stacks = ", ".join(seen["stack"] for seen in player.seen)
+        heading = f"Recorded and not asked for (step {ask.name} of {result.recording.path}, stack {stacks}):"
+        raise CommandsDifferError("\n  ".join([heading, *left]), result, ask.name, is_complete=True)
+
+
+def _rows_with_all_values(recording: Recording, ask: Ask, scratch: Path) -> dict[str, Row]:
+    """Play the step again as if ``showValues`` matched every path. Showing values runs no other command."""
+    step = _StepReplay(recording, ask, scratch)
+    step.player.shows_all_values = True
+    step.play()
+    return {row.stack: row for row in step.player.rows}
+
+
+def refuse_outdated(scenario: Scenario, recording: Recording, expected: Files) -> None:
+    """Raise ``RecordingError`` if the scenario or its files changed since ``recording`` was made."""
+    advice = how_to_record(scenario, recording.versions.get(scenario.tool, ""))
     asked = [(ask.name, ask.does) for ask in scenario.recorded]
     recorded = [(step.name, step.does) for step in recording.steps]
     if asked != recorded or scenario.repository != recording.repository:
-        raise RecordingError(f"{recording.path} is of another {scenario.file.name}{how_to_record(scenario)}")
+        raise RecordingError(f"{recording.path} is of another {scenario.file.name}{advice}")
     for name, files in expected.items():
         if recording.step(name).files != files:
             raise RecordingError(
                 f"{recording.path}: the files of step {name} are not what {scenario.file.name} now makes of "
-                f"examples/{scenario.example}{how_to_record(scenario)}"
+                f"examples/{scenario.example}{advice}"
             )

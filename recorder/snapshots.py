@@ -1,19 +1,33 @@
-"""The snapshots of scenarios: ``snapshots/<scenario>/<version>.json`` beside the scenario's file."""
+"""The snapshots of a scenario: ``snapshots/<scenario>/<version>.json`` holds data, and ``<version>.txt`` wording.
 
-from collections.abc import Mapping
+A data snapshot of format 1 is a bare list with the wording inside, and has no ``.txt``. It is still compared.
+"""
+
+import json
+import re
+from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import Any
+from typing import Any, Final
 
 from syrupy.data import SnapshotCollections
 from syrupy.extensions.json import JSONSnapshotExtension
+from syrupy.extensions.single_file import SingleFileSnapshotExtension, WriteMode
 from syrupy.location import PyTestLocation
 
 from recorder.orphans import Played
-from recorder.store import SNAPSHOTS
+from recorder.shown import Shown
+from recorder.store import SNAPSHOTS, WORDING
+
+FORMAT: Final = 2
+
+Steps = Mapping[str, Sequence[Shown]]
+"""What each step showed, by its name."""
+
+_HEADING: Final = re.compile(r"=== step ([^:]*): stack (.*)")
 
 
-class ScenarioSnapshots(JSONSnapshotExtension):
-    """JSON, one file a scenario and version. Only the snapshot of a scenario or version that is gone is unused.
+class _BesideScenario(SingleFileSnapshotExtension):
+    """One file for each scenario and version. Only the snapshot of a scenario or version that is gone is unused.
 
     To syrupy a snapshot is unused when its test did not get as far as comparing it, for one because the recording has
     no answer; ``--snapshot-update`` would delete it.
@@ -39,12 +53,78 @@ class ScenarioSnapshots(JSONSnapshotExtension):
         return unused
 
 
-def document(seen: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """Return what a snapshot holds of what was ``seen`` in each step."""
-    return [{"step": name, "stacks": stacks} for name, stacks in seen.items()]
+class DataSnapshots(_BesideScenario, JSONSnapshotExtension):
+    """The ``.json`` files."""
+
+    def serialize(self, data: Any, **_options: Any) -> str:
+        """Write plain JSON data as syrupy does, without its slow walk for other types."""
+        return _json_text(data)
 
 
-def write(file: Path, seen: Mapping[str, Any]) -> None:
-    """Write a snapshot as ``--snapshot-update`` would."""
+class WordingSnapshots(_BesideScenario):
+    """The ``.txt`` files."""
+
+    _write_mode = WriteMode.TEXT
+    file_extension = WORDING.removeprefix(".")
+
+
+def data_document(steps: Steps, *, old_format: bool = False) -> Any:
+    """Return the content of a data snapshot."""
+    listed = [{"step": name, "stacks": [stack.data for stack in stacks]} for name, stacks in steps.items()]
+    return listed if old_format else {"format": FORMAT, "steps": listed}
+
+
+def wording_document(steps: Steps) -> str:
+    """Return the content of a wording snapshot. Text is indented, so no line of it can pass for a heading."""
+    blocks = (
+        "\n".join([f"=== step {name}: stack {stack.stack}", *(f"  {line}".rstrip() for line in stack.text)]) + "\n"
+        for name, stacks in steps.items()
+        for stack in stacks
+    )
+    return "\n".join(blocks)
+
+
+def has_old_format(file: Path) -> bool:
+    """Tell whether ``file`` is a data snapshot of format 1."""
+    return file.is_file() and file.read_bytes().startswith(b"[")
+
+
+def read(file: Path) -> dict[str, list[Shown]]:
+    """Return what the data snapshot ``file`` and its wording hold; nothing if it is missing or damaged."""
+    try:
+        document = json.loads(file.read_bytes())
+        wording = _read_wording(file.with_suffix(WORDING))
+        return {
+            step["step"]: [Shown(data, wording.get((step["step"], data["stack"]), [])) for data in step["stacks"]]
+            for step in (document if isinstance(document, list) else document["steps"])
+        }
+    except (OSError, ValueError, LookupError, TypeError):
+        return {}
+
+
+def _read_wording(file: Path) -> dict[tuple[str, str], list[str]]:
+    blocks: dict[tuple[str, str], list[str]] = {}
+    lines: list[str] = []
+    for line in file.read_text("utf-8").split("\n") if file.is_file() else ():
+        if heading := _HEADING.fullmatch(line):
+            lines = blocks[heading[1], heading[2]] = []
+        else:
+            lines.append(line.removeprefix("  "))
+    return {key: lines[:-1] for key, lines in blocks.items()}  # each block ends with an empty line
+
+
+def write(file: Path, steps: Steps) -> None:
+    """Write the data snapshot ``file`` and its wording, as ``--snapshot-update`` would."""
     file.parent.mkdir(parents=True, exist_ok=True)
-    file.write_text(str(ScenarioSnapshots().serialize(document(seen))), "utf-8")
+    file.write_text(_json_text(data_document(steps)), "utf-8")
+    file.with_suffix(WORDING).write_text(wording_document(steps), "utf-8")
+
+
+def remove(file: Path) -> None:
+    """Remove the data snapshot ``file`` and its wording."""
+    file.unlink(missing_ok=True)
+    file.with_suffix(WORDING).unlink(missing_ok=True)
+
+
+def _json_text(document: Any) -> str:
+    return json.dumps(document, indent=2, ensure_ascii=False, sort_keys=True) + "\n"

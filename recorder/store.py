@@ -1,5 +1,7 @@
 """The files of recordings and snapshots: where they are, and how one is saved whole or not at all."""
 
+import os
+import shlex
 import shutil
 from dataclasses import replace
 from pathlib import Path
@@ -10,9 +12,12 @@ from recorder.scenarios.model import Scenario
 from recorder.writing import dump
 from sluiceway.recordings import RecordedCommand, RecordedStep, Recording, RecordingError
 from sluiceway.recordings.format import MANIFEST, SUFFIX
+from sluiceway.recordings.missing import record_advice
 from sluiceway.recordings.reading import files_in, load_recording, parse
 
 SNAPSHOTS = "snapshots"
+WORDING = ".txt"
+"""The suffix of a wording snapshot, which lies beside the data snapshot."""
 
 
 def place(scenario: Scenario, version: str) -> Path:
@@ -21,7 +26,7 @@ def place(scenario: Scenario, version: str) -> Path:
 
 
 def snapshot(scenario: Scenario, version: str) -> Path:
-    """Return the file of that recording's snapshot."""
+    """Return the file of that recording's data snapshot."""
     return scenario.file.parent / SNAPSHOTS / scenario.name / f"{version}.json"
 
 
@@ -30,7 +35,7 @@ def kept(scenario: Scenario, version: str) -> Recording:
     try:
         return load_recording(place(scenario, version))
     except RecordingError as error:
-        raise RecordingError(f"{error}{how_to_record(scenario)}") from None
+        raise RecordingError(f"{error}{how_to_record(scenario, version)}") from None
 
 
 def refuse_copied(scenario: Scenario, version: str, recording: Recording) -> None:
@@ -38,13 +43,15 @@ def refuse_copied(scenario: Scenario, version: str, recording: Recording) -> Non
     if recording.versions.get(scenario.tool) != version:
         raise RecordingError(
             f"{recording.path} was not made with {scenario.tool} {version}: it was copied or edited"
-            f"{how_to_record(scenario)}"
+            f"{how_to_record(scenario, version)}"
         )
 
 
-def how_to_record(scenario: Scenario) -> str:
-    """Return the last line of an error that a new recording mends."""
-    return f"\n  record:   pytest --record-mode=rewrite scenarios -k {scenario.name}"
+def how_to_record(scenario: Scenario, version: str) -> str:
+    """Return the last line of an error that a new recording fixes."""
+    home = os.path.relpath(scenario.home)
+    elsewhere = "" if home == "." else f" --home {shlex.quote(home)}"
+    return f"\n  {record_advice(scenario.tool, scenario.name, version)}{elsewhere}"
 
 
 def added_files(directory: Path) -> list[Path]:

@@ -82,6 +82,16 @@ def test_its_scenarios_are_replayed_without_the_tool(installed: dict[str, str]) 
     assert "2 passed" in done.stdout
 
 
+def test_its_released_snapshots_of_format_1_still_pass(installed: dict[str, str], tmp_path: Path) -> None:
+    copy = tmp_path / "copy"
+    shutil.copytree(EXAMPLE, copy, ignore=shutil.ignore_patterns("__pycache__", "snapshots"))
+    shutil.copytree(ROOT / "tests/recorder/format_1_snapshots/filesync", copy / "scenarios/filesync/snapshots")
+    done = run(installed, copy, "pytest", "-q", "-p", "no:cacheprovider")
+
+    assert done.returncode == 0, done.stdout
+    assert "2 snapshots passed" in done.stdout
+
+
 @pytest.mark.slow
 def test_recording_it_anew_gives_the_same_bytes(installed: dict[str, str], tmp_path: Path) -> None:
     copy = tmp_path / "copy"

@@ -207,9 +207,9 @@ def test_a_missing_answer_names_what_differs_from_the_nearest(shelf: Shelf, ask:
     assert f"step preview of {shelf.directory}, stack web" in text
     assert "nearest:  kubectl diff -f x (in <root>/app; command 2)" in text
     assert f"differs:  {differs}\n" in text
-    assert "record:   pytest --record-mode=rewrite scenarios -k update" in text
+    assert "record:   sluiceway-recorder record kubectl/update --version v1.34.0" in text
     assert "CANARY" not in text
-    assert replay.missing == [text]
+    assert replay.missing == [text.rpartition("\n")[0]]
 
 
 def test_a_missing_answer_names_the_step_that_has_it(shelf: Shelf) -> None:

@@ -3,7 +3,7 @@
 import shutil
 from collections.abc import Iterable
 
-from recorder import store
+from recorder import snapshots, store
 from recorder.scenarios.model import Scenario
 from recorder.versions import versions
 from sluiceway.recordings import RecordingError
@@ -43,7 +43,7 @@ def _remove(scenario: Scenario, version: str) -> bool:
         shutil.rmtree(recording.path)
     else:
         recording.path.unlink()
-    store.snapshot(scenario, version).unlink(missing_ok=True)
+    snapshots.remove(store.snapshot(scenario, version))
     if not any(recording.path.parent.iterdir()):
         recording.path.parent.rmdir()
     return True

@@ -5,6 +5,7 @@ import os
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from typing import Any
 
 from recorder.record.take import Finished
@@ -37,7 +38,8 @@ def checked_replay(scenario: Scenario, finished: Finished) -> Replayed:
     """Replay a new recording; raise :class:`RecordingError` when the adapter makes something else of it than live."""
     told = f"{finished.recording.path}: its replay does not show what was seen while it was recorded"
     try:
-        replayed = replay(scenario, finished.recording)
+        # A take shows no values: a shortened one could hold half of an id, which has no stand-in.
+        replayed = replay(replace(scenario, show_values=()), finished.recording)
     except RecordingError as error:
         raise RecordingError(f"{told}.\n{_MISREAD}\n{error}") from None
     except Exception as error:
@@ -45,7 +47,7 @@ def checked_replay(scenario: Scenario, finished: Finished) -> Replayed:
         raise
     if step := _shown_otherwise(finished, replayed.seen):
         raise RecordingError(f"{told} (step {step}).\n{_MISREAD}")
-    return replayed
+    return replay(scenario, finished.recording)
 
 
 def _in_step(one: RecordedStep, other: RecordedStep) -> Iterator[str]:

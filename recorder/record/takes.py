@@ -234,7 +234,7 @@ class _Taking:
                 if tape is not None:
                     tape.finish()
 
-        seen = Player(self.root, self.scenario.repository, open_runner, self.directory).play(ask)
+        seen = Player(self.root, self.scenario.repository, open_runner, self.directory, show_values=()).play(ask)
         if meanwhile:
             raise ScenarioError("meanwhile was not run: the deploy ended before it wrote anything")
         if tape is not None:

@@ -115,6 +115,8 @@ class Scenario:
     steps: tuple[Step, ...]
     services: tuple[str, ...] = ()
     pods: bool = False
+    show_values: tuple[str, ...] | None = None
+    """Globs that replace ``dashboard.showValues``. They change no command, so they are no part of a recording."""
     document: Located | None = field(default=None, compare=False, repr=False, kw_only=True)
 
     @property
@@ -161,7 +163,17 @@ class Scenario:
         """Read ``file``; raise :class:`ScenarioError` with its line for whatever is not as it must be."""
         if file.suffix != ".yaml":
             raise ScenarioError(f"{file}:1: a scenario's file ends in .yaml: rename it to {file.stem}.yaml")
-        keys = ("description", "example", "repository", "namespaces", "services", "pods", "stacks", "steps")
+        keys = (
+            "description",
+            "example",
+            "repository",
+            "namespaces",
+            "services",
+            "pods",
+            "showValues",
+            "stacks",
+            "steps",
+        )
         document = Located.load(file)
         parts = document.mapping(keys, required=("description", "example", "repository", "steps"))
         tool = file.absolute().parent.name
@@ -178,6 +190,7 @@ class Scenario:
             steps=steps,
             services=_services(parts["services"]) if "services" in parts else (),
             pods="pods" in parts and parts["pods"].one_of(("ready", "pending")) == "ready",
+            show_values=parts["showValues"].texts() if "showValues" in parts else None,
             document=document,
         )
 

@@ -3,24 +3,27 @@
 import tempfile
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import AbstractContextManager, contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import Any
+from typing import Any, Protocol
 
 from recorder.scenarios.model import Ask, ScenarioError
 from recorder.yaml_lines import told
 from sluiceway.adapters.base import Adapter, Preview
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.config.discovery import Discovered, discover
+from sluiceway.job_log.masking import Concealed
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure, ToolDiff
 from sluiceway.model.rows import Row
+from sluiceway.model.show_values import ShowValues
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.processes import Runner
+from sluiceway.processes.environment import SEAL_KEY
 from sluiceway.reports.json import row_document
 from sluiceway.runs.deploy import Approved, Decision, deploy_stack
 from sluiceway.runs.job import Job
-from sluiceway.runs.preview import preview_stack
+from sluiceway.runs.preview import diff_stack, preview_stack
 
 OpenRunner = Callable[[Stack, float | None, Path], AbstractContextManager[Runner]]
 Seen = dict[str, Any]
@@ -35,24 +38,43 @@ class WrongStacks(ScenarioError):
         self.problems = problems
 
 
+class Relay(Protocol):
+    """Gets the log lines that Sluiceway or an adapter composed."""
+
+    def __call__(self, stack: Stack, text: str, /, *, is_masked: bool) -> None:
+        """Take ``text``. ``is_masked``: a job masks it before printing, because it may quote a tool."""
+
+
+def _discard(_stack: Stack, _text: str, *, is_masked: bool) -> None:
+    """Print nothing."""
+
+
 @dataclass
 class Player:
     """Does steps in ``root``, the repository ``repository``, with the runners that ``open_runner`` gives.
 
-    ``scratch`` is a directory for private ones. ``conceal`` takes values that must not be relayed. ``find`` gives the
-    adapter of a tool.
+    ``scratch`` is a directory for private ones. ``concealed`` collects the values that must not be printed. ``find``
+    gives the adapter of a tool.
     """
 
     root: Path
     repository: str
     open_runner: OpenRunner
     scratch: Path
-    conceal: Callable[[Iterable[str]], None] = lambda _values: None
+    concealed: Concealed = field(default_factory=Concealed)
     find: Callable[[str], Adapter | None] = find_adapter
     rows: list[Row] = field(default_factory=list)
     """The rows of every step that was played, for who wants to report them."""
-    relay: Callable[[str], None] = lambda _line: None
-    """Gets what an adapter itself passes on of a tool's words."""
+    relay: Relay = _discard
+    show_values: tuple[str, ...] | None = None
+    """Globs that replace ``dashboard.showValues`` of the repo."""
+    shows_all_values: bool = False
+    old_format: bool = False
+    """Play as snapshots of format 1 were made: no shown values, no masked names, and no environment for the adapter."""
+    has_hidden_values: bool = False
+    """Whether an adapter had a value that ``showValues`` does not match."""
+    seen: list[Seen] = field(default_factory=list)
+    """The result of the last step, also if an adapter raised an exception."""
 
     def play(self, ask: Ask) -> list[Seen]:
         """Do ``ask``; return what was seen of each stack. Raises the first exception that an adapter let through."""
@@ -69,6 +91,10 @@ class Player:
             if isinstance(preview, Preview):
                 shapes[stack.id] = preview.shape
 
+        def report_bug(stack: Stack, error: Exception) -> None:
+            error.add_note(f"in stack {stack.id}")
+            bugs.append(error)
+
         job = Job(
             root=self.root,
             stacks=stacks,
@@ -79,15 +105,45 @@ class Player:
             open_runner=self.open_runner,
             open_private=self._open_private,
             private=private,
-            conceal=self.conceal,
-            relay=lambda _stack, line: self.relay(line),
+            conceal=self.concealed.add,
+            relay=lambda stack, text: self.relay(stack, text, is_masked=True),
             observe=observe,
-            report_bug=lambda _stack, error: bugs.append(error),
+            report_bug=report_bug,
         )
-        seen = self._seen(job, ask, chosen(ask, stacks), shapes)
+        if not self.old_format:
+            job = self._as_configured(job, ask, found.config.dashboard.show_values)
+        self.seen = self._seen(job, ask, chosen(ask, stacks), shapes)
         if bugs:
             raise bugs[0]
-        return seen
+        return self.seen
+
+    def _as_configured(self, job: Job, ask: Ask, configured_globs: Iterable[str]) -> Job:
+        """Add what a real job takes from the repo's configuration and from its environment."""
+        matches = ShowValues(configured_globs if self.show_values is None else self.show_values)
+        environment = dict(ask.environment)
+        first_stack = chosen(ask, job.stacks)[0]
+        warnings: set[str] = set()
+
+        def shows(path: str) -> bool:
+            is_shown = self.shows_all_values or matches(path)
+            self.has_hidden_values |= not is_shown
+            return is_shown
+
+        def warn(text: str) -> None:
+            if text not in warnings:
+                warnings.add(text)
+                self.relay(first_stack, text, is_masked=False)
+
+        return replace(
+            job,
+            shows=shows,
+            holds_secret=self.concealed.holds_secret,
+            spare=self.concealed.spare,
+            warn=warn,
+            tell=lambda stack, lines: self.relay(stack, "\n".join(lines), is_masked=False) if lines else None,
+            environment=lambda _stack: environment,
+            seal_key=environment.get(SEAL_KEY, ""),
+        )
 
     @contextmanager
     def _open_private(self) -> Iterator[Path]:
@@ -103,8 +159,16 @@ class Player:
             return [{"stack": stack.id, **_reason(failures.get(stack.id))} for stack in stacks]
         job.make_ready(stacks)
         if ask.does == "diff":
-            return [{"stack": stack.id, **_tool_diff(job, stack)} for stack in stacks]
+            return [{"stack": stack.id, **self._tool_diff(job, stack)} for stack in stacks]
         return [_document(self._row(job, ask, stack), shapes.get(stack.id)) for stack in stacks]
+
+    def _tool_diff(self, job: Job, stack: Stack) -> Seen:
+        result = diff_stack(job, stack)
+        if isinstance(result, ToolDiff):
+            return {"differs": result.differs}
+        for note in result.notes:
+            self.relay(stack, note, is_masked=False)
+        return _reason(result.reason)
 
     def _row(self, job: Job, ask: Ask, stack: Stack) -> Row:
         if ask.does == "deploy":
@@ -168,15 +232,6 @@ def _prepared(job: Job, stacks: tuple[Stack, ...]) -> dict[str, Reason]:
     with job.open_private() as private, job.open_runner(first, first.preview_timeout, private) as runner:
         failures = job.prepare(stacks, runner)
     return {stack_id: failure.reason for stack_id, failure in failures.items()}
-
-
-def _tool_diff(job: Job, stack: Stack) -> Seen:
-    failure = job.obstacle(stack)
-    if failure is not None:
-        return _reason(failure.reason)
-    with job.open_private() as private, job.workplace(stack, stack.preview_timeout, private) as place:
-        shown = job.adapter(stack).tool_diff(place)
-    return {"differs": shown.differs} if isinstance(shown, ToolDiff) else _reason(shown.reason)
 
 
 def _reason(reason: Reason | None) -> Seen:

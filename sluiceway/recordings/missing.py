@@ -1,5 +1,6 @@
 """What a person reads when a recording has no answer: the nearest recorded command, and what differs from it."""
 
+import shlex
 from collections.abc import Iterator
 from difflib import SequenceMatcher
 from itertools import zip_longest
@@ -8,7 +9,7 @@ from sluiceway.recordings.format import Asked, RecordedStep, Recording
 
 
 def no_answer(recording: Recording, step: RecordedStep, asked: Asked, stack_id: str) -> str:
-    """Return why ``asked`` has no answer in ``step``, and how to record one."""
+    """Return why ``asked`` has no answer in ``step``."""
     place = f"step {step.name} of {recording.path}" + (f", stack {stack_id}" if stack_id else "")
     times = sum(command.asked == asked for command in step.commands)
     reason = (
@@ -21,9 +22,19 @@ def no_answer(recording: Recording, step: RecordedStep, asked: Asked, stack_id: 
             f"No recording answers this command ({place})",
             f"asked:    {asked} (in {asked.cwd})",
             *reason,
-            f"record:   pytest --record-mode=rewrite scenarios -k {recording.scenario}",
         )
     )
+
+
+def record_advice(tool: str, scenario: str, version: str) -> str:
+    """Return the line with the command that makes one recording again, and no other."""
+    return f"record:   {shlex.join(['sluiceway-recorder', 'record', f'{tool}/{scenario}', '--version', version])}"
+
+
+def how_to_record(recording: Recording) -> str:
+    """Return :func:`record_advice` for ``recording``, whose first version is its tool's."""
+    tool, version = next(iter(recording.versions.items()), ("TOOL", "VERSION"))
+    return record_advice(tool, recording.scenario, version)
 
 
 def _nearest(step: RecordedStep, asked: Asked) -> Iterator[str]:

@@ -137,11 +137,11 @@ class Replay:
                 return self.step.commands[number - 1]
         if not older.argv:
             return RecordedCommand(asked, 0)
-        from sluiceway.recordings.missing import no_answer  # noqa: PLC0415 # read only when something is missing
+        from sluiceway.recordings.missing import how_to_record, no_answer  # noqa: PLC0415 # rarely needed
 
         text = no_answer(self.recording, self.step, asked, stack_id)
         self.missing.append(text)
-        raise RecordingError(text)
+        raise RecordingError(f"{text}\n  {how_to_record(self.recording)}")
 
     def _first_unused(self, spellings: tuple[Asked, ...]) -> int | None:
         for wanted in spellings:

@@ -39,7 +39,8 @@ def recorded(pytester: pytest.Pytester, repo: Repo) -> None:
     """The repo's scenario has its recording and its snapshot: recorded for the first test, copied for the others."""
     if not ONCE:
         record(pytester, "once", passed=1)
-        ONCE.update({path.relative_to(repo.root): path.read_text() for path in (repo.recording(), snapshot(repo))})
+        files = (repo.recording(), snapshot(repo), wording(repo))
+        ONCE.update({path.relative_to(repo.root): path.read_text() for path in files})
     for name, text in ONCE.items():
         repo.write(name, text)
 
@@ -64,6 +65,10 @@ def answer(repo: Repo, version: str = VERSION) -> str:
 
 def snapshot(repo: Repo, version: str = VERSION, name: str = "version") -> Path:
     return repo.root / "scenarios/kubectl/snapshots" / name / f"{version}.json"
+
+
+def wording(repo: Repo) -> Path:
+    return snapshot(repo).with_suffix(".txt")
 
 
 def test_a_scenario_is_a_test_for_each_version(pytester: pytest.Pytester, repo: Repo) -> None:
@@ -161,7 +166,7 @@ def test_without_a_mode_a_missing_recording_is_a_failing_test_for_each_version(
     result = run(pytester, outcome={"failed": 2})
     for version in (VERSION, OTHER):
         result.stdout.fnmatch_lines([f"there is no recording at *recordings/kubectl/{version}/version.yaml"])
-    result.stdout.fnmatch_lines(["*record: *pytest --record-mode=rewrite scenarios -k version"])
+        result.stdout.fnmatch_lines([f"  record:   sluiceway-recorder record kubectl/version --version {version}"])
     assert not (repo.root / "recordings").exists()
 
 
@@ -288,9 +293,11 @@ def peek(block_network):
 
 def test_the_snapshot_is_what_sluiceway_shows_without_seconds(pytester: pytest.Pytester, repo: Repo) -> None:
     record(pytester, "rewrite", passed=1)
-    assert json.loads(snapshot(repo).read_text()) == [
-        {"step": "check_version", "stacks": [{"stack": "app", "reason": None}]}
-    ]
+    assert json.loads(snapshot(repo).read_text()) == {
+        "format": 2,
+        "steps": [{"step": "check_version", "stacks": [{"stack": "app", "reason": None}]}],
+    }
+    assert wording(repo).read_text() == "=== step check_version: stack app\n"
 
 
 @pytest.mark.usefixtures("recorded")
@@ -338,7 +345,7 @@ def test_the_snapshot_of_a_scenario_that_is_gone_is_unused(pytester: pytest.Pyte
     run(pytester).stdout.fnmatch_lines([f"*snapshots/gone/{VERSION}.json: there is no scenario kubectl/gone"])
     assert run(pytester, "--record-mode=once").ret == pytest.ExitCode.OK
     run(pytester, "--snapshot-update", outcome={"passed": 1})
-    assert not snapshot(repo, name="gone").exists()
+    assert not list(snapshot(repo, name="gone").parent.glob("*"))
     assert snapshot(repo).exists()
 
 

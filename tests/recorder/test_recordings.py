@@ -15,6 +15,7 @@ from recorder.record import volatile
 from recorder.replay import Replayed, Replays
 from recorder.rules.loading import rules_of
 from recorder.scenarios.model import Scenario
+from recorder.shown import MARKER
 from recorder.versions import server_minor, versions
 from sluiceway.model.rows import Row
 from sluiceway.reports.json import rows_document, written
@@ -143,9 +144,10 @@ def test_no_canary_of_a_secret_reaches_the_job_log(played) -> None:
 
 
 def test_no_canary_and_nothing_volatile_is_in_a_snapshot() -> None:
-    for path in HOME.glob("scenarios/*/snapshots/*/*.json"):
+    for path in HOME.glob("scenarios/*/snapshots/*/*"):
         text = path.read_text("utf-8")
         assert not CANARY.search(text), path
+        assert not IN_SECRETS.search(text.replace(MARKER, "CANARY")), path
         assert list(volatile.find(text)) == [], path
         assert '"seconds"' not in text, path
 

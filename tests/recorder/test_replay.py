@@ -90,9 +90,7 @@ def test_a_command_that_is_recorded_otherwise_fails_the_test(repo: Repo) -> None
 
 def test_a_command_that_is_left_over_fails_the_test(repo: Repo) -> None:
     more = RecordedCommand(Asked(("kubectl", "apply"), "<root>/app"))
-    with pytest.raises(
-        RecordingError, match=r"Recorded and not asked for:\n  kubectl apply \(step preview, command \d\)"
-    ):
+    with pytest.raises(RecordingError, match=r"stack app\):\n  kubectl apply \(step preview, command \d\)"):
         replay(load(repo), with_commands(repo, lambda commands: [*commands, more]))
 
 

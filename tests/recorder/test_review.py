@@ -25,6 +25,7 @@ COMPILER = ('"compiler": "gc"', '"compiler": "gccgo"')
 FIELD = ("+  log-level: debug", "+  log-level: info")
 UPDATE = f"recordings/kubectl/{VERSION}/update.yaml"
 SNAPSHOT = f"scenarios/kubectl/snapshots/update/{VERSION}.json"
+WORDING = SNAPSHOT.replace(".json", ".txt")
 
 
 class Home:
@@ -70,7 +71,7 @@ def home(tmp_path, monkeypatch):
     made = Home(tmp_path / "a package")
     shutil.copytree(ROOT / "examples/kubernetes-basic", made.path / "examples/kubernetes-basic")
     for name, source in SCENARIOS.items():
-        for path in (UPDATE, SNAPSHOT, "scenarios/kubectl/update.yaml"):
+        for path in (UPDATE, SNAPSHOT, WORDING, "scenarios/kubectl/update.yaml"):
             target = made.path / path.replace("update", name)
             target.parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(ROOT / path.replace("update", source), target)
@@ -114,7 +115,7 @@ def test_accepting_stages_the_snapshot_too_and_an_updated_snapshot_shows_the_sam
     shown = refreshed.changes()
 
     assert "3 recordings staged" in refreshed.review(answers="what\nf\nall\n")
-    assert [line[:2] for line in refreshed.status()] == ["M "] * 4
+    assert [line[:2] for line in refreshed.status()] == ["M "] * 5
     assert "taken as accepted: 3 recordings" in refreshed.review("--list")
     refreshed.git("reset")
     assert refreshed.changes() == shown
@@ -191,7 +192,9 @@ def test_a_new_version_is_shown_against_the_nearest(home):
     assert home.status() == []
 
 
-@pytest.mark.parametrize(("word", "status"), [("--accept", [f"D  {UPDATE}", f"D  {SNAPSHOT}"]), ("--reject", [])])
+@pytest.mark.parametrize(
+    ("word", "status"), [("--accept", [f"D  {UPDATE}", f"D  {SNAPSHOT}", f"D  {WORDING}"]), ("--reject", [])]
+)
 def test_a_deleted_recording_goes_or_comes_back_with_its_snapshot(home, word, status):
     home.file("update").unlink()
     home.review(word, "all")
@@ -233,7 +236,7 @@ def test_what_a_tool_printed_stays_text_and_is_cut(home):
     (shown,) = home.changes().values()
 
     assert r"+ \x1b[2J[red]\udcff\r::error::a \x23#[group]" in shown
-    assert len(shown) < 1000
+    assert len(shown) < 1500
 
 
 def test_a_recording_of_format_1_is_compared_by_its_texts_and_comes_back(home):

@@ -203,7 +203,7 @@ def test_ids_and_order_may_reach_the_row_but_not_change_its_state(monkeypatch: p
     made = take(ONE, seen=[{"state": "pending", "notes": ["took 3 s", "plan 2f1a"]}])
     alike = Replayed(None, {"preview": [{"state": "pending", "notes": ["plan <id-", "took 0 s"]}]})
     wrong = [Replayed(None, {"preview": [{"state": "failed"}]}), RecordingError("no answer"), KeyError()]
-    monkeypatch.setattr("recorder.record.differences.replay", Mock(side_effect=[alike, *wrong]))
+    monkeypatch.setattr("recorder.record.differences.replay", Mock(side_effect=[alike, alike, *wrong]))
     assert checked_replay(made.scenario, declared(made)) is alike
     for kind in (RecordingError, RecordingError, KeyError):
         with pytest.raises(kind, match="give the stand-in a text of the same form"):

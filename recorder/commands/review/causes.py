@@ -1,6 +1,5 @@
 """Which lines of a snapshot follow from which hunk: the step is replayed without the hunk, in memory."""
 
-import json
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
@@ -9,11 +8,14 @@ from recorder.commands.compare import changed_line
 from recorder.commands.review.hunks import Hunk, undone
 from recorder.commands.review.pairs import Pair
 from recorder.replay import replay_step
+from recorder.shown import Shown
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, at_path, changed_paths
 
 _MOST_REPLAYS = 40
 """For one step. What they leave open is said to be open."""
+
+_WORDING = "wording"
 
 
 def explain(pair: Pair, hunks: Sequence[Hunk]) -> list[str]:
@@ -66,7 +68,8 @@ class _Trials:
         return given | rest
 
     def lines(self, paths: set[Path]) -> list[str]:
-        """Return each of ``paths`` with its old and new value, in the snapshot's order."""
+        """Return each of ``paths`` with its old and new value, in the snapshot's order. Wording only if that is all."""
+        paths = {path for path in paths if _WORDING not in path[:2]} or paths
         ordered = (path for path in changed_paths(self._before, self._after) if path in paths)
         return [changed_line(self._before, self._after, path) for path in dict.fromkeys(map(self._shortened, ordered))]
 
@@ -84,16 +87,20 @@ class _Trials:
             return None
         self._replays += 1
         try:
-            seen = replay_step(scenario, replace(recording, steps=(step,)), self._step)
+            mixture = replace(recording, steps=(step,))
+            shown = replay_step(scenario, mixture, self._step, old_format=self._pair.old_format)
         except Exception:  # noqa: BLE001 # no tool printed this mixture, so an adapter may fail on it in any way
             return None
-        moved = set(changed_paths(_by_stack(json.loads(json.dumps(seen))), self._after))
+        moved = set(changed_paths(_by_stack(shown), self._after))
         # If lines move that the refresh left alone, the mixture is nonsense (half a JSON object) and proves nothing.
         return moved if moved <= self.changed else None
 
 
-def _by_stack(stacks: list[dict[str, Any]]) -> dict[str, Any]:
-    rows = {row["stack"]: {key: _by_address(value) for key, value in row.items()} for row in stacks}
+def _by_stack(stacks: list[Shown]) -> dict[str, Any]:
+    rows = {
+        shown.stack: {key: _by_address(value) for key, value in shown.data.items()} | {_WORDING: shown.text}
+        for shown in stacks
+    }
     return next(iter(rows.values())) if len(rows) == 1 else rows
 
 

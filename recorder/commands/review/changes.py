@@ -63,6 +63,6 @@ def _hunks(pair: Pair) -> list[Hunk]:
         hunks.append(Hunk(SNAPSHOT_ALONE, follows=lines))
     if hunks:
         return hunks
-    if pair.paths == {name.snapshot}:
+    if pair.paths == name.snapshots:
         return [Hunk("snapshot that is not what the replay gives (accepting writes it anew)")]
     return [Hunk("same texts (the format, the cluster or the numbers of stand-ins differ)")]

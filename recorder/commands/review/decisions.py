@@ -8,6 +8,7 @@ from recorder.commands.review import pairs
 from recorder.commands.review.changes import Change, grouped
 from recorder.commands.review.git import Index, ReviewError
 from recorder.commands.review.pairs import Pair
+from recorder.replay import replay
 from sluiceway.processes.signals import handling_signals
 
 
@@ -47,10 +48,11 @@ class Review:
         with handling_signals() as signals, signals.deferred():
             for pair in ready:
                 snapshot = self.index.home / pair.name.snapshot
-                if pair.new:
-                    snapshots.write(snapshot, pair.after)
+                if pair.new and pair.scenario:
+                    steps = replay(pair.scenario, pair.new).shown if pair.old_format else pair.after
+                    snapshots.write(snapshot, steps)
                 else:
-                    snapshot.unlink(missing_ok=True)
+                    snapshots.remove(snapshot)
             self.index.stage(path for pair in ready for path in pair.paths)
             self.staged += ready
             self._close(ready)

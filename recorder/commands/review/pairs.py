@@ -1,7 +1,6 @@
 """Each recording that differs from git's index, or whose snapshot does: as it was and as it is."""
 
 import hashlib
-import json
 import re
 from collections import defaultdict
 from collections.abc import Iterable
@@ -10,11 +9,12 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import NamedTuple
 
+from recorder import snapshots
 from recorder.commands.review.git import Index
 from recorder.replay import replay
 from recorder.scenarios.model import Scenario, ScenarioError
-from recorder.scenarios.player import Seen
-from recorder.store import refuse_copied
+from recorder.shown import Shown
+from recorder.store import WORDING, refuse_copied
 from recorder.tools import numbers
 from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.recordings import Recording, RecordingError, load_recording
@@ -22,7 +22,7 @@ from sluiceway.recordings import Recording, RecordingError, load_recording
 _RECORDING = re.compile(
     r"recordings/(?P<tool>[^/]+)/(?P<version>[^/]+)/(?P<scenario>[^/.][^/]*)(?:\.yaml|/.+)", re.DOTALL
 )
-_SNAPSHOT = re.compile(r"scenarios/(?P<tool>[^/]+)/snapshots/(?P<scenario>[^/]+)/(?P<version>[^/]+)\.json")
+_SNAPSHOT = re.compile(r"scenarios/(?P<tool>[^/]+)/snapshots/(?P<scenario>[^/]+)/(?P<version>[^/]+)\.(?:json|txt)")
 
 
 class Name(NamedTuple):
@@ -37,8 +37,13 @@ class Name(NamedTuple):
 
     @property
     def snapshot(self) -> str:
-        """The path of its snapshot."""
+        """The path of its data snapshot."""
         return f"scenarios/{self.tool}/snapshots/{self.scenario}/{self.version}.json"
+
+    @property
+    def snapshots(self) -> set[str]:
+        """The paths of its data and wording snapshots."""
+        return {self.snapshot, self.snapshot.removesuffix(".json") + WORDING}
 
 
 @dataclass(eq=False)
@@ -47,16 +52,18 @@ class Pair:
 
     name: Name
     paths: set[str]
-    """Its files that differ, and always its snapshot."""
+    """Its files that differ, and always its snapshots."""
     base: Name | None
     """What it is held against: itself, or the nearest version where it is new."""
     old: Recording | None = None
     new: Recording | None = None
     scenario: Scenario | None = None
-    before: dict[str, list[Seen]] = field(default_factory=dict)
+    before: dict[str, list[Shown]] = field(default_factory=dict)
     """The snapshot in the index, by step."""
-    after: dict[str, list[Seen]] = field(default_factory=dict)
+    after: dict[str, list[Shown]] = field(default_factory=dict)
     """What ``new`` replays to, whatever the working tree's snapshot says."""
+    old_format: bool = False
+    """Whether the snapshot in the index is of format 1. ``after`` is then of that format too."""
     problem: str = ""
     """Why it can't be accepted."""
     fingerprint: str = ""
@@ -77,7 +84,7 @@ class Pair:
 
     def fingerprint_in(self, home: Path) -> str:
         """Return a digest of the recording's name, its replay, and its files as they are now."""
-        files = [home / path for path in sorted(self.paths - {self.name.snapshot})]
+        files = [home / path for path in sorted(self.paths - self.name.snapshots)]
         return digest(home, self.name, self.after, [file.read_bytes() for file in files if file.is_file()])
 
 
@@ -97,9 +104,9 @@ def by_name(paths: Iterable[str]) -> dict[Name, set[str]]:
 
 def find(index: Index) -> list[Pair]:
     """Read and replay what differs from ``index``."""
-    kept = {name: paths for name, paths in by_name(index.files).items() if paths != {name.snapshot}}
+    kept = {name: paths for name, paths in by_name(index.files).items() if paths - name.snapshots}
     changed = sorted(by_name(index.changed()).items())
-    pairs = [Pair(name, paths | {name.snapshot}, _nearest(name, kept)) for name, paths in changed]
+    pairs = [Pair(name, paths | name.snapshots, _nearest(name, kept)) for name, paths in changed]
     with private_directory() as scratch:
         former = index.export({path for pair in pairs if pair.base for path in kept[pair.base]}, scratch)
         for pair in pairs:
@@ -125,8 +132,8 @@ def _read_old(pair: Pair, home: Path) -> None:
     # What git holds may be damaged: the refresh is then shown as if there had been nothing.
     with suppress(RecordingError):
         pair.old = _load(home, pair.base)
-    with suppress(OSError, ValueError, LookupError, TypeError):
-        pair.before = {each["step"]: each["stacks"] for each in json.loads((home / pair.base.snapshot).read_bytes())}
+    pair.before = snapshots.read(home / pair.base.snapshot)
+    pair.old_format = snapshots.has_old_format(home / pair.base.snapshot)
 
 
 def _read_new(pair: Pair, home: Path) -> None:
@@ -135,7 +142,7 @@ def _read_new(pair: Pair, home: Path) -> None:
         if pair.new:
             pair.scenario = Scenario.load(home / "scenarios" / pair.name.tool / f"{pair.name.scenario}.yaml")
             refuse_copied(pair.scenario, pair.name.version, pair.new)
-            pair.after = json.loads(json.dumps(replay(pair.scenario, pair.new).seen))
+            pair.after = replay(pair.scenario, pair.new, old_format=pair.old_format).shown
     except (RecordingError, ScenarioError) as error:
         pair.problem = str(error).replace(f"{home}/", "")
     except Exception as error:  # noqa: BLE001 # an adapter's bug on one recording must not hide all the others
