@@ -130,6 +130,8 @@ class _Reader:
                 return self.refused[command.argv]
             # The same error would else stand in the job log after each pause.
             once = replace(command, look=self.look, tried=self.failing, seconds=self.patience.seconds_left)
+            if not self.look:  # the definitions, which older recordings read in fewer cases
+                once = replace(once, newer=once.argv)
             outcome = self.kubectl.run(once)
             self.replayed = outcome.replayed
             found = read_objects(outcome.stdout, "the status") if succeeded(outcome) else failed(outcome, "kubectl get")

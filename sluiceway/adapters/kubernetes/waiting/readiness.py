@@ -20,7 +20,16 @@ from sluiceway.adapters.kubernetes.objects import (
 from sluiceway.model.text import number
 
 DECIDING = ("Ready", "Available", "Succeeded", "Complete", "Healthy", "Established", "Programmed", "Accepted", "Synced")
-"""The conditions that say whether a custom resource is ready. The first one that it has counts."""
+"""The conditions that say whether a custom resource is ready. The first one that it has must be true."""
+
+_NOT_FALSE = (*DECIDING, "Installed", "Reconciled", "ResolvedRefs")
+"""A custom resource is not ready while one of these conditions is false, whatever the deciding one says."""
+_NOT_TRUE = ("Reconciling", "NotReady", "Degraded")
+"""Nor is it while one of these is true."""
+_FAILURES = ("Stalled", "Failed", "InvalidSpec")
+_FAILED_PROGRESS = ("ProgressDeadlineExceeded", "RolloutAborted")
+"""The reasons with which ``Progressing: False`` is a failure. With others it often means that the work is done."""
+_PAUSING = ("crossplane.io/paused", "strimzi.io/pause-reconciliation")
 
 _SELECTED_NODE = "volume.kubernetes.io/selected-node"
 """What the scheduler writes on a claim whose volume is made when a pod needs it."""
@@ -45,6 +54,7 @@ _UNSEEN = Standing("waiting", "its controller has not seen this version yet")
 _AT_ZERO = Standing("exempt", "scaled to 0")
 _PAUSED = Standing("exempt", "paused")
 _SUSPENDED = Standing("exempt", "suspended")
+_SILENT = Standing("silent", "no condition says that it is ready")
 
 
 def has_readiness(live: LiveObject) -> bool:
@@ -85,9 +95,13 @@ def may_have_old_pods(live: LiveObject) -> bool:
 
 
 def tells_its_version(live: LiveObject) -> bool:
-    """Tell whether a status says which version of the object it is about."""
-    parts = (status_of(live), *_conditions(live).values())
-    return any("observedGeneration" in part for part in parts)
+    """Tell whether a status, or one of its conditions, says that it is about the current version of the object."""
+    return any(_is_current(live, part) for part in (status_of(live), *_conditions(live).values()))
+
+
+def has_deciding_condition(live: LiveObject) -> bool:
+    """Tell whether a custom resource has one of the conditions that say whether it is ready."""
+    return not _conditions(live).keys().isdisjoint(DECIDING)
 
 
 def status_of(live: LiveObject) -> Tree:
@@ -112,6 +126,23 @@ def pod_trouble(pod: LiveObject) -> str:
     if scheduled.get("status") == "False" and status.get("phase") == "Pending":
         return text(scheduled.get("reason"))
     return "NotReady" if status.get("phase") == "Running" else text(status.get("phase"))
+
+
+def revision_of(pod: LiveObject) -> str:
+    """Return the hash of the template that a workload made a pod from; empty if the pod has none."""
+    labels = mapping(pod.metadata.get("labels"))
+    return text(labels.get("controller-revision-hash") or labels.get("pod-template-hash"))
+
+
+def blocks_rollout(workload: LiveObject, pod: LiveObject) -> bool:
+    """Tell whether a StatefulSet's pod is of an older revision and not ready. Its controller waits for such a pod."""
+    wanted = text(status_of(workload).get("updateRevision"))
+    if (workload.group, workload.kind) != ("apps", "StatefulSet") or not (wanted and _is_observed(workload)):
+        return False
+    ordinal = pod.name.rpartition("-")[2]
+    first = _whole(mapping(_spec(workload).get("ordinals")).get("start"), 0)
+    stays_old = ordinal.isdecimal() and int(ordinal) < first + _partition(workload)
+    return not stays_old and revision_of(pod) not in ("", wanted) and not _pod_is_up(pod)
 
 
 def owners_of(pod: LiveObject) -> Iterator[str]:
@@ -244,39 +275,82 @@ def _definition(live: LiveObject) -> Standing:
 
 
 def _custom(live: LiveObject) -> Standing:
+    if exemption := _exemption(live):
+        return exemption
+    conditions = _conditions(live)
+    # A condition may be left from an earlier version, so one that says so counts for nothing.
+    current = {name: condition for name, condition in conditions.items() if not _is_behind(live, condition)}
+    outdated = conditions.keys() - current.keys()
+    deciding = next((name for name in DECIDING if name in conditions), None)
+    standing = _by_conditions(current, deciding if deciding in current else None)
+    if _is_behind(live, status_of(live)):  # Flux updates that number only after a success
+        is_news = deciding and _is_current(live, conditions[deciding]) and standing != READY
+        return standing if is_news else _UNSEEN
+    if deciding in outdated:
+        return standing if standing.state == "failed" and tells_its_version(live) else _UNSEEN
+    # Crossplane dates Synced, and not Ready.
+    return _UNSEEN if outdated.intersection(_NOT_FALSE) and not tells_its_version(live) else standing
+
+
+def _exemption(live: LiveObject) -> Standing | None:
+    """Return why a custom resource is not meant to become ready, or None."""
     spec, conditions = _spec(live), _conditions(live)
     if spec.get("suspend") is True or spec.get("suspended") is True:
         return _SUSPENDED
     if spec.get("paused") is True:
         return _PAUSED
-    if _replicas(live) == 0:
-        return _AT_ZERO
-    # A condition may be left from an earlier version, so one that says so counts for nothing.
-    current = {name: found for name, found in conditions.items() if not _is_behind(live, found)}
-    deciding = next((name for name in DECIDING if name in conditions), None)
-    if _is_behind(live, status_of(live)) or (deciding and deciding not in current):
-        return _UNSEEN
-    return _by_conditions(current, deciding)
+    # Crossplane and Strimzi are paused by an annotation. Once that is gone, the condition is about to go too.
+    says_paused = conditions.get("Synced", {}).get("reason") == "ReconcilePaused"
+    annotations = mapping(live.metadata.get("annotations"))
+    if (says_paused or _is_true(conditions, "ReconciliationPaused")) and "true" in map(annotations.get, _PAUSING):
+        return _PAUSED
+    return _AT_ZERO if _replicas(live) == 0 else None
 
 
 def _by_conditions(conditions: Mapping[str, Tree], deciding: str | None) -> Standing:
-    def by(name: str, state: Literal["waiting", "failed"]) -> Standing:
-        found = conditions[name]
-        words = f"{name} is {found['status'] if found.get('status') in ('True', 'False') else 'Unknown'}"
-        return Standing(state, words, text(found.get("reason")), text(found.get("lastTransitionTime")))
+    failures = [name for name in _FAILURES if _is_true(conditions, name)]
+    if _is_false(conditions, "Progressing") and conditions["Progressing"].get("reason") in _FAILED_PROGRESS:
+        failures.append("Progressing")
+    blockers = [name for name in _NOT_TRUE if _is_true(conditions, name)]
+    if _is_false(conditions, "Succeeded") and "Reconciling" not in blockers:
+        failures.append("Succeeded")
+    if deciding and not _is_true(conditions, deciding):
+        blockers.append(deciding)
+    blockers += [name for name in _NOT_FALSE if deciding and _is_false(conditions, name)]
+    if not failures and not blockers:
+        return READY if deciding else _SILENT
+    name = (failures or blockers)[0]
+    condition = conditions[name]
+    status = "True" if _is_true(conditions, name) else "False" if _is_false(conditions, name) else "Unknown"
+    reason, since = text(condition.get("reason")), text(condition.get("lastTransitionTime"))
+    return Standing("failed" if failures else "waiting", f"{name} is {status}", reason, since)
 
-    if _is_true(conditions, "Stalled"):
-        return by("Stalled", "failed")
-    if _is_true(conditions, "Reconciling"):
-        return by("Reconciling", "waiting")
-    if deciding and _is_true(conditions, deciding):
-        return READY
-    if _is_true(conditions, "Failed"):
-        return by("Failed", "failed")
-    if deciding is None:
-        return Standing("silent", "no condition says that it is ready")
-    has_ended = deciding == "Succeeded" and conditions[deciding].get("status") == "False"
-    return by(deciding, "failed" if has_ended else "waiting")
+
+def _argo_rollout(live: LiveObject) -> Standing:
+    """Judge by the phase too: the old pods keep a Rollout ``Available``, and a first one has no ``Healthy`` yet."""
+    standing, phase = _custom(live), status_of(live).get("phase")
+    if standing == _UNSEEN or standing.state in ("failed", "exempt"):
+        return standing
+    if phase == "Paused" and _awaits_promotion(live):
+        return Standing("exempt", "paused until someone promotes it")
+    if phase in ("Progressing", "Paused", "Degraded"):
+        return Standing("waiting", f"its phase is {phase}")
+    return READY if phase == "Healthy" else standing
+
+
+def _awaits_promotion(rollout: LiveObject) -> bool:
+    """Tell whether a paused Rollout goes on only when a person says so."""
+    strategy, index = mapping(_spec(rollout).get("strategy")), status_of(rollout).get("currentStepIndex")
+    if "blueGreen" in strategy:
+        return mapping(strategy["blueGreen"]).get("autoPromotionEnabled") is False
+    steps = items(mapping(strategy.get("canary")).get("steps"))
+    step = mapping(steps[index]) if type(index) is int and 0 <= index < len(steps) else {}
+    return "pause" in step and "duration" not in mapping(step["pause"])
+
+
+def _flux_helm_repository(live: LiveObject) -> Standing:
+    """One of type ``oci`` only holds an address, and never gets the ``Ready`` that its kind has a column for."""
+    return READY if _spec(live).get("type") == "oci" and not _conditions(live) else _custom(live)
 
 
 _RULES: Mapping[tuple[str, str], Callable[[LiveObject], Standing]] = {
@@ -290,12 +364,18 @@ _RULES: Mapping[tuple[str, str], Callable[[LiveObject], Standing]] = {
     ("apps", "Deployment"): _deployment,
     ("apps", "ReplicaSet"): _replica_set,
     ("apps", "StatefulSet"): _stateful_set,
+    ("argoproj.io", "Rollout"): _argo_rollout,
     ("batch", "Job"): _job,
+    ("source.toolkit.fluxcd.io", "HelmRepository"): _flux_helm_repository,
 }
 
 
 def _is_observed(live: LiveObject) -> bool:
-    return "observedGeneration" in status_of(live) and not _is_behind(live, status_of(live))
+    return _is_current(live, status_of(live))
+
+
+def _is_current(live: LiveObject, part: Tree) -> bool:
+    return "observedGeneration" in part and not _is_behind(live, part)
 
 
 def _is_behind(live: LiveObject, part: Tree) -> bool:
@@ -336,3 +416,7 @@ def _conditions(live: LiveObject) -> dict[str, Tree]:
 
 def _is_true(conditions: Mapping[str, Tree], name: str) -> bool:
     return conditions.get(name, {}).get("status") in ("True", True)
+
+
+def _is_false(conditions: Mapping[str, Tree], name: str) -> bool:
+    return conditions.get(name, {}).get("status") in ("False", False)

@@ -1,5 +1,6 @@
 """The wait itself: looks until everything runs, tells the person meanwhile, and words how it ended."""
 
+import shlex
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
@@ -21,8 +22,11 @@ _DESCRIBE = "`kubectl describe` tells more."
 _RUN_AGAIN = "It does not run again by itself: mend the cause, delete it, and deploy anew."
 
 
-def until_running(place: Workplace, watch: Watch, patience: Patience) -> Deployed | Failure:
-    """Wait until all objects run at once. The notes of the result name what was not waited for."""
+def until_running(place: Workplace, watch: Watch, patience: Patience, rerun: str = _RUN_AGAIN) -> Deployed | Failure:
+    """Wait until all objects run at once. The notes of the result name what was not waited for.
+
+    ``rerun`` says how a failed Job or Pod is run again with this tool.
+    """
     patience.begin()
     late: list[Finding] = []
     while True:
@@ -31,7 +35,7 @@ def until_running(place: Workplace, watch: Watch, patience: Patience) -> Deploye
         if not isinstance(found, Reason):
             late = [each for each in found if each.state == "waiting"]
             if failed := [each for each in found if each.state == "failed"]:
-                return Failure(_failed(failed))
+                return Failure(_failed(failed, rerun))
             if not late:
                 return Deployed(notes=tuple(_exemptions(found)))
             place.tell([f"waiting for {watch.name_of(each.live)}: {each.cause}" for each in late])
@@ -52,6 +56,18 @@ def not_running(place: Workplace, objects: Iterable[LiveObject]) -> str:
     return _causes([Finding(live, standing.state, cause_of(standing, place.holds_secret)) for live, standing in late])
 
 
+def unblocking_step(findings: Iterable[Finding]) -> str:
+    """Say how to get the first StatefulSet going again that waits for an old pod; empty if none does."""
+    blocked = next((finding for finding in findings if finding.blocking_pods), None)
+    if blocked is None:
+        return ""
+    pods = shlex.join([*blocked.blocking_pods[:_MOST_NAMED], f"--namespace={blocked.live.namespace}"])
+    return (
+        f"A StatefulSet does not replace an old pod that is not ready. Delete it with `kubectl delete pod {pods}`, "
+        "and deploy again."
+    )
+
+
 def ended(patience: Patience, cause: str, step: str, names: Mapping[str, str]) -> Reason:
     """Return the reason of a wait that a signal or the time limit has ended."""
     if interrupted_by():
@@ -63,12 +79,12 @@ def ended(patience: Patience, cause: str, step: str, names: Mapping[str, str]) -
     return Reason("timed-out", what, step, detail="not-ready", names={**names, "minutes": minutes})
 
 
-def _failed(failed: Sequence[Finding]) -> Reason:
+def _failed(failed: Sequence[Finding], rerun: str) -> Reason:
     first, step = failed[0], _DESCRIBE
     if first.cause == UNTOLD_END:
         step = "Give it a ttlSecondsAfterFinished of 60 or more, or the account the right to list events."
     elif first.live.kind in ("Job", "Pod") and first.cause.startswith("it failed"):
-        step = "Mend the cause, and deploy anew." if first.live.deletes_itself else f"Its logs say why. {_RUN_AGAIN}"
+        step = "Mend the cause, and deploy anew." if first.live.deletes_itself else f"Its logs say why. {rerun}"
     elif "(ProgressDeadlineExceeded)" in first.cause:
         step += " If it only needs longer, raise its progressDeadlineSeconds."
     return Reason("tool-error", _causes(failed), step, detail="workload-failed", names=_names(failed))
@@ -78,7 +94,8 @@ def _gave_up(late: Sequence[Finding], trouble: Reason | None, patience: Patience
     """``late`` is of the last look that was answered; ``trouble`` why the very last one was not."""
     unread = f"the cluster can't be read ({trouble.what})" if trouble else ""
     cause = "; ".join(filter(None, (_causes(late), unread))) or "the cluster has not answered yet"
-    return ended(patience, cause, trouble.next_step if trouble else _DESCRIBE, _names(late))
+    reason = ended(patience, cause, trouble.next_step if trouble else _DESCRIBE, _names(late))
+    return replace(reason, next_step=unblocking_step(late) or reason.next_step)
 
 
 def _names(findings: Sequence[Finding]) -> dict[str, str]:

@@ -23,8 +23,11 @@ from sluiceway.adapters.kubernetes.waiting.readiness import (
     DECIDING,
     READY,
     Standing,
+    blocks_rollout,
+    has_deciding_condition,
     owners_of,
     pod_trouble,
+    revision_of,
     standing_of,
     status_of,
     tells_its_version,
@@ -36,6 +39,9 @@ GRACE_SECONDS = 15
 """How long a controller gets to react, where nothing says that it will; and how long an event may be late."""
 
 UNTOLD_END = "it was removed before its result could be read, and no event tells it"
+STILL_RUNS = "it still runs, and may yet fail"
+_UNTOLD = Standing("failed", UNTOLD_END)
+_MISSING = Standing("failed", "it is not in the cluster any more")
 
 _WORD = re.compile(r"[A-Z][A-Za-z]{1,63}")
 """The form of a ``reason`` that is shown. A custom resource can have any text there."""
@@ -75,6 +81,8 @@ class Awaited:
     ``changed``: this deploy wrote something to it. ``stated`` is its manifest, where all of that was applied.
     ``may_be_remade``: the deploy itself may have put another in its place, as a hook of Helm can.
     ``may_be_over``: if it is a Job that removes itself, it may have done so long ago, and nothing has made it since.
+    ``is_optional``: only what its status says counts against it. If it is missing or says nothing, that is a note.
+    ``may_run_on``: it is a Job whose end is not waited for, and only a failure counts.
     """
 
     seen: LiveObject
@@ -83,6 +91,8 @@ class Awaited:
     stated: Tree = field(default_factory=dict, repr=False)
     may_be_remade: bool = False
     may_be_over: bool = False
+    is_optional: bool = False
+    may_run_on: bool = False
 
     @property
     def is_the_one_seen(self) -> bool:
@@ -97,11 +107,15 @@ class Awaited:
 
 @dataclass(frozen=True, slots=True)
 class Finding:
-    """An object that is not simply ready, and the ``cause`` in words that hold no value."""
+    """An object that is not simply ready, and the ``cause`` in words that hold no value.
+
+    ``blocking_pods`` are the names of a StatefulSet's old pods that someone has to delete.
+    """
 
     live: LiveObject
     state: str
     cause: str
+    blocking_pods: tuple[str, ...] = ()
 
 
 class Watch:
@@ -137,15 +151,20 @@ class Watch:
         self._ended |= {it.seen.address: READY for it in gone if it.may_be_over and it.seen.address not in self._first}
         if trouble := self._find_ends([each for each in gone if each.seen.address not in self._ended]):
             return trouble
-        judged = [(each.seen, self._judge(each, there.get(each.seen.address))) for each in self._awaited]
-        return self._with_pods([(seen, standing) for seen, standing in judged if standing.state != "ready"])
+        judged = []
+        for each in self._awaited:
+            live = there.get(each.seen.address)
+            standing = _excused(each, live, self._judge(each, live))
+            if standing.state != "ready":
+                judged.append((live or each.seen, standing))
+        return self._with_pods(judged)
 
     def _judge(self, each: Awaited, live: LiveObject | None) -> Standing:
         address = each.seen.address
         if live is None and each.deletes_itself:
             return self._ended.get(address) or Standing("waiting", "it is gone, and how it ended is not known yet")
         if live is None:
-            return Standing("failed", "it is not in the cluster any more")
+            return _MISSING
         first = self._first.setdefault(address, live)
         if live.uid != ((each.is_the_one_seen and each.seen.uid) or first.uid):
             return Standing("failed", "someone deleted it and made it anew")
@@ -166,11 +185,12 @@ class Watch:
     def _of_custom(self, each: Awaited, live: LiveObject, standing: Standing) -> Standing:
         """Judge a status that may be missing, or left from the version before, without saying so."""
         definition = self._definitions.get((live.group, live.kind))
-        versions = list(crd.versions(definition).values()) if definition else []
-        columns = (mapping(column) for version in versions for column in items(version.get("additionalPrinterColumns")))
-        if standing.state == "silent" and any(_COLUMN.match(text(column.get("jsonPath"))) for column in columns):
+        version = crd.versions(definition).get(live.api_version, {}) if definition else {}
+        columns = (text(mapping(column).get("jsonPath")) for column in items(version.get("additionalPrinterColumns")))
+        has_column = not each.is_optional and any(map(_COLUMN.match, columns))
+        if standing.state == "silent" and (has_column or has_deciding_condition(each.seen)):
             return replace(standing, state="waiting")
-        may_come = not definition or any("status" in mapping(version.get("subresources")) for version in versions)
+        may_come = not version or "status" in mapping(version.get("subresources"))
         is_new = each.new or live.metadata.get("generation") != each.seen.metadata.get("generation")
         is_untouched = not tells_its_version(live) and status_of(live) == status_of(each.seen)
         in_doubt = standing.state == "silent" or (standing.state == "ready" and is_untouched)
@@ -187,7 +207,7 @@ class Watch:
     def _read_definitions(self) -> dict[tuple[str, str], LiveObject]:
         """Read what the cluster says of its custom kinds, where an object's conditions may not tell enough."""
         custom = (each for each in self._awaited if not is_built_in(each.seen.group))
-        if not any(each.new or standing_of(each.seen).state == "silent" for each in custom):
+        if not any(each.new or not has_deciding_condition(each.seen) for each in custom):
             return {}
         found = self._cluster.listed("apiextensions.k8s.io/v1", "CustomResourceDefinition", [None])
         return {} if isinstance(found, Reason) else {crd.defined(live): live for live in found}
@@ -208,7 +228,7 @@ class Watch:
             if end := _end_of(each.seen, known, about.get(address, [])):
                 self._ended[address] = READY if end == "Completed" else Standing("failed", "it failed", end)
             elif not self._has_grace(address):
-                self._ended[address] = Standing("failed", UNTOLD_END)
+                self._ended[address] = _UNTOLD
         return None
 
     def _if_allowed(self, kind: str, namespaces: Collection[str | None]) -> list[LiveObject] | Reason:
@@ -228,16 +248,29 @@ class Watch:
             return found
         pods = [pod for pod in found if not pod.deletion_time]
         used = {claim for pod in pods if status_of(pod).get("phase") == "Pending" for claim in _claims(pod)}
-        troubles = {owner: trouble for pod in pods if (trouble := pod_trouble(pod)) for owner in owners_of(pod)}
+        by_owner: dict[str, list[LiveObject]] = {}
+        for pod in pods:
+            for owner in owners_of(pod):
+                by_owner.setdefault(owner, []).append(pod)
         findings = []
-        for seen, standing in judged:
-            if standing.state == "unbound" and seen.address not in used:
-                findings.append(Finding(seen, "exempt", "no pod uses it yet"))
+        for live, standing in judged:
+            if standing.state == "unbound" and live.address not in used:
+                findings.append(Finding(live, "exempt", "no pod uses it yet"))
             else:
-                newest = "" if standing.state == "exempt" else troubles.get(seen.address, "")
-                state = "waiting" if standing.state == "unbound" else standing.state
-                findings.append(Finding(seen, state, cause_of(standing, self._is_secret, newest)))
+                own_pods = [] if standing.state == "exempt" else by_owner.get(live.address, [])
+                findings.append(self._finding(live, standing, own_pods))
         return findings
+
+    def _finding(self, live: LiveObject, standing: Standing, pods: Sequence[LiveObject]) -> Finding:
+        """Word a standing with what the object's ``pods``, the oldest first, add to it."""
+        state = "waiting" if standing.state == "unbound" else standing.state
+        if blocking := [pod for pod in pods if blocks_rollout(live, pod)]:
+            stuck = Standing("waiting", f"its pod {blocking[0].name} is of an older revision", pod_trouble(blocking[0]))
+            cause = f"{cause_of(standing, self._is_secret)}, {cause_of(stuck, self._is_secret)}"
+            return Finding(live, state, cause, tuple(pod.name for pod in blocking))
+        newest = (pod for pod in reversed(pods) if revision_of(pod) == revision_of(pods[-1]))
+        trouble = next(filter(None, map(pod_trouble, newest)), "")
+        return Finding(live, state, cause_of(standing, self._is_secret, trouble))
 
 
 def is_refusal(reason: Reason) -> bool:
@@ -251,6 +284,15 @@ def cause_of(standing: Standing, is_secret: Callable[[str], bool], newest: str =
         word if _WORD.fullmatch(word) and not is_secret(word) else "" for word in (standing.reason, newest)
     )
     return standing.words + (f" ({reason})" if reason else "") + (f", newest: {newest}" if newest else "")
+
+
+def _excused(each: Awaited, live: LiveObject | None, standing: Standing) -> Standing:
+    """Exempt an object from what this wait does not ask of it."""
+    if each.may_run_on and standing.state == "waiting":
+        return Standing("exempt", standing.words if live is None else STILL_RUNS)
+    if each.is_optional and live is None and standing in (_MISSING, _UNTOLD):
+        return replace(standing, state="exempt")
+    return standing
 
 
 def _claims(pod: LiveObject) -> Iterator[str]:

@@ -74,7 +74,74 @@ apiextensions.k8s.io/v1 CustomResourceDefinition:
   "ready": {status: {conditions: [{type: Established, status: "True"}]}}
   "waiting: not served yet": {status: {conditions: null}}
 example.com/v1 Deployment: # a custom kind, whatever its name
-  "ready": {status: {conditions: [{type: Synced, status: "False"}, {type: Ready, status: "True"}]}}
+  "ready": {status: {conditions: [{type: Synced, status: Unknown}, {type: Ready, status: "True"}]}}
+  "failed: Failed is True": {status: {conditions: [{type: Accepted, status: "True"}, {type: Failed, status: "True"}]}}
+  "waiting: Degraded is True": {status: {conditions: [{type: Available, status: "True"}, {type: Degraded, status: "True"}]}}
+  "waiting: Healthy is False": {status: {conditions: [{type: Available, status: "True"}, {type: Healthy, status: "False"}]}}
+  "failed: Progressing is False (ProgressDeadlineExceeded)":
+    status:
+      observedGeneration: "2"
+      conditions:
+        - {type: Available, status: "True"}
+        - {type: Healthy, status: "False"}
+        - {type: Progressing, status: "False", reason: ProgressDeadlineExceeded}
+example.com/v1 Done: # work that is over, and a complaint about an earlier version
+  "ready":
+    status:
+      conditions:
+        - {type: Available, status: "True", observedGeneration: 2}
+        - {type: Progressing, status: "False", reason: ReconcileCompleted}
+        - {type: Synced, status: "False", observedGeneration: 1}
+kafka.strimzi.io/v1 Kafka: # has either Ready or NotReady
+  "ready": {status: {observedGeneration: 2, conditions: [{type: Warning, status: "True"}, {type: Ready, status: "True"}]}}
+  "waiting: NotReady is True (Creating)":
+    status: {observedGeneration: 2, conditions: [{type: NotReady, status: "True", reason: Creating}]}
+  "exempt: paused":
+    metadata: {annotations: {strimzi.io/pause-reconciliation: "true"}}
+    status: {observedGeneration: 1, conditions: [{type: ReconciliationPaused, status: "True"}]}
+s3.aws.upbound.io/v1beta1 Bucket: # Crossplane
+  "ready": {status: {conditions: [{type: Ready, status: "True"}, {type: Synced, status: "True", observedGeneration: 2}]}}
+  "waiting: its controller has not seen this version yet":
+    status: {conditions: [{type: Ready, status: "True"}, {type: Synced, status: "True", observedGeneration: 1}]}
+  "waiting: Synced is False (ReconcileError)":
+    status: {conditions: [{type: Ready, status: "True"}, {type: Synced, status: "False", reason: ReconcileError}]}
+  "exempt: paused":
+    metadata: {annotations: {crossplane.io/paused: "true"}}
+    status: &paused {conditions: [{type: Ready, status: "True"}, {type: Synced, status: "False", reason: ReconcilePaused}]}
+  "waiting: Synced is False (ReconcilePaused)": {status: *paused} # the deploy has just resumed it
+pkg.crossplane.io/v1 Provider:
+  "waiting: Installed is False": {status: {conditions: [{type: Healthy, status: "True"}, {type: Installed, status: "False"}]}}
+cert-manager.io/v1 Certificate:
+  "ready": # while it is renewed
+    status: {conditions: [{type: Ready, status: "True", observedGeneration: 2}, {type: Issuing, status: "True"}]}
+  "waiting: its controller has not seen this version yet":
+    status:
+      conditions: [{type: Ready, status: "True", observedGeneration: 1}, {type: Issuing, status: "True", observedGeneration: 2}]
+kustomize.toolkit.fluxcd.io/v1 Kustomization:
+  "waiting: Ready is False (BuildFailed)":
+    status: {observedGeneration: 1, conditions: [{type: Ready, status: "False", reason: BuildFailed, observedGeneration: 2}]}
+  "waiting: its controller has not seen this version yet": {status: {observedGeneration: -1}}
+source.toolkit.fluxcd.io/v1 HelmRepository:
+  "ready": {spec: {type: oci}}
+  "silent: no condition says that it is ready": {spec: {type: default}}
+argoproj.io/v1alpha1 Rollout:
+  "ready": # the old pods are kept for a while
+    status: {phase: Healthy, conditions: &updating [{type: Available, status: "True"}, {type: Healthy, status: "False"}]}
+  "waiting: its controller has not seen this version yet": {status: {phase: Healthy, observedGeneration: "1"}}
+  "waiting: its phase is Progressing": {status: {phase: Progressing, conditions: [{type: Available, status: "True"}]}}
+  "waiting: its phase is Paused":
+    spec: &canary {strategy: {canary: {steps: [{setWeight: 20}, {pause: {duration: 30s}}, {pause: {}}]}}}
+    status: {phase: Paused, currentStepIndex: 1, conditions: *updating}
+  "exempt: paused until someone promotes it": {spec: *canary, status: {phase: Paused, currentStepIndex: 2, conditions: *updating}}
+  "failed: Progressing is False (RolloutAborted)":
+    status: {phase: Degraded, conditions: [{type: Progressing, status: "False", reason: RolloutAborted}]}
+  "failed: InvalidSpec is True":
+    status: {phase: Degraded, conditions: [{type: Available, status: "True"}, {type: InvalidSpec, status: "True"}]}
+argoproj.io/v1 Rollout:
+  "exempt: paused until someone promotes it":
+    {spec: {strategy: {blueGreen: {autoPromotionEnabled: false}}}, status: {phase: Paused}}
+  "waiting: its phase is Paused": {spec: {strategy: {blueGreen: {autoPromotionSeconds: 30}}}, status: {phase: Paused}}
+example.com/v1 Gear:
   "silent: no condition says that it is ready": {status: {conditions: [{type: Issuing, status: "True"}]}}
   "waiting: its controller has not seen this version yet":
     status: {observedGeneration: "1", conditions: [{type: Ready, status: "True"}]}

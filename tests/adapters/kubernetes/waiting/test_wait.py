@@ -168,3 +168,55 @@ def test_a_ready_that_may_be_left_from_the_version_before_is_not_believed_at_onc
     changed = Awaited(gear(1, "True"), changed=True)
     assert cause(waited(changed, gear(2, "True"), gear(2, "False"), minutes=1)) == "Ready is False"
     assert waited(changed, gear(2, "True")) == Deployed()
+
+
+def test_a_custom_resource_that_loses_its_ready_condition_is_waited_for() -> None:
+    result = waited(Awaited(gear(1, "True"), changed=True), gear(2), minutes=1)
+    assert cause(result) == "no condition says that it is ready"
+
+
+def test_only_the_columns_of_the_objects_own_version_count(clock: Clock) -> None:
+    (both,) = definition()
+    column = {"jsonPath": ".status.conditions[?(@.type=='Ready')].status"}
+    both.tree["spec"]["versions"].append({"name": "v1beta1", "additionalPrinterColumns": [column]})
+    result = waited(Awaited(gear(), new=True, changed=True), gear(), CustomResourceDefinition=[both])
+    assert (result, clock.now) == (Deployed(), 0)
+
+
+def test_an_outdated_condition_of_another_kind_does_not_cut_the_grace_short(clock: Clock) -> None:
+    before, after = gear(1, "True"), gear(2, "True")
+    for version in (before, after):
+        version.tree["status"]["conditions"].append({"type": "Scanned", "status": "True", "observedGeneration": 1})
+    assert waited(Awaited(before, changed=True), after) == Deployed()
+    assert clock.now >= GRACE_SECONDS
+
+
+def pod_of(kind: str, name: str, revision: str, created: str, trouble: str = "") -> LiveObject:
+    owner = {"apiVersion": "apps/v1", "kind": kind, "name": "web"}
+    labels = {"controller-revision-hash": revision}
+    status = (
+        {"phase": "Pending", "reason": trouble} if trouble else {"conditions": [{"type": "Ready", "status": "True"}]}
+    )
+    metadata = {"ownerReferences": [owner], "labels": labels, "creationTimestamp": created}
+    return live("Pod", name, metadata=metadata, status=status)
+
+
+def test_a_stateful_set_that_waits_for_an_old_pod_says_which_to_delete() -> None:
+    def reason(revision: str, **spec: Any) -> Reason:
+        status = {"observedGeneration": 1, "replicas": 1, "updateRevision": "fixed"}
+        workload = live("StatefulSet", "web", version="apps/v1", metadata={"generation": 1}, spec=spec, status=status)
+        pod = pod_of("StatefulSet", "web-0", revision, "1", "Unschedulable")
+        return waited(Awaited(workload), workload, Pod=[pod], minutes=1).reason
+
+    stuck = reason("broken")
+    assert stuck.names["cause"] == "0 of 1 pod ready, 1 old, its pod web-0 is of an older revision (Unschedulable)"
+    assert "`kubectl delete pod web-0 --namespace=t`" in stuck.next_step
+    assert "deployTimeout" not in stuck.next_step
+    for other in (reason("fixed"), reason("broken", updateStrategy={"rollingUpdate": {"partition": 1}})):
+        assert other.names["cause"].endswith("newest: Unschedulable")
+        assert "delete" not in other.next_step
+
+
+def test_the_trouble_of_an_old_pod_is_not_called_the_newest() -> None:
+    pods = [pod_of("Deployment", "a", "old", "1", "Evicted"), pod_of("Deployment", "b", "new", "2")]
+    assert cause(waited(Awaited(web()), web(), Pod=pods, minutes=1)) == "0 of 1 pod ready"
