@@ -155,6 +155,9 @@ class _NotNull:
 Maybe = Annotated[T | None, _NotNull()]
 """A key that may be left out; it then reads as None."""
 
+Minutes = Annotated[int, Whole(1, 7 * 24 * 60)]
+"""A time limit of up to a week."""
+
 Line = Annotated[
     str,
     text_of(

@@ -8,7 +8,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import AfterValidator, BeforeValidator, Discriminator, Field, Tag
 
-from sluiceway.adapters.options import Line, Maybe, Options, Text, Whole, text_of
+from sluiceway.adapters.options import Line, Maybe, Minutes, Options, Text, Whole, text_of
 from sluiceway.config.document import printable
 
 REPOSITORY = r"[A-Za-z0-9._-]+(?:/[A-Za-z0-9._-]+)+"
@@ -112,7 +112,6 @@ def _label(value: str) -> str:
 
 
 _RELATIVE = r"(?!/)(?!(?:.*/)?\.\.(?:/|$))[^\\\u0000-\u001f]+"
-MOST_MINUTES = 7 * 24 * 60
 
 StackPath = Annotated[str, Text(repo_path, _RELATIVE)]
 FilePath = Annotated[str, Text(_file_path, _RELATIVE)]
@@ -122,7 +121,6 @@ Name = Annotated[str, text_of(r"[A-Za-z0-9._-]+", "letters, digits, `.`, `_` and
 Id = Annotated[str, text_of(r"[A-Za-z0-9._/:@+-]+", "letters, digits and `. _ / : @ + -`")]
 Environment = Annotated[str, text_of(r"(?=.*\S)[^\u0000-\u001f\u007f-\u009f]{1,255}", "one line, at most 255 long")]
 Repository = Annotated[str, text_of(REPOSITORY, "OWNER/NAME")]
-Minutes = Annotated[int, Whole(1, MOST_MINUTES)]
 Login = Annotated[str, Text(_login, r"(?!(?:write|maintain|admin)$)[A-Za-z0-9][A-Za-z0-9_-]{0,99}")]
 TimeZone = Annotated[str, Text(_time_zone, r"[A-Za-z0-9_+-]+(?:/[A-Za-z0-9_+-]+)*")]
 Label = Annotated[str, Text(_label, r"(?=.*\S)[^,\u0000-\u001f]{1,50}")]

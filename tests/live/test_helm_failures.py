@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from tests.live.helm_repo import HelmRepo, stuck
-from tests.live.repo import CANARY, SECRET, Answer, config_map, deployment, running, secret
+from tests.live.repo import CANARY, HURRIED, MODULE, SECRET, Answer, config_map, deployment, running, secret
 from tests.live.test_ending import until
 
 pytestmark = pytest.mark.live
@@ -42,10 +42,13 @@ def process_of(sessions: Path, verb: str) -> int:
     return [int(line.split()[0]) for line in sessions.read_text().splitlines() if line.endswith(f" {verb}")][-1]
 
 
-def ends(shop: HelmRepo, digest: str, *more: str, kill: bool = False, number: int = 0) -> tuple[Answer, Path]:
+def ends(
+    shop: HelmRepo, digest: str, *more: str, kill: bool = False, number: int = 0, hurried: bool = False
+) -> tuple[Answer, Path]:
     """Deploy what is never ready, and while helm waits kill it, or send ``number`` to the product."""
     sessions = shop.note_sessions()
-    with shop.start("deploy", "app", f"--hash={digest}", "--format=json", *more) as process:
+    python = HURRIED if hurried else MODULE
+    with shop.start("deploy", "app", f"--hash={digest}", "--format=json", *more, python=python) as process:
         until(lambda: waiting(shop))
         if kill:
             os.kill(process_of(sessions, "upgrade"), signal.SIGKILL)
@@ -120,10 +123,10 @@ def test_a_deploy_that_is_ended_goes_back(shop: HelmRepo) -> None:
 def test_a_deploy_over_its_limit_goes_back(shop: HelmRepo) -> None:
     digest = arrange(shop)
 
-    over, _ = ends(shop, digest, "--timeout=0.15")
+    over, _ = ends(shop, digest, "--timeout=1.5", hurried=True)  # helm keeps real time, so the limit ends first
 
     reason = over.row["reason"]
-    assert (over.code, reason["kind"], reason["names"]["minutes"]) == (1, "timed-out", "0.15")
+    assert (over.code, reason["kind"], reason["names"]["minutes"]) == (1, "timed-out", "1.5")
     went_back(shop, over)
 
 

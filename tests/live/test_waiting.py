@@ -470,7 +470,7 @@ def test_the_flags_on_a_helm_release(shop: HelmRepo) -> None:
     answer = shop.deploy(None, "--wait")
     assert (answer.code, answer.row["state"], answer.row["outcome"]) == (1, "in-sync", "failed")
     assert answer.row["reason"]["names"]["cause"].startswith("it failed (DeadlineExceeded)")
-    assert shop.deploy(None).code == 0
+    assert shop.deploy(None, "--no-wait").code == 0
 
     shop.only(wait=False)
     shop.chart(web, never, config_map("more"))

@@ -117,7 +117,7 @@ problems:
           - {path: e, tool: helm, options: {release: e, namespace: e, chart: "", version: latest}}
           - {path: f, tool: helm, options: {release: f, namespace: f, chart: "./ "}}
           - {path: g, tool: helm, options: {release: g, namespace: g, chart: repo/g}}
-          - {path: h, tool: helm, options: {release: h, namespace: h, chart: ./, version: 1.0.0}}
+          - {path: h, tool: helm, options: {release: h, namespace: h, chart: ./, version: 1.0.0, wait: false, waitForJobs: true}}
           - path: i
             tool: helm
             options:

@@ -32,6 +32,12 @@ class HelmAdapter:
 
         return check.check(stack, root)
 
+    def warnings(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> list[FileProblem]:  # noqa: ARG002
+        """Return the time limits that contradict each other."""
+        from sluiceway.adapters.helm.time_limit import contradictions
+
+        return list(contradictions(stack))
+
     def check_version(self, runner: Runner, root: Path) -> Reason | None:
         """Return why helm can't be used, or None. Only ``drift`` and ``tool_diff`` need the diff plugin."""
         from sluiceway.adapters.helm import versions
@@ -83,17 +89,15 @@ class HelmAdapter:
         return deploy(place, plan, repair_drift=repair_drift)
 
     def wait(self, place: Workplace, plan: Plan) -> Deployed | Failure:
-        """Wait until the workloads of a release in sync run, if ``--wait`` asks for it."""
-        if not place.wait:
-            return Deployed()
+        """Wait for a release in sync as after its upgrade, unless ``wait`` is off."""
         from sluiceway.adapters.helm.client import HelmClient
-        from sluiceway.adapters.helm.deploy.waiting import wait_for
+        from sluiceway.adapters.helm.deploy.waiting import patience_of, wait_for
         from sluiceway.adapters.helm.preview.plan import HelmPlan
-        from sluiceway.adapters.kubernetes.waiting.patience import Patience
 
         if not isinstance(plan, HelmPlan):
             raise TypeError("a plan of another adapter")
-        return wait_for(HelmClient.at(place), plan, Patience(place.minutes))
+        client = HelmClient.at(place)
+        return wait_for(client, plan, patience_of(client))
 
     def chance(self, place: Workplace, plan: Plan) -> Failure | None:
         """Return a failure if the chart renders something else than a moment ago, or None."""

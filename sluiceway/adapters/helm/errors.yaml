@@ -277,9 +277,10 @@ errors:
   - id: object-not-ready
     pattern: 'resource (?P<kind><name>)/(?:<name>)?/(?P<object><name>) not ready\. status: '
     what: "{kind} {object} was not ready in time"
+    detail: not-ready
     next: &not-in-time >-
-      Look at it in the cluster; helm waits five minutes for each step. With wait: false in the stack's options it waits
-      for hooks only.
+      Look at it in the cluster. If it only needs longer, raise timeout in the stack's options (5 minutes by default), and
+      deployTimeout if that is set.
 
   - id: job-failed
     pattern: '(?P<kind>job|pod) (?P<object><name>) failed'
@@ -290,6 +291,7 @@ errors:
     pattern:
       - '(?:client rate limiter Wait returned an error: )?context deadline exceeded|timed out waiting for the condition'
     what: something was not ready in time
+    detail: not-ready
     next: *not-in-time
 
   - id: cancelled

@@ -11,7 +11,7 @@ from pydantic import ConfigDict, Field
 
 from sluiceway.adapters.helm.target import is_local
 from sluiceway.adapters.kubernetes.options import IgnoreDifferences
-from sluiceway.adapters.options import Maybe, Misfits, Namespace, Options, Text, text_of
+from sluiceway.adapters.options import Maybe, Minutes, Misfits, Namespace, Options, Text, text_of
 
 RELEASE = r"(?!.{54})[a-z0-9](?:[a-z0-9-]*[a-z0-9])?(?:\.[a-z0-9](?:[a-z0-9-]*[a-z0-9])?)*"
 """A release name: between two dots helm wants a name that could stand alone, and refuses ``a..b`` and ``a.-b``."""
@@ -82,6 +82,8 @@ def _misfits(given: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 
     ``given`` holds the options as they are written, right or wrong.
     """
+    if given.get("waitForJobs") is True and given.get("wait") is False:
+        yield "waitForJobs", "needs `wait`, which is false: take out one of the two"
     where = given.get("chart")
     if not isinstance(where, str):
         return
@@ -162,6 +164,18 @@ class HelmOptions(Options):
     wait: bool = Field(
         default=True,
         description="Wait until the objects are ready. Turning this off also turns off rollbacks.",
+    )
+    wait_for_jobs: bool = Field(
+        default=False,
+        description="Also wait until the release's Jobs are complete, after helm and without a rollback.",
+    )
+    timeout: Maybe[Minutes] = Field(
+        default=None,
+        description=(
+            "How many minutes helm waits for each hook, and for the objects (`--timeout`). Without it, what "
+            "`deployTimeout` allows, or else 5."
+        ),
+        examples=[15],
     )
     rollback: bool = Field(
         default=True,

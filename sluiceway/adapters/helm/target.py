@@ -19,6 +19,8 @@ class Target:
     ignored: IgnoreRules = NO_IGNORE_RULES
     wait: bool = True
     rollback: bool = True
+    wait_for_jobs: bool = False
+    timeout: int | None = None
 
     @classmethod
     def of(cls, stack: Stack) -> "Target":
@@ -34,6 +36,8 @@ class Target:
             ignored=IgnoreRules(options.get(OPTION, ())),
             wait=options.get("wait", True),
             rollback=options.get("wait", True) and options.get("rollback", True),
+            wait_for_jobs=options.get("waitForJobs", False),
+            timeout=options.get("timeout"),
         )
 
     def waiting(self, *, wait: bool | None) -> "Target":

@@ -394,26 +394,32 @@ hook-exists.upgrade:
   names: {file: app/templates/all.yaml, resource: jobs.batch, object: web-migrate, hook: pre-upgrade}
 hook-failed.post-upgrade-3.18.0:
   entry: deadline
+  detail: not-ready
   what: in its post-upgrade hooks, something was not ready in time; the release was rolled back
   names: {hook: post-upgrade}
 hook-failed.post-upgrade-4.3.0:
   entry: object-not-ready
+  detail: not-ready
   what: in its post-upgrade hooks, Job mig was not ready in time; the release was rolled back
   names: {kind: Job, object: mig, hook: post-upgrade}
 hook-failed.pre-install-3.18.0:
   entry: deadline
+  detail: not-ready
   what: in its pre-install hooks, something was not ready in time; the release was uninstalled
   names: {hook: pre-install}
 hook-failed.pre-install-4.3.0:
   entry: object-not-ready
+  detail: not-ready
   what: in its pre-install hooks, Job mig was not ready in time; the release was uninstalled
   names: {kind: Job, object: mig, hook: pre-install}
 hook-failed.pre-upgrade-3.18.0:
   entry: deadline
+  detail: not-ready
   what: in its pre-upgrade hooks, something was not ready in time; the release was rolled back
   names: {hook: pre-upgrade}
 hook-failed.pre-upgrade-4.3.0:
   entry: object-not-ready
+  detail: not-ready
   what: in its pre-upgrade hooks, Job mig was not ready in time; the release was rolled back
   names: {kind: Job, object: mig, hook: pre-upgrade}
 interrupted.install:
@@ -471,6 +477,7 @@ invalid-field.type-4.3.0:
   names: {object: web, kind: Deployment}
 invalid-field.upgrade-3.18.0:
   entry: deadline
+  detail: not-ready
   what: something was not ready in time; the release was rolled back
 invalid-field.upgrade-4.3.0:
   entry: unknown-field
@@ -537,15 +544,15 @@ no-good-revision.upgrade-3.18.0:
   detail: rollback-failed
   what: something was not ready in time; no revision was ever deployed, so there was none to go back to
   next: >-
-    Look at it in the cluster; helm waits five minutes for each step. With wait: false in the stack's options it waits
-    for hooks only. Then deploy again.
+    Look at it in the cluster. If it only needs longer, raise timeout in the stack's options (5 minutes by default), and
+    deployTimeout if that is set. Then deploy again.
 no-good-revision.upgrade-4.3.0:
   entry: object-not-ready
   detail: rollback-failed
   what: Deployment web was not ready in time; no revision was ever deployed, so there was none to go back to
   next: >-
-    Look at it in the cluster; helm waits five minutes for each step. With wait: false in the stack's options it waits
-    for hooks only. Then deploy again.
+    Look at it in the cluster. If it only needs longer, raise timeout in the stack's options (5 minutes by default), and
+    deployTimeout if that is set. Then deploy again.
   names: {kind: Deployment, object: web}
 not-found.get:
   entry: release-not-found
@@ -698,15 +705,15 @@ rollback-timeout.upgrade-3.18.0:
   detail: rollback-failed
   what: something was not ready in time; the rollback failed too
   next: >-
-    Look at it in the cluster; helm waits five minutes for each step. With wait: false in the stack's options it waits
-    for hooks only. Then deploy again: that puts out all of the release, which is failed now.
+    Look at it in the cluster. If it only needs longer, raise timeout in the stack's options (5 minutes by default), and
+    deployTimeout if that is set. Then deploy again: that puts out all of the release, which is failed now.
 rollback-timeout.upgrade-4.3.0:
   entry: object-not-ready
   detail: rollback-failed
   what: Deployment web was not ready in time; the rollback failed too
   next: >-
-    Look at it in the cluster; helm waits five minutes for each step. With wait: false in the stack's options it waits
-    for hooks only. Then deploy again: that puts out all of the release, which is failed now.
+    Look at it in the cluster. If it only needs longer, raise timeout in the stack's options (5 minutes by default), and
+    deployTimeout if that is set. Then deploy again: that puts out all of the release, which is failed now.
   names: {kind: Deployment, object: web}
 rolled-back-immutable-configmap.three-way:
   entry: immutable-field
@@ -753,9 +760,11 @@ rolled-back-quota.upgrade:
   names: {resource: configmaps, object: second, quota: q}
 rolled-back-timeout.upgrade-3.18.0:
   entry: deadline
+  detail: not-ready
   what: something was not ready in time; the release was rolled back
 rolled-back-timeout.upgrade-4.3.0:
   entry: object-not-ready
+  detail: not-ready
   what: Deployment web was not ready in time; the release was rolled back
   names: {kind: Deployment, object: web}
 serviceaccount.install:
@@ -908,9 +917,11 @@ uninstalled-invalid.upgrade:
   names: {kind: Service, object: bad, field: "spec.ports[0].name, spec.ports[0].port, spec.ports[0].targetPort"}
 uninstalled-timeout.upgrade-3.18.0:
   entry: deadline
+  detail: not-ready
   what: something was not ready in time; the release was uninstalled
 uninstalled-timeout.upgrade-4.3.0:
   entry: object-not-ready
+  detail: not-ready
   what: Deployment web was not ready in time; the release was uninstalled
   names: {kind: Deployment, object: web}
 uninstalling.upgrade:

@@ -131,10 +131,10 @@ other keys:
       problem: 'createNamespace: expected true or false, found no value'
     - values: ['chart: ./, takeOwnership: true']
       problem: 'takeOwnership: unknown key. Known here: release, namespace, chart, version, valuesFiles, createNamespace,
-        ignoreDifferences, wait, rollback'
+        ignoreDifferences, wait, waitForJobs, timeout, rollback'
     - values: ['chart: ./, values_files: []']
       problem: 'values_files: unknown key; did you mean `valuesFiles`? Known here: release, namespace, chart, version,
-        valuesFiles, createNamespace, ignoreDifferences, wait, rollback'
+        valuesFiles, createNamespace, ignoreDifferences, wait, waitForJobs, timeout, rollback'
     - values: ['chart: ./, prune: true']
       problem: 'prune: unknown key. Known here: release, namespace, chart, version, valuesFiles, createNamespace, ignoreDifferences,
         wait, rollback'

@@ -10,7 +10,7 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import CRDS_MADE
 from sluiceway.adapters.helm.deploy.preflight import check_cluster, other_render
 from sluiceway.adapters.helm.deploy.result import NOTHING, read_state, result_of
-from sluiceway.adapters.helm.deploy.waiting import read_before, wait_for
+from sluiceway.adapters.helm.deploy.waiting import patience_of, read_before, wait_for, with_blocked_rollout
 from sluiceway.adapters.helm.ignore_differences import PostRendering, by_address, set_up
 from sluiceway.adapters.helm.live.forecast import Forecast
 from sluiceway.adapters.helm.live.lookup import has_namespace
@@ -18,9 +18,10 @@ from sluiceway.adapters.helm.manifests import Manifest
 from sluiceway.adapters.helm.post_renderer import IgnoredFields
 from sluiceway.adapters.helm.preview.plan import HelmPlan, rollback_objection
 from sluiceway.adapters.helm.preview.readings import Readings
-from sluiceway.adapters.kubernetes.waiting.patience import Patience
+from sluiceway.adapters.helm.time_limit import StepTimeout, Undo, step_timeout
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
+from sluiceway.processes import Command
 
 
 def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed | Failure:
@@ -28,7 +29,8 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
 
     All but the upgrade itself comes first: a render, a version or a metadata that can't be read deploys nothing.
     """
-    client, patience = HelmClient.at(place), Patience(place.minutes)
+    client = HelmClient.at(place)
+    patience = patience_of(client)
     now = other_render(client, plan.readings) or read_state(client, plan)
     if not isinstance(now, Readings):
         return _stopped(now)
@@ -36,22 +38,48 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
     if isinstance(checked, Failure):
         return _stopped(checked)
     objection = rollback_objection(client, now, checked.forecast)
-    flags = _flags(client, now, checked.forecast, undo=client.target.rollback and not objection, repair=repair_drift)
+    undo = _undo(client, now, objection)
+    flags = _flags(client, now, checked.forecast, undo=bool(undo), repair=repair_drift)
     if isinstance(flags, Reason):
         return _stopped(flags)
     post = _post_rendering(client, now)
     if isinstance(post, Reason):
         return _stopped(post)
-    before = read_before(client, now) if place.wait else []
+    before = read_before(client, now)
     if isinstance(before, Reason):
         return _stopped(before)
-    upgrade = post.on(client.commands.upgrade(*flags))
-    ended = _create_crds(client, checked) or result_of(client, checked, now, client.run(upgrade))
-    if place.wait and isinstance(ended, Deployed):
+    timeout = step_timeout(client.target.timeout, place.minutes, undo)
+    upgrade = _with_timeout(post.on(client.commands.upgrade(*flags)), timeout)
+    ended = _create_crds(client, checked) or _run_upgrade(client, checked, now, upgrade, timeout)
+    if isinstance(ended, Deployed):
         waited = wait_for(client, checked, patience, before)
         stays = ["helm has deployed the release, and it is not rolled back"] if isinstance(waited, Failure) else []
         ended = replace(waited, done=ended.done, notes=(*ended.notes, *waited.notes, *stays))
     return replace(ended, notes=(*rollback.notes(client.target, objection), *ended.notes))
+
+
+def _undo(client: HelmClient, now: Readings, objection: str | None) -> Undo:
+    if objection or not client.target.rollback:
+        return None
+    return "rollback" if now.start else "uninstall"
+
+
+def _with_timeout(upgrade: Command, timeout: StepTimeout) -> Command:
+    if timeout.seconds is None:
+        return upgrade
+    flag = f"--timeout={timeout.seconds}s"
+    return replace(upgrade, argv=(*upgrade.argv, flag), newer=(*upgrade.newer, flag), formerly=upgrade.argv)
+
+
+def _run_upgrade(
+    client: HelmClient, plan: HelmPlan, now: Readings, upgrade: Command, timeout: StepTimeout
+) -> Deployed | Failure:
+    """Run helm. If its time ran out, or that of its rollback, say why it had no more and what more would not fix."""
+    result = result_of(client, plan, now, client.run(upgrade))
+    if isinstance(result, Deployed) or result.reason.detail not in ("not-ready", "rollback-failed"):
+        return result
+    notes = (*result.notes, timeout.note) if timeout.note else result.notes
+    return with_blocked_rollout(client, plan, replace(result, notes=notes))
 
 
 def _stopped(why: Failure | Reason) -> Failure:

@@ -1,45 +1,40 @@
-"""``--wait`` for a release: Sluiceway's own wait, which covers what helm's does not: Jobs, and a release in sync."""
+"""Sluiceway's own wait for a release, after helm's. It never causes a rollback.
 
-import json
-import re
-from base64 import b64decode
+By default it covers what helm misjudges: custom resources, and Jobs that have failed. ``waitForJobs`` adds the end of
+each Job, and ``--wait`` every object.
+"""
+
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
 
-from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.manifests import Manifest
+from sluiceway.adapters.helm.live.status import StatusRead
+from sluiceway.adapters.helm.manifests import ANY, Manifest, ObjectRef
+from sluiceway.adapters.helm.preview.jobs import RERUN, is_plain_job
 from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.preview.readings import Readings
-from sluiceway.adapters.kubernetes.goscalars import JSON
-from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping
+from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in
 from sluiceway.adapters.kubernetes.waiting.patience import Patience
 from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness
-from sluiceway.adapters.kubernetes.waiting.wait import until_running
-from sluiceway.adapters.kubernetes.waiting.watch import Awaited, Watch
-from sluiceway.model.reasons import Reason, unreadable
+from sluiceway.adapters.kubernetes.waiting.wait import unblocking_step, until_running
+from sluiceway.adapters.kubernetes.waiting.watch import Awaited, Watch, is_refusal
+from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
 
-# A hook, as the chart in live/lookup.py. Without a name, `lookup` lists a kind with one request.
-_LISTS = """apiVersion: v1
-kind: ConfigMap
-metadata: {name: status, annotations: {helm.sh/hook: test}}
-data:
-  found: |
-{{- range .Files.Get "wanted.json" | fromJsonArray }}
-    list {{ lookup (index . 0) (index . 1) (index . 2) "" | toJson | b64enc }}
-{{- end }}
-"""
-_LIST = re.compile(rb"^    list ((?:[A-Za-z0-9+/]{4})*+[A-Za-z0-9+/=]{0,4})$", re.MULTILINE)
-_FORBIDDEN = re.compile(r"error calling lookup: (?P<resource>[a-z0-9.-]{1,320}) is forbidden: ")
-_DOING = "helm's dry run of the chart that reads the status"
+_STILL_RUNS = "it still runs and may yet fail; waitForJobs: true waits for its end"
+
+
+def patience_of(client: HelmClient) -> Patience:
+    """Return the time for this wait: the rest of the deploy's limit, or else as long as helm gets for a step."""
+    return Patience(client.place.minutes, default=client.target.timeout)
 
 
 def read_before(client: HelmClient, now: Readings) -> list[LiveObject] | Reason:
     """Read the objects that are waited for, before the upgrade: ``now.live`` has neither status nor generation."""
-    # The kind of one that is not there may not be served yet.
-    there = [item.object for item in _plain(now) if now.live.get(item.ref) or item.ref in now.live.denied]
-    return _Reader(client, Patience(client.place.minutes)).read(there) if there else []
+    wanted = (item for item in _waited_for(client, now) if client.place.wait or not is_plain_job(item))
+    there = [item.object for item in wanted if now.live.get(item.ref) or item.ref in now.live.denied]
+    objects = _Reader(client, patience_of(client)).read(there) if there else []
+    return [] if isinstance(objects, Reason) and _may_go_unread(client, objects) else objects
 
 
 def wait_for(
@@ -50,63 +45,86 @@ def wait_for(
     An upgrade makes whatever is missing and may repair any object, whether the row names it or not.
     """
     upgraded, seen = before is not None, {live.address: live for live in before or ()}
-    awaited = [
-        Awaited(
-            seen.get(item.address, item.object),
-            new=item.address not in seen,
-            changed=upgraded,
-            stated=item.tree if item.object.deletes_itself else {},
-            may_be_remade=True,
-            may_be_over=not upgraded,
+    written = {change.address for change in (*plan.changes, *plan.forecast.held)}
+    awaited = []
+    for item in _waited_for(client, plan.readings):
+        must_end = is_plain_job(item) and client.target.wait_for_jobs
+        is_required = bool(client.place.wait) or (must_end and upgraded)
+        awaited.append(
+            Awaited(
+                seen.get(item.address, item.object),
+                new=item.address not in seen,
+                changed=upgraded and (is_required or item.address in written or item.address not in seen),
+                stated=item.tree if item.object.deletes_itself else {},
+                may_be_remade=True,
+                may_be_over=not upgraded,
+                is_optional=not is_required,
+                note_if_running=_STILL_RUNS if is_plain_job(item) and not (must_end or is_required) else "",
+            )
         )
-        for item in _plain(plan.readings)
-    ]
     if not awaited:
         return Deployed()
-    watch = Watch(awaited, _Reader(client, patience), client.place.holds_secret, acts=upgraded)
-    return until_running(client.place, watch, patience)
+    reader = _Reader(client, patience)
+    watch = Watch(awaited, reader, client.place.holds_secret, acts=upgraded)
+    result = until_running(client.place, watch, patience, RERUN)
+    if reader.is_unrecorded:
+        return Deployed()
+    if isinstance(result, Failure) and _may_go_unread(client, result.reason):
+        return Deployed(notes=(f"Jobs and custom resources were not checked. {result.reason.what}",))
+    return result
 
 
-def _plain(readings: Readings) -> list[Manifest]:
-    return [item for item in readings.items if not item.hook and has_readiness(item.object)]
+def with_blocked_rollout(client: HelmClient, plan: HelmPlan, failure: Failure) -> Failure:
+    """Add a note to a failed upgrade if a StatefulSet waits for an old pod: neither time nor a fix helps then."""
+    workloads = [item for item in plan.readings.items if item.group_kind == ("apps", "StatefulSet") and not item.hook]
+    if not workloads:
+        return failure
+    awaited = [Awaited(item.object, new=True) for item in workloads]
+    findings = Watch(awaited, _Reader(client, patience_of(client)), client.place.holds_secret, acts=True).look()
+    blocked = [] if isinstance(findings, Reason) else [finding for finding in findings if finding.blocking_pods]
+    notes = (f"{each.live.address}: {each.cause}. {unblocking_step([each]).removesuffix('.')}" for each in blocked)
+    return replace(failure, notes=(*failure.notes, *notes))
+
+
+def _waited_for(client: HelmClient, readings: Readings) -> list[Manifest]:
+    plain = [item for item in readings.items if not item.hook and has_readiness(item.object)]
+    if client.place.wait:
+        return plain
+    named = (item for item in plain if client.target.wait and ANY not in item.object.name)
+    return [item for item in named if is_plain_job(item) or not is_built_in(item.object.group)]
+
+
+def _may_go_unread(client: HelmClient, reason: Reason) -> bool:
+    """Tell whether a deploy goes on without the status: only a wait that was asked for needs the permission."""
+    return reason.detail == "denied" and not (client.place.wait or client.target.wait_for_jobs)
 
 
 @dataclass
 class _Reader:
-    """Reads through a chart of ours (a ``Cluster``)."""
+    """Reads through a chart of ours (a ``Cluster``): by kind, or by name if it may not list."""
 
     client: HelmClient
     patience: Patience
     look: int = 0
     replayed: bool = False
+    may_list: bool = True
+    is_unrecorded: bool = False
 
     def read(self, wanted: Sequence[LiveObject]) -> list[LiveObject] | Reason:
-        return self._lists((live.api_version, live.kind, live.namespace or "") for live in wanted)
+        refs = [ObjectRef.of(live) for live in wanted]
+        if self.may_list:
+            objects = self._read((ref._replace(name="") for ref in refs), is_needed=True)
+            if not (isinstance(objects, Reason) and is_refusal(objects)):
+                return objects
+            self.may_list = False
+        return self._read(refs, is_needed=True)
 
     def listed(self, api_version: str, kind: str, namespaces: Collection[str | None]) -> list[LiveObject] | Reason:
-        return self._lists((api_version, kind, namespace or "") for namespace in namespaces)
+        return self._read((ObjectRef(api_version, kind, space or "", "") for space in namespaces), is_needed=False)
 
-    def _lists(self, asked: Iterable[tuple[str, str, str]]) -> list[LiveObject] | Reason:
-        wanted = sorted(set(asked))
-        chart = self.client.write_chart("status", {"templates/status.yaml": _LISTS, "wanted.json": json.dumps(wanted)})
-        command = self.client.commands.lookup(chart)
-        outcome = self.client.run(replace(command, look=self.look, tried=True, seconds=self.patience.seconds_left))
-        self.replayed = outcome.replayed
-        if refused := _FORBIDDEN.search(outcome.stderr):
-            what = f"this account may not list {refused['resource']}"
-            return Reason("tool-error", what, "Give it that right.", detail="denied", names=refused.groupdict())
-        if not succeeded(outcome):
-            return self.client.failed(outcome, _DOING)
-        try:
-            lists = zip(
-                wanted, (JSON.decode(b64decode(it).decode()) for it in _LIST.findall(outcome.stdout)), strict=True
-            )
-            return [_placed(tree, *name) for name, found in lists for tree in items(mapping(found).get("items"))]
-        except (ValueError, RecursionError):
-            return unreadable(_DOING, "a line for each kind")
-
-
-def _placed(tree: object, api_version: str, kind: str, namespace: str) -> LiveObject:
-    """Return a listed object as the render names it: that has a namespace also where a custom kind has none."""
-    metadata = {**mapping(mapping(tree).get("metadata")), "namespace": namespace}
-    return LiveObject({**mapping(tree), "apiVersion": api_version, "kind": kind, "metadata": metadata})
+    def _read(self, refs: Iterable[ObjectRef], *, is_needed: bool) -> list[LiveObject] | Reason:
+        reading = StatusRead.start(self.client, "status", refs, look=self.look, seconds=self.patience.seconds_left)
+        answer = reading.finish()
+        self.replayed = answer.replayed
+        self.is_unrecorded |= is_needed and answer.is_unrecorded
+        return answer.objects

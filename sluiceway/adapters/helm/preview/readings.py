@@ -14,6 +14,7 @@ from sluiceway.adapters.helm.hooks import Hooks
 from sluiceway.adapters.helm.live import lookup
 from sluiceway.adapters.helm.live.lookup import ClusterState, deleted_claims, key_ref, revision_ref
 from sluiceway.adapters.helm.manifests import Event, Manifest, ObjectRef
+from sluiceway.adapters.helm.preview.jobs import JobReport, report_on_jobs, start_reading_jobs
 from sluiceway.adapters.helm.preview.refusals import (
     failed_install,
     other_version,
@@ -66,6 +67,7 @@ class Readings:
 
     method: ApplyMethod = field(default_factory=ApplyMethod)
     drawn: DrawnValues = field(default_factory=DrawnValues)
+    jobs: JobReport = field(default_factory=JobReport)
 
     @property
     def stored(self) -> Sequence[Manifest]:
@@ -104,11 +106,15 @@ def read_all(client: HelmClient) -> Readings | Reason:
     version, stored = _which_helm(client), client.start(commands.release())
     chart = None if client.target.is_local else client.start(commands.chart())
     readings = _revisions(client, stored.wait())
+    jobs = start_reading_jobs(client, readings.stored) if isinstance(readings, Readings) else None
     if isinstance(readings, Readings):
         readings = _with_render(client, readings, version(), chart)
     if isinstance(readings, Readings):
         readings = _with_drawn_and_live(client, readings)
-    return readings if isinstance(readings, Reason) else unnamed_object(readings.compared) or readings
+    report = report_on_jobs(client, jobs, readings.items if isinstance(readings, Readings) else ())
+    if isinstance(readings, Reason):
+        return readings
+    return unnamed_object(readings.compared) or replace(readings, jobs=report)
 
 
 def with_live(client: HelmClient, readings: Readings) -> Readings | Reason:

@@ -71,15 +71,17 @@ def _row(client: HelmClient, readings: Readings, *, keep: bool) -> Preview | Rea
         changes = kinds.marked(with_holders(with_lines, expected.held))
         drawn = readings.drawn.notes(readings.event, readings.stored, live, client.target.ignored)
         notes = [*hooked.notes, *drawn, *expected.notes(), *deploy_notes(client, readings, expected), *notes]
+    job_notes = () if keep and client.target.wait else readings.jobs.notes  # a deploy's wait says it
     return HelmPreview(
         Diff(client.place.stack.id, changes),
-        notes=(*notes, *kinds.notes()),
+        notes=(*job_notes, *notes, *kinds.notes()),
         fingerprint=hashlib.sha256(readings.render.stdout).hexdigest(),
         plan=HelmPlan(readings, changes, expected, kinds.made) if keep else None,
         shape=tuple(_shape(item) for item in readings.items),
         seals=seals(client, readings, changes) if changes else Seals({}),
         hindrance=expected.hindrance if changes else None,
         footprint=_footprint(client.place, readings.items),
+        running=readings.jobs.running,
         readings=readings,
         forecast=found,
     )

@@ -15,10 +15,10 @@ _NAP = 0.05
 
 
 class Patience:
-    """``minutes`` count from now. Without them the default counts from the first wait: an apply may take long."""
+    """``minutes`` count from now. Without them the ``default`` counts from the first wait: an apply may take long."""
 
-    def __init__(self, minutes: float | None) -> None:
-        self.minutes = minutes or DEFAULT_MINUTES
+    def __init__(self, minutes: float | None, *, default: float | None = None) -> None:
+        self.minutes = minutes or default or DEFAULT_MINUTES
         self._end = time.monotonic() + minutes * 60 if minutes else None
         self._pause = _FIRST_PAUSE
         self._woke = time.monotonic()

@@ -39,7 +39,6 @@ GRACE_SECONDS = 15
 """How long a controller gets to react, where nothing says that it will; and how long an event may be late."""
 
 UNTOLD_END = "it was removed before its result could be read, and no event tells it"
-STILL_RUNS = "it still runs, and may yet fail"
 _UNTOLD = Standing("failed", UNTOLD_END)
 _MISSING = Standing("failed", "it is not in the cluster any more")
 
@@ -82,7 +81,7 @@ class Awaited:
     ``may_be_remade``: the deploy itself may have put another in its place, as a hook of Helm can.
     ``may_be_over``: if it is a Job that removes itself, it may have done so long ago, and nothing has made it since.
     ``is_optional``: only what its status says counts against it. If it is missing or says nothing, that is a note.
-    ``may_run_on``: it is a Job whose end is not waited for, and only a failure counts.
+    ``note_if_running``: it is a Job whose end is not waited for. Only a failure counts; else this is the note.
     """
 
     seen: LiveObject
@@ -92,7 +91,7 @@ class Awaited:
     may_be_remade: bool = False
     may_be_over: bool = False
     is_optional: bool = False
-    may_run_on: bool = False
+    note_if_running: str = ""
 
     @property
     def is_the_one_seen(self) -> bool:
@@ -197,7 +196,8 @@ class Watch:
         if in_doubt and each.changed and is_new and may_come and self._has_grace(live.address):
             return Standing("waiting", "its controller has not said anything of this version yet")
         if standing.state == "silent":
-            return replace(standing, state="exempt") if may_come else READY
+            is_worth_a_note = may_come and (not each.is_optional or (each.changed and is_new))
+            return replace(standing, state="exempt") if is_worth_a_note else READY
         return standing
 
     def _has_grace(self, address: str) -> bool:
@@ -207,7 +207,8 @@ class Watch:
     def _read_definitions(self) -> dict[tuple[str, str], LiveObject]:
         """Read what the cluster says of its custom kinds, where an object's conditions may not tell enough."""
         custom = (each for each in self._awaited if not is_built_in(each.seen.group))
-        if not any(each.new or not has_deciding_condition(each.seen) for each in custom):
+        unclear = (each for each in custom if each.new or not has_deciding_condition(each.seen))
+        if not any(each.changed or not each.is_optional for each in unclear):
             return {}
         found = self._cluster.listed("apiextensions.k8s.io/v1", "CustomResourceDefinition", [None])
         return {} if isinstance(found, Reason) else {crd.defined(live): live for live in found}
@@ -288,8 +289,8 @@ def cause_of(standing: Standing, is_secret: Callable[[str], bool], newest: str =
 
 def _excused(each: Awaited, live: LiveObject | None, standing: Standing) -> Standing:
     """Exempt an object from what this wait does not ask of it."""
-    if each.may_run_on and standing.state == "waiting":
-        return Standing("exempt", standing.words if live is None else STILL_RUNS)
+    if each.note_if_running and standing.state == "waiting":
+        return Standing("exempt", standing.words if live is None else each.note_if_running)
     if each.is_optional and live is None and standing in (_MISSING, _UNTOLD):
         return replace(standing, state="exempt")
     return standing

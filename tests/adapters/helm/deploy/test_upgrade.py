@@ -278,7 +278,7 @@ def test_only_two_unlike_renders_are_chance(tmp_path: Path, render: Outcome, det
 @pytest.mark.parametrize(
     ("case", "detail", "note"),
     [
-        ("rolled-back-timeout.upgrade", None, "helm rolled the release back, as far as it said; hooks and kept "),
+        ("rolled-back-timeout.upgrade", "not-ready", "helm rolled the release back, as far as it said; hooks and "),
         ("uninstalled-invalid.upgrade", None, "helm uninstalled the release, as far as it said; hooks, "),
         ("rollback-timeout.upgrade", "rollback-failed", "the deploy was half done, and so is the rollback. "),
     ],

@@ -1,5 +1,6 @@
-"""``--wait`` for a release, on a scripted cluster."""
+"""The wait for a release, on a scripted cluster."""
 
+from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
@@ -9,26 +10,32 @@ from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import Manifest
 from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.preview.readings import Readings
+from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes.waiting.patience import Patience
 from sluiceway.adapters.kubernetes.waiting.watch import UNTOLD_END
 from sluiceway.model.results import Deployed
 from tests.adapters.kubectl.made import live, workplace
-from tests.adapters.kubernetes.waiting.test_wait import Cluster, cause, clock, gear  # noqa: F401 - a fixture
+from tests.adapters.kubernetes.waiting.test_wait import DENIED, Cluster, cause, clock, gear  # noqa: F401 - a fixture
 
-CLIENT = SimpleNamespace(place=workplace())
 GEAR = live("Gear", version="example.com/v1")
+
+
+class Reader(Cluster):
+    is_unrecorded = False
 
 
 @pytest.fixture
 def waited(monkeypatch):
-    def run(rendered, *looks, before=None):
-        """``before`` is what the cluster holds before an upgrade, where there is one."""
+    def run(rendered, *looks, before=None, flag=True, **options):
+        """``before`` is what the cluster holds before an upgrade, where there is one. ``flag`` is ``--wait``."""
+        client = SimpleNamespace(place=replace(workplace(), wait=flag), target=Target("web", "t", "./", **options))
         item = Manifest("a.yaml", False, rendered.tree)
         readings = Readings([item], live=ClusterState({item.ref: rendered if before else None}))
-        monkeypatch.setattr(waiting, "_Reader", lambda *_: Cluster([before], look=1))
-        seen = None if before is None else waiting.read_before(CLIENT, readings)
-        monkeypatch.setattr(waiting, "_Reader", lambda *_: Cluster([[it] if it else [] for it in looks]))
-        return waiting.wait_for(CLIENT, HelmPlan(readings), Patience(1), seen)
+        monkeypatch.setattr(waiting, "_Reader", lambda *_: Reader([before], look=1))
+        seen = None if before is None else waiting.read_before(client, readings)
+        answers = [look if look is DENIED else [look] if look else [] for look in looks]
+        monkeypatch.setattr(waiting, "_Reader", lambda *_: Reader(answers))
+        return waiting.wait_for(client, HelmPlan(readings), Patience(1), seen)
 
     return run
 
@@ -63,3 +70,34 @@ def test_a_failure_from_before_the_upgrade_does_not_fail_the_fix(waited, name, d
     assert waited(GEAR, failed, gear(2, "True"), before=[failed]) == Deployed()
     for before in (None, [], [gear(1, "True")]):
         assert waited(GEAR, failed, gear(2, "True"), before=before).reason.detail == "workload-failed"
+
+
+@pytest.mark.parametrize("before", [None, []])
+def test_by_default_only_a_job_that_has_failed_counts(waited, before):
+    assert cause(waited(job(), job("Failed"), before=before, flag=None)) == "it failed"
+    (note,) = waited(job(), job(), job("Failed"), before=before, flag=None).notes
+    assert "it still runs" in note
+    assert isinstance(waited(job(), None, before=before, flag=None), Deployed)
+    assert waited(job(), job("Failed"), before=before, flag=None, wait=False) == Deployed()
+
+
+@pytest.mark.parametrize("before", [None, []])
+def test_the_option_waits_for_the_end_of_a_job(waited, before):
+    options = {"before": before, "flag": None, "wait_for_jobs": True}
+    assert cause(waited(job(), job(), job("Failed"), **options)) == "it failed"
+    assert waited(job(), job(), job("Complete"), **options) == Deployed()
+    assert waited(job(), job(), **options).reason.detail == "not-ready"
+
+
+def test_by_default_a_custom_resource_is_held_to_what_it_says(waited):
+    assert cause(waited(GEAR, gear(), gear(1, "False"), before=[], flag=None)) == "Ready is False"
+    assert cause(waited(GEAR, gear(1, "False"), flag=None)) == "Ready is False"
+    assert waited(GEAR, gear(), flag=None) == Deployed()
+    assert "no condition says" in waited(GEAR, gear(), before=[], flag=None).notes[0]
+    assert "not in the cluster" in waited(GEAR, None, flag=None).notes[0]
+
+
+def test_only_a_wait_that_was_asked_for_needs_the_permission_to_read(waited):
+    assert "were not checked" in waited(job(), DENIED, before=[], flag=None).notes[0]
+    assert waited(job(), DENIED, before=[]).reason.detail == "denied"
+    assert waited(job(), DENIED, before=[], flag=None, wait_for_jobs=True).reason.detail == "denied"

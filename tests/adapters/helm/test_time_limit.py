@@ -1,0 +1,53 @@
+"""How long helm may wait, by the option and the deploy's limit."""
+
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from sluiceway.adapters.helm.deploy.upgrade import deploy
+from sluiceway.adapters.helm.time_limit import Undo, contradictions, step_timeout
+from sluiceway.model.stacks import Stack
+from tests.adapters.helm.answering import OPTIONS
+from tests.adapters.helm.deploy.test_upgrade import at, plan
+
+
+@pytest.mark.parametrize(
+    ("option", "limit", "undo", "seconds"),
+    [
+        (None, None, "rollback", None),
+        (15, None, "rollback", 900),
+        (3, 20, "rollback", 180),
+        (10, 20, "rollback", 600),
+        (15, 20, "rollback", 600),
+        (None, 20, "rollback", 600),
+        (None, 8, "rollback", 300),
+        (None, 3, "rollback", 120),
+        (None, 10, "uninstall", 480),
+        (None, 20, None, 1170),
+        (None, 0.01, None, 1),
+    ],
+)
+def test_the_time_of_a_step(option: int | None, limit: float | None, undo: Undo, seconds: int | None) -> None:
+    timeout = step_timeout(option, limit, undo)
+    assert timeout.seconds == seconds
+    assert bool(timeout.note) == (seconds != (option and option * 60))
+
+
+@pytest.mark.parametrize(
+    ("limit", "options", "advised"),
+    [(15, {}, 20), (10, {"rollback": False}, 11), (5, {"wait": False}, 11)],
+)
+def test_the_limit_that_a_warning_advises_is_enough(limit: int, options: dict[str, bool], advised: int) -> None:
+    stack = Stack("web", path="web", tool="helm", options={**OPTIONS, "timeout": 10, **options}, deploy_timeout=limit)
+    (warning,) = contradictions(stack)
+    assert f"raise deployTimeout to {advised} or more" in warning.problem
+    assert not [*contradictions(replace(stack, deploy_timeout=advised))]
+    assert not [*contradictions(replace(stack, deploy_timeout=None))]
+
+
+def test_helm_gets_the_flag_and_a_recording_without_it_still_answers(tmp_path: Path) -> None:
+    here = at(tmp_path)
+    deploy(replace(here.place, minutes=20), plan(), repair_drift=False)
+    (upgrade,) = (command for command in here.runner.asked if command.writes)
+    assert upgrade.argv == (*upgrade.formerly, "--timeout=1080s")
