@@ -137,7 +137,7 @@ other keys:
         valuesFiles, createNamespace, ignoreDifferences, wait, waitForJobs, timeout, rollback'
     - values: ['chart: ./, prune: true']
       problem: 'prune: unknown key. Known here: release, namespace, chart, version, valuesFiles, createNamespace, ignoreDifferences,
-        wait, rollback'
+        wait, waitForJobs, timeout, rollback'
 
 a wrong key and a wrong combination do not hide each other:
   file: 'stacks: [{path: web, tool: helm, options: $value}]'
@@ -154,7 +154,7 @@ a wrong key and a wrong combination do not hide each other:
         - 'version: a chart of this repo is deployed as it stands here: leave `version` out'
         - 'valuesFiles[1]: is `-`, which helm takes for its standard input: name a file'
         - 'no: unknown key. Known here: release, namespace, chart, version, valuesFiles, createNamespace, ignoreDifferences,
-          wait, rollback'
+          wait, waitForJobs, timeout, rollback'
     - values:
         - {chart: a/b}
       problem:
