@@ -138,6 +138,7 @@ class Player:
             job,
             shows=shows,
             holds_secret=self.concealed.holds_secret,
+            mask_secrets=self.concealed.mask_secrets,
             spare=self.concealed.spare,
             warn=warn,
             tell=lambda stack, lines: self.relay(stack, "\n".join(lines), is_masked=False) if lines else None,

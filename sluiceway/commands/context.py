@@ -76,6 +76,7 @@ class CommandContext:
             report_bug=self._report_bug,
             explain=self._explain,
             holds_secret=self.concealed.holds_secret,
+            mask_secrets=self.concealed.mask_secrets,
             spare=self.concealed.spare,
             warn=self._warn,
             shared=self._shared,

@@ -19,6 +19,12 @@ _FEW = 100
 """Fewer forms are faster looked for one by one."""
 
 _LOGIN = re.compile(r"(:/{1,2})[^\s/?#'\"`\\]+(?=@)")
+_PERCENT_ENCODED = re.compile(r"(?:%[0-9A-Fa-f]{2})++")
+_BASE64_RUN = re.compile(r"[A-Za-z0-9+/_-]++={0,2}")
+_WORD = re.compile(r"[A-Za-z][a-z]{3,11}")
+_ENDS_IN_ESCAPE = re.compile(r"(?:\\(?:[a-zA-Z]|[xuU][0-9a-fA-F]{2,8})|%[0-9a-fA-F]{2}|\[[0-9;:]*m)\Z")
+"""What ends in a letter that is no part of the word behind it: ``\\n``, ``\\u003c``, ``%2F``, a colour."""
+_LONGEST_ESCAPE = 24
 _GO_ESCAPES = {
     "\a": r"\a",
     "\b": r"\b",
@@ -76,7 +82,10 @@ class Gapped(str):
 
 
 class MaybeSecret(str):
-    """A value that only may be secret, as in a values file: masked, except within an object's kind or name."""
+    """A value that only may be secret, as in a values file: masked, except within an object's kind or name.
+
+    If it is a plain word, it is not masked within a longer word either: ``text`` leaves ``context`` readable.
+    """
 
     __slots__ = ()
 
@@ -85,17 +94,24 @@ class Concealed:
     """The values that must not be relayed, in the spellings in which a tool may print them. Safe between threads.
 
     A value is concealed whole and line by line, plain, in base64 (standard and for URLs, padded and not), and as JSON,
-    Go's ``%q`` and YAML quote it. What is shorter than ``SHORTEST`` is not.
+    Go's ``%q`` and YAML quote it. What is shorter than ``SHORTEST`` is not. A real secret is also found where it is
+    percent-encoded, and within the base64 of a longer text.
     """
 
     def __init__(self) -> None:
         self._secrets, self._maybes, self._names = _Texts(), _Texts(), _Texts()
+        self._within_base64 = _Texts()
 
     def add(self, values: Iterable[str]) -> None:
         """Conceal ``values`` from now on."""
-        secrets, maybes = set[str](), set[str]()
+        secrets, maybes, within_base64 = set[str](), set[str](), set[str]()
         for value in values:
-            (maybes if isinstance(value, MaybeSecret) else secrets).update(_forms(value))
+            if isinstance(value, MaybeSecret):
+                maybes.update(_forms(value))
+            else:
+                secrets.update(_forms(value))
+                within_base64.update(_within_base64(value.strip()))
+        self._within_base64.add(within_base64)
         self._secrets.add(secrets)
         self._maybes.add(maybes)
 
@@ -105,7 +121,11 @@ class Concealed:
 
     def holds_secret(self, text: str) -> bool:
         """Tell whether a known value other than a :class:`MaybeSecret` stands in ``text``."""
-        return any(self._secrets.spans(text))
+        return any(self._secret_spans(text))
+
+    def mask_secrets(self, text: str) -> str:
+        """Return ``text`` with ``***`` in the place of every known value other than a :class:`MaybeSecret`."""
+        return without(text, (Gap(*span) for span in self._secret_spans(text)))
 
     def clean(self, text: str) -> str:
         """Return ``text`` with ``***`` in the place of every known value; values that overlap go together."""
@@ -128,16 +148,61 @@ class Concealed:
         clean = self.clean(plain)
         return shown if clean == plain else clean
 
-    def _spans(self, text: str) -> Iterator[tuple[int, int]]:
+    def _secret_spans(self, text: str, decodings: int = 2) -> Iterator[tuple[int, int]]:
+        """Yield where secrets are. A URL within a URL's query is encoded twice, hence two ``decodings``."""
         yield from self._secrets.spans(text)
+        yield from _whole_runs(text, self._within_base64.spans(text))
+        if "+" in text:  # a space, in a query
+            yield from self._secrets.spans(text.replace("+", " "))
+        if decodings and "%" in text and _PERCENT_ENCODED.search(text):
+            for variant in {text, text.replace("+", " ")}:
+                decoded, offsets = _percent_decoded(variant)
+                yield from ((offsets[start], offsets[end]) for start, end in self._secret_spans(decoded, decodings - 1))
+
+    def _spans(self, text: str) -> Iterator[tuple[int, int]]:
+        yield from self._secret_spans(text)
         names = self._names.spans(text)
         name, named_to = next(names, None), 0
-        for start, end in self._maybes.spans(text):
+        for start, end in _outside_words(text, list(self._maybes.spans(text))):
             while name is not None and name[0] <= start:
                 named_to = max(named_to, name[1])
                 name = next(names, None)
             if end > named_to:
                 yield start, end
+
+
+def _outside_words(text: str, spans: list[tuple[int, int]]) -> Iterator[tuple[int, int]]:
+    """Yield the spans but for plain words within longer ones. Values that are joined to each other all stay."""
+    starts, ends = {start for start, _ in spans}, {end for _, end in spans}
+    for start, end in spans:
+        before = text[max(0, start - _LONGEST_ESCAPE) : start]
+        continues_word = before[-1:].isalpha() and start not in ends and not _ENDS_IN_ESCAPE.search(before)
+        word_goes_on = text[end : end + 1].isalpha() and end not in starts
+        if not ((continues_word or word_goes_on) and _WORD.fullmatch(text, start, end)):
+            yield start, end
+
+
+def _whole_runs(text: str, spans: Iterable[tuple[int, int]]) -> Iterator[tuple[int, int]]:
+    """Yield each run of base64 in which a span starts: the characters beside the span hold bits of the secret too."""
+    runs, run_end = _BASE64_RUN.finditer(text), 0
+    for start, _ in spans:
+        if start >= run_end and (run := next((run for run in runs if run.end() > start), None)):
+            run_end = run.end()
+            yield run.span()
+
+
+def _percent_decoded(text: str) -> tuple[str, list[int]]:
+    """Return ``text`` decoded, and where in ``text`` each character of that starts, followed by the end."""
+    pieces, offsets, done = list[str](), list[int](), 0
+    for encoded in _PERCENT_ENCODED.finditer(text):
+        characters = bytes.fromhex(encoded[0].replace("%", "")).decode("utf-8", "surrogateescape")
+        pieces += text[done : encoded.start()], characters
+        offsets += range(done, encoded.start())
+        done = encoded.start()
+        for character in characters:
+            offsets.append(done)
+            done += len("%00") * len(character.encode("utf-8", "surrogateescape"))
+    return "".join(pieces) + text[done:], [*offsets, *range(done, len(text) + 1)]
 
 
 class _Texts:
@@ -191,6 +256,14 @@ def _encoded(value: str) -> Iterator[str]:
         padded = encode(content).decode("ascii")
         yield padded
         yield padded.rstrip("=")
+
+
+def _within_base64(value: str) -> Iterator[str]:
+    """Yield the characters that ``value`` alone decides in the base64 of a longer text, at each of three offsets."""
+    content = value.encode("utf-8", "surrogatepass")
+    for offset in range(3) if len(value) >= SHORTEST else ():
+        first, last = (0, 2, 3)[offset], (offset + len(content)) * 4 // 3
+        yield from (encode(bytes(offset) + content)[first:last].decode() for encode in (b64encode, urlsafe_b64encode))
 
 
 def _spellings(piece: str) -> Iterator[str]:

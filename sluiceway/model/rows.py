@@ -6,9 +6,10 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Literal
 
-from sluiceway.model.changes import Change, Edit
+from sluiceway.model.changes import Change, Edit, ShownValue
 from sluiceway.model.order import by_code_unit, naturally, sorted_unique
 from sluiceway.model.reasons import Reason
+from sluiceway.model.show_values import masked
 
 State = Literal["pending", "drift", "in-sync", "preview-failed"]
 Outcome = Literal["deployed", "in-sync", "moved", "refused", "failed"]
@@ -122,27 +123,38 @@ def _sharing_note(others: Sequence[str], shared: Sequence[str]) -> str:
     return f"{_SHARES}{stacks}, so one deploy can undo another: {objects}"
 
 
-def without_secrets(row: Row, holds_secret: Callable[[str], bool]) -> Row:
-    """Return ``row`` with ``[***]`` for each name that holds a secret, unless the object's address shows it.
+def without_secrets(row: Row, holds_secret: Callable[[str], bool], mask_secrets: Callable[[str], str] = str) -> Row:
+    """Return ``row`` with ``***`` for each secret in a shown value, and ``[***]`` for each name that holds one.
 
-    The name of a list item is the value of one of its fields, so it can be a secret.
+    The name of a list item is the value of one of its fields, so it can be a secret, unless the object's address shows
+    it. A value in which ``mask_secrets`` leaves a secret is masked as a whole.
     """
+
+    def mask(text: str) -> str:
+        clean = mask_secrets(text)
+        return "***" if holds_secret(clean) else clean
+
     return replace(
         row,
-        changes=tuple(_change_without_secrets(it, holds_secret) for it in row.changes),
-        drift=row.drift and tuple(_change_without_secrets(it, holds_secret) for it in row.drift),
+        changes=tuple(_change_without_secrets(it, holds_secret, mask) for it in row.changes),
+        drift=row.drift and tuple(_change_without_secrets(it, holds_secret, mask) for it in row.drift),
         reason=row.reason and replace(row.reason, what=_hidden(row.reason.what, "", holds_secret)),
         notes=tuple(_hidden(note, note.partition(": ")[0].partition("[")[0], holds_secret) for note in row.notes),
     )
 
 
-def _change_without_secrets(change: Change, holds_secret: Callable[[str], bool]) -> Change:
+def _change_without_secrets(change: Change, holds_secret: Callable[[str], bool], mask: Callable[[str], str]) -> Change:
+    def value(shown: ShownValue) -> ShownValue:
+        old, new = (side and masked(side, mask) for side in (shown.old, shown.new))
+        return ShownValue(_hidden(shown.path, change.address, holds_secret), old, new)
+
     def edit(it: Edit) -> Edit:
-        values = tuple(replace(value, path=_hidden(value.path, change.address, holds_secret)) for value in it.values)
-        return replace(it, path=_hidden(it.path, change.address, holds_secret), values=values)
+        return replace(it, path=_hidden(it.path, change.address, holds_secret), values=tuple(map(value, it.values)))
 
     holders = tuple(replace(held, edits=tuple(map(edit, held.edits))) for held in change.holders)
-    return replace(change, edits=tuple(map(edit, change.edits)), holders=holders)
+    return replace(
+        change, values=tuple(map(value, change.values)), edits=tuple(map(edit, change.edits)), holders=holders
+    )
 
 
 def _hidden(text: str, address: str, holds_secret: Callable[[str], bool]) -> str:

@@ -1,7 +1,7 @@
 """What may be shown of a value: only what ``dashboard.showValues`` names, and only one-line scalars."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from typing import Any
 
 from sluiceway.model.changes import ShownValue
@@ -56,6 +56,28 @@ def _starred(glob: str) -> str:
     return "".join(stars[at % 2].join(map(re.escape, part.split("*"))) for at, part in enumerate(_BY_INDEX.split(glob)))
 
 
+class Shortened(str):
+    """A value that is cut for display. A secret can only be found in the ``whole``, which no report prints."""
+
+    __slots__ = ("whole",)
+    whole: str
+
+
+def masked(shown: str, mask_secrets: Callable[[str], str]) -> str:
+    """Return a shown value without secrets, as a plain string. ``true`` and ``false`` give none away."""
+    whole = shown.whole if isinstance(shown, Shortened) else shown
+    clean = whole if whole in {"true", "false"} else mask_secrets(whole)
+    return str(shown if clean == whole else shortened(clean))
+
+
+def _cut(shown: str, whole: str) -> str:
+    if shown == whole:
+        return whole
+    cut = Shortened(shown)
+    cut.whole = whole
+    return cut
+
+
 def shown_value(path: str, before: Any, after: Any) -> ShownValue | None:
     """Return how the two sides of a changed path are shown, or None when one of them may not be."""
     old, new = shown_scalar(before), shown_scalar(after)
@@ -79,7 +101,7 @@ def _image(image: re.Match[str], other: re.Match[str]) -> str:
     start = digest[: len("@sha256:") + 12]
     if start != digest and (digest == other[3] or not (other[3] or "").startswith(start)):
         digest = f"{start}…"
-    return f"{shortened(name) if name == other[1] else name}{tag}{digest}"
+    return _cut(f"{shortened(name) if name == other[1] else name}{tag}{digest}", image[0])
 
 
 def shown_scalar(value: Any) -> str | None:
@@ -95,4 +117,4 @@ def shown_scalar(value: Any) -> str | None:
 
 def shortened(text: str) -> str:
     """Cut a text that is longer than :data:`LONGEST` code points in the middle."""
-    return text if len(text) <= LONGEST else f"{text[:19]}…{text[-20:]}"
+    return text if len(text) <= LONGEST else _cut(f"{text[:19]}…{text[-20:]}", text)

@@ -94,7 +94,7 @@ def deploy_stack(  # noqa: PLR0913 - all but two are options
     if job.wait is not None and not isinstance(job.find_adapter(stack.tool), Waits):
         note = NO_WAIT_HERE.format(flag="--wait" if job.wait else "--no-wait", tool=stack.tool)
         row = replace(row, notes=(*row.notes, note))
-    return replace(without_secrets(row, job.holds_secret), seconds=job.clock() - started)
+    return replace(without_secrets(row, job.holds_secret, job.mask_secrets), seconds=job.clock() - started)
 
 
 def deploy_stacks(

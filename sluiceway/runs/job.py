@@ -50,6 +50,8 @@ class Job:
     explain: Callable[[Exception], Reason] = internal_error
     holds_secret: Callable[[str], bool] = lambda _text: False
     """Tells whether a text holds a secret that ``conceal`` was given."""
+    mask_secrets: Callable[[str], str] = str
+    """Returns a text with ``***`` in the place of those secrets."""
     seal_key: str = field(default="", repr=False)
     shared: Callable[[Stack], dict[object, Any]] = lambda _stack: {}
     spare: Callable[[Iterable[str]], None] = lambda _names: None

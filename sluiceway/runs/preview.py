@@ -133,7 +133,7 @@ def preview_row(  # noqa: PLR0913 - all but three are options
         row = _with_drift(row, stack, preview, found)
     elif preview.hindrance is not None:
         row = replace(row, hash=None, reason=preview.hindrance)
-    return Previewed(_with_note_on_values(without_secrets(row, job.holds_secret), preview), preview)
+    return Previewed(_with_note_on_values(without_secrets(row, job.holds_secret, job.mask_secrets), preview), preview)
 
 
 def diff_stack(job: Job, stack: Stack) -> ToolDiff | Failure:

@@ -1,0 +1,74 @@
+"""Where known values are masked: secrets however they are embedded, and a values file's words only as whole words."""
+
+from base64 import b64encode, urlsafe_b64encode
+from dataclasses import asdict
+from urllib.parse import quote, quote_plus
+
+from sluiceway.job_log.masking import Concealed, MaybeSecret
+from sluiceway.model.changes import Change, Edit, ShownValue
+from sluiceway.model.rows import Row, without_secrets
+from sluiceway.model.show_values import readable_value
+from tests.strategies import for_all, for_each, text_of
+
+PASSWORD = "s3cr3t/p@ss word+é"  # noqa: S105 - made up
+
+
+def knowing(*values: str) -> Concealed:
+    concealed = Concealed()
+    concealed.add(values)
+    return concealed
+
+
+@for_each(
+    [
+        ('err="context canceled"', 'err="context canceled"'),
+        ("could not get information", "could not get information"),
+        ("format text, level=info", "format ***, level=***"),
+        ("log_text text2 a-text", "log_*** ***2 a-***"),
+        (r"a\ntext \u003etext %2Ftext " + "\x1b[31mtext", r"a\n*** \u003e*** %2F*** " + "\x1b[31m***"),
+        ("infotext", "******"),
+        ("xhunter2x", "x***x"),
+        ("administrator", "***istrator"),
+    ]
+)
+def test_a_word_of_a_values_file_is_not_masked_within_another(line: str, shown: str) -> None:
+    assert knowing(*map(MaybeSecret, ("text", "info", "form", "hunter2")), "admin").clean(line) == shown
+
+
+@for_all(text_of("aB3 /+@%é:&", 12), text_of("xyz", 5), text_of("xyz", 5), examples=60)
+def test_a_secret_is_masked_in_a_url_and_within_base64(middle: str, before: str, after: str) -> None:
+    secret = f"S3{middle}cr"
+    concealed = knowing(secret)
+    for encoded in (secret, quote(secret), quote(secret, safe=""), quote_plus(secret), quote(quote_plus(secret))):
+        assert concealed.mask_secrets(f"a://{before}:{encoded}@{after}") == f"a://{before}:***@{after}"
+    for encode in (b64encode, urlsafe_b64encode):
+        token = encode(f"{before}{secret}{after}".encode()).decode()
+        assert concealed.clean(f"Basic {token} next") == "Basic *** next"
+        assert concealed.holds_secret(quote(token, safe=""))
+
+
+@for_each(
+    [
+        ("url", f"db://app:{PASSWORD}@db", "db://app:***@db"),
+        (
+            "url",
+            f"postgres://user:{quote(PASSWORD, safe='')}@db.example:5432/a",
+            "postgres://user:***@db.example:5432/a",
+        ),
+        ("url", f"{'a' * 10}{PASSWORD}{'b' * 60}", f"{'a' * 10}***{'b' * 6}…{'b' * 20}"),
+        ("a.image", f"registry.example/{'a' * 30}/t0ken:1", "registry.example/aa…aaaaaaaaaaaaaa/***:1"),
+        ("level", "info", "info"),
+        ("flag", True, "true"),
+        ("pin", 123456, "***"),
+    ]
+)
+def test_no_shown_value_holds_a_secret_even_where_it_is_cut(path: str, value: object, expected: str) -> None:
+    concealed = knowing(PASSWORD, "t0ken", "true", "123456", MaybeSecret("info"))
+    shown = readable_value(path, value, value)
+    assert shown is not None
+    change = Change("a", "A", "a", "update", (path,), values=(shown,), edits=(Edit("change", path, (path,), (shown,)),))
+    row = Row("app", "kubectl", "pending", changes=(change,))
+    (masked,) = without_secrets(row, concealed.holds_secret, concealed.mask_secrets).changes
+    assert masked.values == masked.edits[0].values == (ShownValue(path, expected, expected),)
+    assert {type(side) for side in asdict(masked.values[0]).values()} == {str}
+    assert "cr3t" not in repr(without_secrets(row, concealed.holds_secret))
