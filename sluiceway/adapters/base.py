@@ -161,13 +161,15 @@ class FileProblem:
     """A problem that an adapter finds in the files of a stack.
 
     ``key`` is relative to the stack's entry (``path``, ``options.recursive``); ``file`` and ``line`` name another
-    place than ``sluiceway.yaml``, relative to the root.
+    place than ``sluiceway.yaml``, relative to the root. A warning that ``fails_preview`` is an error of ``check``, but
+    unlike a problem of ``check_files`` it stops no other command.
     """
 
     key: str
     problem: str
     file: str | None = None
     line: int = 0
+    fails_preview: bool = False
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,6 +6,9 @@ from pathlib import Path, PurePosixPath
 SAMPLES = "tests, docs, examples or tooling"
 """Why a sample is left out."""
 
+UNINSTALLERS = "named like something that uninstalls or cleans up"
+
+_UNINSTALLER = re.compile(r"(?:.*[-_.])?(?:uninstall(?:er|ation)?|tear-?down|destroy)(?:[-_.].*)?|[0-9_-]*clean[-_]?up")
 _SAMPLE = re.compile(
     r"(?:.*[-_.]|unit|system)?test(?:s|ing)?|test-?data\d*|fixtures|(?:.*-)?e2e|conformance|bench(?:marks?)?"
     r"|docs?|documentation|.*(?:ex|s)amples|example|sample|(?:ex|s)ample-manifests|demos|tutorials?"
@@ -43,6 +46,11 @@ def environment_of(path: str) -> str:
 def is_base(name: str) -> bool:
     """Tell whether a directory is named as one that others build on."""
     return name.strip("_") in {"base", "bases", "common", "shared"}
+
+
+def is_uninstaller(path: str) -> bool:
+    """Tell whether a path is named as one that removes things. Its row would show only harmless creates."""
+    return any(_UNINSTALLER.fullmatch(name) for name in path.lower().split("/"))
 
 
 def is_go_source(path: str, names: list[str]) -> bool:

@@ -2,12 +2,13 @@
 
 import os
 import sys
-from collections.abc import Iterator, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import cache
 from pathlib import Path
 
-from sluiceway.adapters.base import Warns
+from sluiceway.adapters.base import FileProblem, Warns
+from sluiceway.adapters.encrypted_files import as_problems
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.commands.arguments import Arguments, Exit, Format, UsageProblem
 from sluiceway.commands.output import Output
@@ -18,9 +19,10 @@ from sluiceway.config.reading import read
 from sluiceway.git_checkout import default_branch, top_of
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.order import sorted_unique
+from sluiceway.model.sops import encrypted_file_reason
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import number
-from sluiceway.processes.env_files import EnvFileProblem, Variables, read_env_file
+from sluiceway.processes.env_files import Variables, read_env_file
 from sluiceway.reports.lines import line
 from sluiceway.reports.text import problem_lines
 from sluiceway.workflows import Stacks, WorkflowReport, check_workflows
@@ -38,7 +40,9 @@ def run(args: Arguments, output: Output) -> int:
     problems += workflows.problems
     warnings = workflows.warnings
     if project:
-        warnings = (*project.warnings, *project.remarks, *_adapter_warnings(args, project), *warnings)
+        stack_errors, stack_warnings = _stack_findings(args, project)
+        problems = (*stack_errors, *problems)
+        warnings = (*project.warnings, *project.remarks, *stack_warnings, *warnings)
     if args.github:
         with JobLog(sys.stderr, github=True) as log:
             annotate_problems(log, args, "error", problems)
@@ -51,20 +55,33 @@ def run(args: Arguments, output: Output) -> int:
     return Exit.USAGE if problems else Exit.DONE
 
 
-def _adapter_warnings(args: Arguments, project: Project) -> Iterator[Problem]:
-    """Yield what the adapters warn of. A stack whose env file can't be read here is skipped: it may hold the rest."""
+def _stack_findings(args: Arguments, project: Project) -> tuple[tuple[Problem, ...], tuple[Problem, ...]]:
+    """Return the errors and the warnings that only ``check`` looks for. A stack without an entry gets only errors."""
     indexes = {entry.stack.id: entry.index for entry in project.config.entries}
-    reading = cache(lambda: read(project.root, find_adapter))  # only for the lines of warnings
+    reading = cache(lambda: read(project.root, find_adapter))  # only for the lines of findings
+    errors, warnings = list[Problem](), list[Problem]()
     for stack in project.stacks:
-        adapter: object = find_adapter(stack.tool)
-        if stack.id not in indexes or not isinstance(adapter, Warns):
-            continue
-        variables = read_env_file(project.root / stack.env_file) if stack.env_file else Variables()
-        if isinstance(variables, EnvFileProblem):
-            continue
-        for warning in adapter.warnings(stack, project.root, {**args.environ, **variables}):
-            key = ("stacks", indexes[stack.id], *key_path(warning.key))
-            yield from problems_of([Finding(reading().position(key), key, warning.problem)], reading().file)
+        for finding in _findings_of(stack, project.root, args.environ) if stack.origin != "unasked" else ():
+            if stack.id in indexes:
+                key = ("stacks", indexes[stack.id], *key_path(finding.key))
+                problems = problems_of([Finding(reading().position(key), key, finding.problem)], reading().file)
+                (errors if finding.fails_preview else warnings).extend(problems)
+            elif finding.fails_preview:
+                errors.append(Problem(stack.path, 0, "", finding.problem))
+    return tuple(sorted(errors, key=lambda error: (error.file, error.line))), tuple(warnings)
+
+
+def _findings_of(stack: Stack, root: Path, environ: Mapping[str, str]) -> list[FileProblem]:
+    """Return what the adapter warns of. If the env file can't be read here, only errors count: it may hold the rest."""
+    adapter: object = find_adapter(stack.tool)
+    variables = read_env_file(root / stack.env_file) if stack.env_file else Variables()
+    environment = {**environ, **variables} if isinstance(variables, Variables) else environ
+    findings = adapter.warnings(stack, root, environment) if isinstance(adapter, Warns) else []
+    if isinstance(variables, Variables):
+        return findings
+    encrypted = as_problems([encrypted_file_reason(stack.env_file or "")] if variables.is_encrypted else [])
+    errors = [finding for finding in findings if finding.fails_preview]
+    return [*(replace(problem, key="envFile") for problem in encrypted), *errors]
 
 
 def _workflows(args: Arguments, project: Project | None) -> WorkflowReport:

@@ -23,6 +23,7 @@ from sluiceway.job_log.masking import Concealed, MaybeSecret, without_logins
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.show_values import ShowValues
+from sluiceway.model.sops import encrypted_file_reason
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import visible
 from sluiceway.processes import ProcessRunner, Runner, interrupted_by, tool_environment
@@ -175,6 +176,8 @@ def _seal_key(environ: Mapping[str, str]) -> str:
 
 
 def _bad_env_file(name: str, found: EnvFileProblem) -> Reason:
+    if found.is_encrypted:
+        return encrypted_file_reason(name)
     return Reason(
         "preparation-failed",
         f"envFile {name}: {found.problem}",

@@ -19,6 +19,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
+from sluiceway.model import sops
+
 LARGEST = 1 << 20
 """An env file with more bytes than this is refused: it is something else, and no process would start with it."""
 
@@ -47,6 +49,7 @@ class EnvFileProblem:
 
     problem: str
     lines: tuple[int, ...] = ()
+    is_encrypted: bool = False
 
 
 def read_env_file(path: Path) -> Variables | EnvFileProblem:
@@ -67,6 +70,8 @@ def parse_env(content: bytes) -> Variables | EnvFileProblem:
         text = content.decode("utf-8-sig").replace("\r\n", "\n")
     except UnicodeDecodeError as error:
         return _malformed([content.count(b"\n", 0, error.start) + 1], "UTF-8")
+    if any(sops.holds_ciphertext(line) for line in text.split("\n") if not _BLANK.match(line)):
+        return EnvFileProblem(sops.ENCRYPTED, is_encrypted=True)
     found = list(_assignments(text))
     malformed = [line for line, assignment in found if assignment is None]
     if malformed:

@@ -33,10 +33,12 @@ class HelmAdapter:
         return check.check(stack, root)
 
     def warnings(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> list[FileProblem]:  # noqa: ARG002
-        """Return the time limits that contradict each other."""
+        """Return the files that the release reads and that SOPS encrypted, and time limits that contradict."""
+        from sluiceway.adapters.encrypted_files import as_problems
+        from sluiceway.adapters.helm.chart.encrypted import in_stack
         from sluiceway.adapters.helm.time_limit import contradictions
 
-        return list(contradictions(stack))
+        return [*as_problems(in_stack(stack, root)), *contradictions(stack)]
 
     def check_version(self, runner: Runner, root: Path) -> Reason | None:
         """Return why helm can't be used, or None. Only ``drift`` and ``tool_diff`` need the diff plugin."""

@@ -8,11 +8,13 @@ from pathlib import Path
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm.chart import encrypted
 from sluiceway.adapters.helm.chart.charts import Chart, tree_of
 from sluiceway.adapters.helm.chart.values import values_of, with_cause
 from sluiceway.adapters.helm.commands import Commands
 from sluiceway.adapters.helm.errors import failed
 from sluiceway.adapters.helm.target import Target
+from sluiceway.model import sops
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command, Outcome, Running
 
@@ -54,9 +56,19 @@ class HelmClient:
     def read_render(self, outcome: Outcome) -> list[manifests.Manifest] | Reason:
         """Return the objects that ``helm template`` printed, and conceal what their Secrets hold."""
         if not succeeded(outcome):
-            return self.failed(outcome, "helm template")
+            refusals = encrypted.in_chart_files(self.place.root, self.charts)
+            is_about_sops = sops.MARKER in outcome.stderr or '"sops"' in outcome.stderr
+            return (next(refusals, None) if is_about_sops else None) or self.failed(outcome, "helm template")
         self.conceal_secrets(outcome.stdout)
-        return manifests.parse(manifests.decoded(outcome.stdout), self.target.namespace, "the render")
+        printed = manifests.decoded(outcome.stdout)
+        items = manifests.parse(printed, self.target.namespace, "the render")
+        if isinstance(items, Reason):
+            return items
+        return encrypted.in_render(items, printed, self.place.root, self.charts) or items
+
+    def encrypted_values(self) -> Reason | None:
+        """Return the refusal of the first values file that SOPS encrypted, or None."""
+        return next(encrypted.in_values(self.place.stack, self.place.root, self.charts), None)
 
     def write_chart(self, name: str, files: Mapping[str, str]) -> Path:
         """Write a small chart into the private directory: what helm has no command for, it does for a chart."""

@@ -15,7 +15,7 @@ from sluiceway.processes import Outcome
 def tool_diff(place: Workplace) -> ToolDiff | Failure:
     """Show the diff of the release, after learning what its Secrets hold, old and new: none of that is relayed."""
     client = HelmClient.at(place)
-    mode = _conceal_both_sides(client)
+    mode = client.encrypted_values() or _conceal_both_sides(client)
     if isinstance(mode, Reason):
         return Failure(mode)
     outcome = client.run(client.commands.diff_for_a_person(mode.new_kinds[1] if mode.new_kinds else None))

@@ -1,7 +1,7 @@
 """The adapter for plain manifests and kustomizations."""
 
 import json
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -49,6 +49,13 @@ class KubectlAdapter:
     def check_path(self, stack: Stack, root: Path) -> list[FileProblem]:
         """Return what is wrong with a stack that is one file, or whose path is not there."""
         return paths.check_path(stack, root)
+
+    def warnings(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> list[FileProblem]:  # noqa: ARG002
+        """Return the files with SOPS ciphertext that the stack would deploy."""
+        from sluiceway.adapters.encrypted_files import as_problems
+        from sluiceway.adapters.kubectl.manifests.encrypted import in_files
+
+        return as_problems(in_files(root / stack.path, root, recursive=commands.Target.of(stack).recursive))
 
     def check_version(self, runner: Runner, root: Path) -> Reason | None:
         """Return why kubectl can't be used, or None: it can't be started, prints no version, or is too old."""

@@ -54,6 +54,8 @@ def save_set(kubectl: Kubectl) -> SavedSet | Failure:
     rendered = render(kubectl.place, kubectl.commands)
     if isinstance(rendered, Failure):
         return rendered
+    if rendered.refusal:
+        return Failure(rendered.refusal)
     kubectl = replace(kubectl, manifests=rendered.manifests)
     if not kubectl.target.prune:
         return SavedSet(kubectl, rendered, rendered.content).write()

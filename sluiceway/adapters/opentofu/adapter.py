@@ -65,10 +65,12 @@ class OpenTofuAdapter:
         return check_tool(stack, earlier)
 
     def warnings(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> list[FileProblem]:
-        """Return a warning if the stack's backend lacks a required setting."""
+        """Return the files that SOPS encrypted, and a warning if the stack's backend lacks a required setting."""
+        from sluiceway.adapters.encrypted_files import as_problems
         from sluiceway.adapters.opentofu.code.files import warnings
+        from sluiceway.adapters.opentofu.code.variables import encrypted_settings
 
-        return warnings(stack, root, environment)
+        return [*as_problems(encrypted_settings(stack, root, environment)), *warnings(stack, root, environment)]
 
     def check_version(self, runner: Runner, root: Path) -> Reason | None:
         """Return why the tool can't be used, or None: it can't be started, prints no version, or is too old."""

@@ -11,7 +11,7 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.opentofu.code import states
 from sluiceway.adapters.opentofu.code.modules import text_of
-from sluiceway.adapters.opentofu.code.variables import known_values
+from sluiceway.adapters.opentofu.code.variables import encrypted_settings, known_values
 from sluiceway.adapters.opentofu.commands import NO_SUCH_WORKSPACE, Commands
 from sluiceway.adapters.opentofu.errors import StepFailed, failure
 from sluiceway.adapters.opentofu.installation.lock_file import LockFile, selections_in
@@ -58,7 +58,8 @@ def initialised(place: Workplace) -> Iterator[ReadyStack]:
     secret, plain = known_values(place.stack, commands.modules, place.environment)
     place.conceal(secret)
     log = Log(place.relay, plain | secret, place.spare)
-    if reason := commands.forbidden_flags() or states.clash(place):
+    encrypted = next(encrypted_settings(place.stack, place.root, place.environment), None)
+    if reason := encrypted or commands.forbidden_flags() or states.clash(place):
         raise StepFailed(Failure(reason))
     ready, lock_file = ReadyStack(place, commands, log), LockFile(place.directory, commands.home.parent)
     with lock_file.in_use():

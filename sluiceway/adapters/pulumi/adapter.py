@@ -35,6 +35,14 @@ class PulumiAdapter:
 
         return check(stack, root)
 
+    def warnings(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> list[FileProblem]:  # noqa: ARG002
+        """Return the stack's files that SOPS encrypted."""
+        from sluiceway.adapters.encrypted_files import as_problems
+        from sluiceway.adapters.pulumi.projects import read_project
+        from sluiceway.adapters.pulumi.stack_file import encrypted_with_sops
+
+        return as_problems(encrypted_with_sops(stack, root, read_project(root / stack.path)))
+
     @property
     def marks(self) -> Sequence[str]:
         """The names of a project file."""

@@ -22,7 +22,7 @@ from sluiceway.adapters.pulumi.properties import Secrets
 from sluiceway.adapters.pulumi.random_names import RandomNames
 from sluiceway.adapters.pulumi.resource_options import ResourceOptions
 from sluiceway.adapters.pulumi.saved_plan import leave_file_assets_open, leave_open
-from sluiceway.adapters.pulumi.stack_file import private_copy
+from sluiceway.adapters.pulumi.stack_file import encrypted_with_sops, private_copy
 from sluiceway.adapters.pulumi.state import Config, State
 from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.changes import Change, Diff, sort_changes
@@ -156,8 +156,10 @@ def _run_and_read(place: Workplace, request: _Request, context: Context | None) 
 
 def _with_context(place: Workplace, request: _Request) -> tuple[Context, Outcome] | Failure:
     """Run a preview beside the commands that tell its context. It relays nothing before the secrets are known."""
-    version = None if _VERSION_FITS in place.shared else place.runner.start(commands.version_command(place.root))
     project = read_project(place.directory) or Project(place.directory / "Pulumi.yaml")
+    if refusal := next(encrypted_with_sops(place.stack, place.root, project), None):
+        return Failure(refusal)
+    version = None if _VERSION_FITS in place.shared else place.runner.start(commands.version_command(place.root))
     config_file = private_copy(place, project)
     command = request.command(place, config_file)
     # The preview writes a key into a private copy, so it must not start while `config` reads that.

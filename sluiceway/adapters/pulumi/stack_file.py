@@ -1,14 +1,18 @@
 """The stack file's encryption settings, and the private copy that keeps Pulumi from writing them into the checkout."""
 
+from collections.abc import Iterator
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.encrypted_files import encrypted_among
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.json_trees import loaded, text
 from sluiceway.adapters.private_files import new_file
 from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.projects import Project, content_of, read_mapping
 from sluiceway.adapters.unreadable import Unreadable
+from sluiceway.model.reasons import Reason
+from sluiceway.model.stacks import Stack
 
 _KEYS = ("encryptionsalt", "encryptedkey")
 
@@ -19,6 +23,11 @@ def encryption_settings(stack_file: Path) -> dict[str, str]:
     if not isinstance(settings, dict):
         return {}
     return {name: value for name in ("secretsprovider", *_KEYS) if (value := text(settings.get(name)))}
+
+
+def encrypted_with_sops(stack: Stack, root: Path, project: Project | None) -> Iterator[Reason]:
+    """Yield a refusal for the project file and the stack file if SOPS encrypted them: Pulumi takes them as they are."""
+    return encrypted_among([project.file, project.stack_file(stack.name or "")] if project else [], root)
 
 
 def private_copy(place: Workplace, project: Project) -> Path | None:

@@ -791,6 +791,10 @@ serviceaccount.upgrade-4.3.0:
     it needs the ServiceAccount mysa, which is not there yet, and a dry run can't see what isn't there; the release was
     rolled back
   names: {object: mysa}
+sops-field.install-4.3.0:
+  entry: sops-field
+  what: a Widget is encrypted with SOPS, and its kind has no field sops, so nothing in the cluster decrypts it
+  names: {object: s, kind: Widget}
 statefulset.three-way:
   entry: immutable-field
   detail: immutable-field

@@ -562,6 +562,10 @@ serviceaccount.apply:
   detail: needs-earlier-object
   what: it needs the ServiceAccount mysa, which is not there yet, and a dry run can't see what isn't there
   names: {object: mysa}
+sops-field.diff:
+  entry: sops-field
+  what: a Widget is encrypted with SOPS, and its kind has no field sops, so nothing in the cluster decrypts it
+  names: {object: s, kind: Widget}
 terminating.apply:
   entry: namespace-terminating
   what: the namespace units-wh is being deleted

@@ -264,3 +264,29 @@ def test_the_option_namespace_is_advised_only_where_an_object_names_none(
     role = manifest("ClusterRole", "reader", "", "rbac.authorization.k8s.io/v1")
     stacks, _ = found(tmp_path, {"k8s/all.yaml": role + app("web", namespace)})
     assert ("objects that name none" in repr(stacks["k8s"])) is is_told
+
+
+JOB = manifest("Job", "remove", version="batch/v1")
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"uninstall/uninstall.yaml": JOB},
+        {"deploy/web-teardown/a.yaml": JOB},
+        {"99-cleanup/a.yaml": JOB},
+        {"app/uninstall.yaml": JOB},
+        {"destroy/": "resources: [job.yaml]", "destroy/job.yaml": JOB},
+        {"stores/base/minio/": "resources: [a.yaml]", "stores/base/minio/a.yaml": app("minio")},
+        {"dev/scale/a.yaml": app("scale"), "dev/scripts/run.sh": ""},
+    ],
+)
+def test_uninstallers_unused_bases_and_tooling_are_left_out(tmp_path: Path, files: dict[str, str]) -> None:
+    stacks, left_out = found(tmp_path, {"web/all.yaml": app(), "log-cleanup/all.yaml": app("logs"), **files})
+    assert set(stacks) == {"web", "log-cleanup"}
+    assert len(left_out) == 1
+
+
+def test_an_uninstaller_does_not_make_a_part_of_what_it_removes(tmp_path: Path) -> None:
+    files = {"web/": "resources: [a.yaml]", "web/a.yaml": app(), "teardown/": "resources: [../web]"}
+    assert set(found(tmp_path, files)[0]) == {"web"}

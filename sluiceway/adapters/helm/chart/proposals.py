@@ -8,13 +8,24 @@ from dataclasses import replace
 from pathlib import Path
 
 from sluiceway.adapters.base import Proposal
-from sluiceway.adapters.helm.chart import charts
+from sluiceway.adapters.encrypted_files import content_with_ciphertext, from_root, left_out_for
+from sluiceway.adapters.helm.chart import charts, encrypted
 from sluiceway.adapters.helm.chart.charts import Unread, mapping_of, within
-from sluiceway.adapters.layout import and_above, environment_of, is_base, samples_above, words_of
+from sluiceway.adapters.layout import (
+    UNINSTALLERS,
+    and_above,
+    environment_of,
+    is_base,
+    is_uninstaller,
+    samples_above,
+    words_of,
+)
 from sluiceway.adapters.source_tree import directories
+from sluiceway.model.sops import is_metadata
 from sluiceway.model.stacks import Stack
 
 _PLACES = ("*values*.y*ml", "values/*.y*ml", "values/*/*.y*ml", "env*/*.y*ml", "env*/*/*values*.y*ml")
+_SECRETS = ("*secret*.y*ml", "secrets/*.y*ml", "env*/*/*secret*.y*ml")
 
 _ValuesFiles = dict[str, str]
 """Files, by their paths from the root, with the words of each path that tell it from the others."""
@@ -63,7 +74,20 @@ def _at(root: Path, directory: str, patterns: tuple[str, ...]) -> _ValuesFiles:
 
 def _may_be_values(path: Path, root: Path) -> bool:
     says = mapping_of(path, root)
-    return isinstance(says, Unread) or not ("sops" in says or {"apiVersion", "kind"} <= says.keys())
+    return isinstance(says, Unread) or not (is_metadata(says.get("sops")) or {"apiVersion", "kind"} <= says.keys())
+
+
+def _encrypted_values(root: Path, chart: str) -> list[str]:
+    """Return the encrypted files in and above a chart that look like values, as helm-secrets names them too."""
+    patterns: dict[str, tuple[str, ...]] = dict.fromkeys(and_above(chart), (*_PLACES, *_SECRETS))
+    patterns[chart] += ("*.y*ml",)
+    paths = (path for place, globs in patterns.items() for glob in globs for path in (root / place).glob(glob))
+    trees = {path: mapping_of(path, root) for path in paths if content_with_ciphertext(path, root)}
+    return sorted(
+        from_root(path, root)
+        for path, tree in trees.items()
+        if not isinstance(tree, Unread) and is_metadata(tree.get("sops")) and not {"apiVersion", "kind"} <= tree.keys()
+    )
 
 
 _EXPLAINED = (
@@ -72,6 +96,8 @@ _EXPLAINED = (
     "createNamespace: the first deploy makes the namespace.",
 )
 _UNUSED = "values that no stack above reads: add each to `valuesFiles`, or give it a release of its own"
+_ENCRYPTED = "values encrypted with SOPS: decrypt them before Sluiceway runs, and add them to `valuesFiles`"
+_LACKS_VALUES = "values that are encrypted with SOPS are left out below, and this release may need them"
 
 
 def propose(root: Path) -> list[Proposal]:
@@ -94,10 +120,18 @@ def propose(root: Path) -> list[Proposal]:
             proposals.append(Proposal(path, {}, left_out=f"its {charts.FILE} can't be read"))
         elif path in needed or _is_library(root / path, root) or "base" in path.split("/")[:-1]:
             proposals.append(Proposal(path, {}, left_out="library charts, and charts that are part of something else"))
+        elif flaw := _flaw(root, path):
+            proposals.append(Proposal(path, {}, left_out=flaw))
         elif (other := first.setdefault((chart.name, environment_of(path)), path)) != path:
             proposals.append(Proposal(path, {}, left_out=f"the same chart name as {other}"))
     releases = {path: _slug(name) or "release" for (name, _environment), path in first.items()}
     return [*proposals, *_with_values(root, releases, samples)]
+
+
+def _flaw(root: Path, path: str) -> str:
+    if is_uninstaller(path):
+        return UNINSTALLERS
+    return left_out_for(encrypted.in_stack(Stack(path, path, "helm", {"chart": "./"}), root))
 
 
 def _is_held(path: str, found: Iterable[str]) -> bool:
@@ -118,6 +152,7 @@ def _with_values(root: Path, releases: dict[str, str], samples: set[str]) -> Ite
     outside = _values_above(root, list(releases))
     deployed = releases.keys() - samples
     seen, used = set(outside), set[str]()
+    encrypted_files = {path: _encrypted_values(root, path) for path in releases}
     for path, release in releases.items():
         files = _values_inside(root, path) | (_plainly_named(outside) if deployed == {path} else {})
         seen.update(files)
@@ -125,9 +160,11 @@ def _with_values(root: Path, releases: dict[str, str], samples: set[str]) -> Ite
         for name, values in environments.items():
             used.update(values)
             if len(environments) > 1:
-                yield replace(_release(path, release, name, values), name=name)
+                proposal = replace(_release(path, release, name, values), name=name)
             else:
-                yield _release(path, release, environment_of(posixpath.dirname(path)), values)
+                proposal = _release(path, release, environment_of(posixpath.dirname(path)), values)
+            yield replace(proposal, unsure=_LACKS_VALUES if encrypted_files[path] else "")
+    yield from (Proposal(file, {}, left_out=_ENCRYPTED) for file in sorted(set().union(*encrypted_files.values())))
     yield from (Proposal(file, {}, left_out=_UNUSED) for file in sorted(seen - used))
 
 

@@ -102,6 +102,8 @@ class Readings:
 
 def read_all(client: HelmClient) -> Readings | Reason:
     """Read the release, render the chart and compare them."""
+    if refusal := client.encrypted_values():
+        return refusal
     commands = client.commands
     version, stored = _which_helm(client), client.start(commands.release())
     chart = None if client.target.is_local else client.start(commands.chart())

@@ -18,6 +18,9 @@ T = TypeVar("T")
 SIZE_LIMIT = 64 * 2**20
 """Bytes of manifests in one stack; more is refused before it is read into memory."""
 
+RENDERED = " (rendered)"
+"""Follows the name of a kustomization where the lines are those of its output."""
+
 SEPARATOR = "---"
 _MARK = "\ufeff"
 _GO_SPACE = " \t\n\v\f\r\x85\xa0\u1680\u2028\u2029\u202f\u205f\u3000" + "".join(map(chr, range(0x2000, 0x200B)))

@@ -8,13 +8,14 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.commands import Commands, Target
 from sluiceway.adapters.kubectl.errors import failed
-from sluiceway.adapters.kubectl.manifests import documents
+from sluiceway.adapters.kubectl.manifests import documents, encrypted
 from sluiceway.adapters.kubectl.manifests.documents import SIZE_LIMIT, Document, Manifest, RefusedManifest
 from sluiceway.adapters.kubectl.manifests.kustomize import KustomizeFiles
 from sluiceway.adapters.kubectl.manifests.paths import file_problem, kustomization_in, manifest_files
 from sluiceway.adapters.kubernetes import gojson
 from sluiceway.adapters.kubernetes.secrets import values_of_secret
 from sluiceway.git_checkout import is_sparse, lacks_submodule
+from sluiceway.model import sops
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 
@@ -25,13 +26,15 @@ _BREAK = documents.SEPARATOR + "\n"
 class Rendered:
     """The manifests of a stack, before its inventory is added. ``content`` holds every value: it stays here.
 
-    ``empty_files`` names the manifest files that hold no object, from the root of the repo.
+    ``empty_files`` names the manifest files that hold no object, from the root of the repo. With a ``refusal`` the
+    objects' names can be used, but the set must not be sent anywhere.
     """
 
     content: bytes = field(repr=False)
     manifests: tuple[Manifest, ...]
     notes: tuple[str, ...] = ()
     empty_files: tuple[str, ...] = ()
+    refusal: Reason | None = None
 
 
 def render(place: Workplace, commands: Commands) -> Rendered | Failure:
@@ -43,6 +46,11 @@ def render(place: Workplace, commands: Commands) -> Rendered | Failure:
         if isinstance(result, Failure):
             return result
         place.conceal(secret_values(result.manifests))
+        if refusal := next(encrypted.in_manifests(result.manifests, result.content.decode()), None):
+            refusal = _encrypted_source(place) or refusal
+            if not all(each.readable and sops.MARKER not in repr(each.identity) for each in result.manifests):
+                return Failure(refusal)
+            result = replace(result, refusal=refusal)
         _refuse_repeats(result.manifests, commands.target.namespace)
         _refuse_nameless(result.manifests)
     except RefusedManifest as error:
@@ -66,10 +74,15 @@ def _kustomized(place: Workplace, commands: Commands) -> Rendered | Failure | No
     if not succeeded(outcome):
         if outcome.ended == "exited":
             files.refuse_syntax()
-        return Failure(failed(outcome, "kubectl kustomize"))
+        return Failure(_encrypted_source(place) or failed(outcome, "kubectl kustomize"))
     result = from_kustomize(outcome.stdout, f"{place.stack.path}/{kustomization}")
     notes = tuple(f"{where} reads a remote base: what it holds is not in this repo" for where in files.remote)
     return replace(result, notes=(*result.notes, *notes), empty_files=tuple(files.empty_files))
+
+
+def _encrypted_source(place: Workplace) -> Reason | None:
+    """Return the refusal of the first encrypted file that a kustomization reads: its output names no files."""
+    return next(encrypted.in_files(place.directory, place.root), None) if kustomization_in(place.directory) else None
 
 
 def from_files(path: Path, root: Path, *, recursive: bool) -> Rendered:
@@ -94,7 +107,7 @@ def from_files(path: Path, root: Path, *, recursive: bool) -> Rendered:
 def from_kustomize(output: bytes, file: str) -> Rendered:
     """Take what ``kubectl kustomize .`` printed; ``file`` names the kustomization."""
     collected = _Collected()
-    collected.add(f"{file} (rendered)", output)
+    collected.add(file + documents.RENDERED, output)
     return collected.rendered()
 
 

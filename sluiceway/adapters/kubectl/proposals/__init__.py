@@ -8,18 +8,21 @@ from sluiceway.adapters.kubectl.proposals.overlays import Kustomizations
 from sluiceway.adapters.kubectl.proposals.plain import plain_sets
 from sluiceway.adapters.kubectl.proposals.readme import Instructions, instructions
 from sluiceway.adapters.kubectl.proposals.scanner import Scanner
-from sluiceway.adapters.layout import SAMPLES, and_above, is_go_source, samples_above
+from sluiceway.adapters.layout import SAMPLES, and_above, environment_of, is_go_source, samples_above
 from sluiceway.adapters.source_tree import directories
 
 __all__ = ["propose"]
+
+_DEV = "dev"
 
 
 def propose(root: Path) -> list[Proposal]:
     """Return the stacks below ``root`` and what is left out. Samples are only read where there is nothing else."""
     found = dict(directories(root))
     charts = {path for path, names in found.items() if "Chart.yaml" in names}
+    has_dev_tooling = _has_dev_tooling(found)
     samples = {
-        path: samples_above(root, path)
+        path: samples_above(root, path) or (_DEV if has_dev_tooling and path.startswith(f"{_DEV}/") else "")
         for path, names in found.items()
         if names and charts.isdisjoint(and_above(path)) and not is_go_source(path, names)
     }
@@ -32,6 +35,13 @@ def propose(root: Path) -> list[Proposal]:
         if above and above not in skipped and any(scanner.read(file).objects for file in scanner.files(path)):
             skipped.add(above)
     return [*proposals, *(Proposal(path, {}, left_out=SAMPLES) for path in sorted(skipped))]
+
+
+def _has_dev_tooling(files: dict[str, list[str]]) -> bool:
+    """Tell whether ``dev`` in the root is for developers: it holds scripts, and no other environment is beside it."""
+    environments = {path for path in files if "/" not in path and environment_of(path)}
+    inside = (name for path, names in files.items() if _DEV in and_above(path) for name in names)
+    return environments == {_DEV} and any(name.endswith((".sh", ".py")) for name in inside)
 
 
 def _among(paths: list[str], scanner: Scanner, told: Instructions) -> list[Proposal]:

@@ -5,13 +5,15 @@ import posixpath
 from collections.abc import Iterator
 from dataclasses import replace
 
+from sluiceway.adapters.encrypted_files import left_out_for
+from sluiceway.adapters.kubectl.manifests import encrypted
 from sluiceway.adapters.kubectl.manifests.inputs import kustomization_of, named_by
 from sluiceway.adapters.kubectl.manifests.kustomize import looks_remote
 from sluiceway.adapters.kubectl.manifests.paths import kustomization_in, outside
 from sluiceway.adapters.kubectl.proposals.scanner import RETIRED, Scanner
 from sluiceway.adapters.kubectl.proposals.sets import DEFINITION, Form, Identity, ObjectSet
 from sluiceway.adapters.kubernetes.objects import Tree, items, mapping, text
-from sluiceway.adapters.layout import and_above, environment_of, is_base, words_of
+from sluiceway.adapters.layout import UNINSTALLERS, and_above, environment_of, is_base, is_uninstaller, words_of
 
 _PART = "parts of kustomizations (bases, components, patches)"
 _MISSING = "it reads a file that is not in the repo"
@@ -34,9 +36,17 @@ class Kustomizations:
         """Return what each builds, and the directories elsewhere whose files they read."""
         elsewhere = [path for path in self._used if self._built.keys().isdisjoint(and_above(path))]
         return [
-            *(replace(one, left_out=_PART) if one.path in self._parts else one for one in self._found),
+            *(replace(built, left_out=self._left_out(built)) for built in self._found),
             *(ObjectSet(path, Form.DIRECTORY, left_out=_PART) for path in elsewhere),
         ]
+
+    def _left_out(self, built: ObjectSet) -> str:
+        in_a_base = any(name.strip("_") in {"base", "bases"} for name in built.path.split("/")[:-1])
+        if built.path in self._parts or (in_a_base and built.path not in self._documented):
+            return _PART
+        if is_uninstaller(built.path):
+            return UNINSTALLERS
+        return built.left_out or left_out_for(encrypted.in_files(self._root / built.path, self._root))
 
     def use(self, directory: str) -> bool:
         """Tell whether a directory holds a kustomization, or a file that one reads."""
@@ -76,7 +86,7 @@ class Kustomizations:
         if not kustomization_in(self._root / place):
             return ObjectSet(place, Form.DIRECTORY, left_out=f"it lists {place}, which holds no kustomization")
         place = os.path.relpath((self._root / place).resolve(), self._root.resolve())
-        if not (_are_stages(path, place) or self._is_variant(path, place)):
+        if not (_are_stages(path, place) or self._is_variant(path, place) or is_uninstaller(path)):
             self._parts.add(place)
         return self._build(place)
 

@@ -8,7 +8,7 @@ from pathlib import PurePosixPath
 from sluiceway.adapters.kubectl.proposals.scanner import NO_MANIFEST, Scanner
 from sluiceway.adapters.kubectl.proposals.sets import DEFINITION, WORKLOADS, Form, ObjectSet
 from sluiceway.adapters.kubernetes.objects import is_built_in
-from sluiceway.adapters.layout import and_above, environment_of, words_of
+from sluiceway.adapters.layout import UNINSTALLERS, and_above, environment_of, is_uninstaller, words_of
 
 _TWICE = "one object stands twice in it"
 _EXAMPLE = frozenset({"example", "sample", "template", "tmpl", "dist"})
@@ -58,6 +58,8 @@ def _joined(path: str, form: Form, files: list[ObjectSet]) -> ObjectSet:
     flaw = next((f"{PurePosixPath(file.path).name} {file.left_out}" for file in files if file.left_out), "")
     if _holds_patches(path):
         flaw = "patches"
+    if is_uninstaller(str(PurePosixPath(path).parent) if form is Form.FILE else path):
+        flaw = UNINSTALLERS
     doubts = tuple(
         f"this deploys {file.path}: if that is only an example, let its name end in .example"
         for file in files

@@ -7,11 +7,15 @@ from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
 
+from sluiceway.adapters.encrypted_files import DECRYPT_FIRST
 from sluiceway.adapters.kubectl.manifests import documents
 from sluiceway.adapters.kubectl.manifests.documents import Document, Manifest, RefusedManifest
 from sluiceway.adapters.kubectl.manifests.paths import file_problem, manifest_names
 from sluiceway.adapters.kubectl.proposals.sets import DEFINITION, WORKLOADS, Form, Identity, ObjectSet
+from sluiceway.adapters.kubernetes import ciphertext
 from sluiceway.adapters.kubernetes.objects import is_built_in, mapping
+from sluiceway.adapters.layout import is_uninstaller
+from sluiceway.model import sops
 
 NO_MANIFEST = "is no manifest"
 RETIRED = "has an API version that Kubernetes no longer serves"
@@ -65,6 +69,8 @@ def _scan(file: str, path: Path) -> ObjectSet:
         data = path.read_bytes()
     except OSError:
         return no_manifest
+    if sops.MARKER.encode() in data and _is_encrypted(data):
+        return ObjectSet(file, Form.FILE, left_out=f"{sops.ENCRYPTED}: {DECRYPT_FIRST}")
     if b"apiVersion" not in data.replace(b"\0", b""):  # UTF-16 is a manifest that is saved wrongly
         return no_manifest if _CONTENT.search(data.removeprefix(BOM_UTF8)) else ObjectSet(file, Form.FILE)
     try:
@@ -73,7 +79,16 @@ def _scan(file: str, path: Path) -> ObjectSet:
         flaw = _TEMPLATE if b"{{" in data else f"{refused.problem} (line {refused.line})"
         return replace(no_manifest, left_out=flaw) if _MEANT.search(data.replace(b"\0", b"")) else no_manifest
     objects = tuple(_identity(manifest) for manifest, flaw in found if flaw != NO_MANIFEST)
-    return ObjectSet(file, Form.FILE, objects, next((flaw for _manifest, flaw in found if flaw), ""))
+    flaws = [flaw for _manifest, flaw in found if flaw]
+    if is_uninstaller(Path(file).stem) and any(held.kind in {"Job", "Pod"} for held in objects):
+        flaws.append("seems to uninstall something")
+    return ObjectSet(file, Form.FILE, objects, next(iter(flaws), ""))
+
+
+def _is_encrypted(data: bytes) -> bool:
+    """Tell whether a file is an encrypted manifest. Encrypted values of a chart are none."""
+    content = data.decode("utf-8-sig", "replace")
+    return "apiVersion" in content and sops.holds_ciphertext(content) and ciphertext.is_refused_file(content)
 
 
 def _manifests(file: str, content: str) -> Iterator[tuple[Manifest, str]]:
@@ -110,4 +125,5 @@ def _flaw(manifest: Manifest, document: Document) -> str:
         return _TEMPLATE
     if workload and "selector" not in mapping(manifest.tree.get("spec")):
         return "is a patch"
-    return "is encrypted with SOPS" if "sops" in manifest.tree else ""
+    is_encrypted = "sops" in manifest.tree and is_built_in(manifest.group)
+    return sops.ENCRYPTED if is_encrypted or ciphertext.is_refused(manifest.tree, search_strings=False) else ""

@@ -225,6 +225,13 @@ refusals:
     what: an object names a namespace that no cluster can have
     next: "Correct metadata.namespace: it takes lower-case letters, digits and `-`."
 
+  - id: sops-field
+    pattern:
+      - '<server>failed to create typed patch object \((?:(?:<name>)?/(?P<object><name>)|[^;\n]{1,300}); '
+      - '[A-Za-z0-9./-]{1,200}, Kind=(?P<kind><name>)\): (?:errors:\n  )?\.sops: field not declared in schema<end>'
+    what: "a {kind} is encrypted with SOPS, and its kind has no field sops, so nothing in the cluster decrypts it"
+    next: "Decrypt its file before Sluiceway runs, and don't commit the result: `sops --decrypt --in-place FILE`."
+
   - id: unknown-field
     pattern:
       - '<server>failed to create typed patch object \((?:(?:<name>)?/(?P<object><name>)|[^;\n]{1,300}); '

@@ -5,9 +5,11 @@ import shlex
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
+from sluiceway.adapters.encrypted_files import encrypted_among
 from sluiceway.adapters.opentofu.code.hcl import Expression, Quoted, tokens_of
 from sluiceway.adapters.opentofu.code.modules import Module, names_in, settings_in
 from sluiceway.job_log.masking import MaybeSecret
+from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
 
 _SECRET_NAME = re.compile(r"(?:passw(?:or)?d|passphrase|secret|token|(?:private|access|api|secret)_?key)(?:_wo)?$")
@@ -40,15 +42,30 @@ def given(stack: Stack, module: Module, environment: Mapping[str, str]) -> Itera
     for name, value in environment.items():
         if name.startswith("TF_VAR_"):
             yield from _raw(name.removeprefix("TF_VAR_"), value)
-    names = names_in(module.directory)
-    files = [name for name in names if name in ("terraform.tfvars", "terraform.tfvars.json")]
-    files += [name for name in names if name.endswith((".auto.tfvars", ".auto.tfvars.json"))]
-    flags = [("-var-file", name) for name in files], flags_in(environment, "TF_CLI_ARGS", "TF_CLI_ARGS_plan")
-    for flag, text in (*flags[0], *flags[1], *(("-var-file", name) for name in stack.options.get("varFiles", ()))):
+    for flag, text in _plan_flags(stack, module.directory, environment):
         if flag == "-var-file" and text:
             yield from settings_in(Path(module.directory, text)).items()
         elif flag == "-var" and text:
             yield from _raw(*text.partition("=")[::2])
+
+
+def encrypted_settings(stack: Stack, root: Path, environment: Mapping[str, str]) -> Iterator[Reason]:
+    """Yield a refusal for each var file or backend file that SOPS encrypted. The tool would take one in JSON as is."""
+    directory = root / stack.path
+    names = [text for flag, text in _plan_flags(stack, directory, environment) if flag == "-var-file" and text]
+    return encrypted_among((directory / name for name in (*names, *stack.options.get("backendConfigFiles", ()))), root)
+
+
+def _plan_flags(stack: Stack, directory: Path, environment: Mapping[str, str]) -> list[tuple[str, str | None]]:
+    """Return the flags of a plan in their order, with a ``-var-file`` for each file that the tool loads by itself."""
+    names = names_in(directory)
+    files = [name for name in names if name in ("terraform.tfvars", "terraform.tfvars.json")]
+    files += [name for name in names if name.endswith((".auto.tfvars", ".auto.tfvars.json"))]
+    return [
+        *(("-var-file", name) for name in files),
+        *flags_in(environment, "TF_CLI_ARGS", "TF_CLI_ARGS_plan"),
+        *(("-var-file", name) for name in stack.options.get("varFiles", ())),
+    ]
 
 
 def _raw(name: str, value: str) -> Iterator[tuple[str, Expression]]:

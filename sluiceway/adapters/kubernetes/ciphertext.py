@@ -1,0 +1,98 @@
+"""Refuses objects that hold SOPS ciphertext, unless something in the cluster is meant to decrypt it."""
+
+import re
+from base64 import b64encode
+from collections.abc import Iterable, Iterator
+from typing import Any
+
+from sluiceway.adapters.kubernetes import goyaml
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, group_of, is_built_in, items, mapping, text
+from sluiceway.adapters.kubernetes.secrets import from_base64
+from sluiceway.model import sops
+from sluiceway.model.reasons import Reason
+
+ALLOW = "sluiceway.dev/allow-ciphertext"
+"""The annotation of an object that holds ciphertext on purpose."""
+
+_IN_BASE64 = tuple(b64encode(f"{sops.MARKER}data:".encode()[skip : skip + 18]).decode() for skip in range(3))
+"""The start of an encrypted value within base64, at each of the three possible offsets."""
+_ENCODED_FIELDS = {"Secret": "data", "ConfigMap": "binaryData"}
+_SEPARATOR = re.compile(r"^---(?=\s|\Z)", re.MULTILINE)
+
+
+def may_hold_ciphertext(content: str) -> bool:
+    """Tell whether the strings of the objects in ``content`` are worth searching."""
+    return sops.MARKER in content or any(start in content for start in _IN_BASE64)
+
+
+def is_refused(tree: Tree, *, search_strings: bool = True) -> bool:
+    """Tell whether an object holds ciphertext that nothing will decrypt.
+
+    Base64 may be folded over lines, so the encoded fields are decoded whatever ``search_strings`` says.
+    """
+    encoded = mapping(tree.get(_ENCODED_FIELDS.get(text(tree.get("kind")), "")))
+    decoded = ((from_base64(value) or b"").decode("latin-1") for value in encoded.values())
+    is_encrypted = any(map(_is_encrypted, decoded)) or (search_strings and any(map(_is_encrypted, _strings(tree))))
+    return is_encrypted and not _is_meant(tree)
+
+
+def is_refused_file(content: str) -> bool:
+    """Tell whether a file that holds ciphertext is refused: it is unless it holds only objects that may have some."""
+    try:
+        trees = [goyaml.load(document) for document in _SEPARATOR.split(content)]
+    except goyaml.UnreadableYAML:
+        return True
+    objects = (item for tree in trees if tree is not None for item in items(mapping(tree).get("items")) or [tree])
+    return any(not isinstance(tree, dict) or is_refused(tree) for tree in objects)
+
+
+def notes(trees: Iterable[Tree]) -> Iterator[str]:
+    """Yield a note for each object that is let through only for its ``sops`` key: Helm 3 drops an unknown field."""
+    for tree in trees:
+        if sops.is_metadata(tree.get("sops")) and not _is_sops_kind(tree):
+            address = LiveObject(tree).address
+            yield f"{address} is deployed encrypted with SOPS: if its operator does not decrypt it, decrypt it first"
+
+
+def refusal(tree: Tree, place: str, file: str = "") -> Reason:
+    """Return why an object at ``place`` is refused. ``file`` is the file to decrypt, if that is known."""
+    kind, name = text(tree.get("kind")), text(mapping(tree.get("metadata")).get("name"))
+    if file and sops.is_metadata(tree.get("sops")):
+        return sops.encrypted_file_reason(file)
+    is_named = kind and name and sops.MARKER not in kind + name
+    what = f"{place}: {f'{kind} {name}' if is_named else 'an object'} holds a value that {sops.ENCRYPTED}"
+    next_step = (
+        "Decrypt the file that it comes from before Sluiceway runs: `sops --decrypt --in-place FILE`. If a program in "
+        f'the cluster decrypts it, give the object the annotation `{ALLOW}: "true"`.'
+    )
+    names = {"kind": kind, "object": name} if is_named else {}
+    return Reason("preparation-failed", f"{what}, and Sluiceway does not decrypt", next_step, names=names)
+
+
+def _is_meant(tree: Tree) -> bool:
+    api_version, kind = text(tree.get("apiVersion")), text(tree.get("kind"))
+    if sops.MARKER in api_version + kind:
+        return False
+    if mapping(mapping(tree.get("metadata")).get("annotations")).get(ALLOW) == "true":
+        return True
+    return not is_built_in(group_of(api_version)) and ("sops" in tree or _is_sops_kind(tree))
+
+
+def _is_sops_kind(tree: Tree) -> bool:
+    return "sops" in f"{tree.get('apiVersion')}/{tree.get('kind')}".lower()
+
+
+def _is_encrypted(value: str) -> bool:
+    return sops.holds_ciphertext(value) or any(start in value for start in _IN_BASE64)
+
+
+def _strings(tree: Any) -> Iterator[str]:
+    pending, seen = [tree], set[int]()  # YAML aliases may share a node many times
+    while pending:
+        node = pending.pop()
+        if isinstance(node, str):
+            yield node
+        elif isinstance(node, dict | list) and id(node) not in seen:
+            seen.add(id(node))
+            children: Iterable[Any] = node.values() if isinstance(node, dict) else node
+            pending.extend(children)
