@@ -148,7 +148,13 @@ def test_check_names_the_encrypted_file_and_stops_no_other_stack(
 ) -> None:
     write(tmp_path / "app", files)
     adapter: Any = find_adapter(tool)
-    stack = Stack("app", "app", tool, {"chart": "./", **options} if tool == "helm" else options, "dev")
+    stack = Stack(
+        "app",
+        "app",
+        tool,
+        {"release": "a", "namespace": "a", "chart": "./", **options} if tool == "helm" else options,
+        "dev",
+    )
     problems = adapter.warnings(stack, tmp_path, {})
     assert [
         (problem.problem.partition(" is encrypted with SOPS")[0], problem.fails_preview) for problem in problems
