@@ -32,8 +32,9 @@ def without_edits_of(changes: Iterable[Change], known: Sequence[Change]) -> Iter
     """Yield the changes without the lines of the ``known`` ones, at whatever index those have an item."""
     lines = {change.address: change.edits for change in known}
     for change in changes:
-        said = set(_touching(change.edits, lines.get(change.address, ())))
-        edits = tuple(it for it in change.edits if it not in said)
+        known_edits = lines.get(change.address, ())
+        explained = set(_touching(change.edits, known_edits)) - _missing_items(change.edits, known_edits)
+        edits = tuple(it for it in change.edits if it not in explained)
         keys = _without_lines(change).union(*(it.keys for it in edits))
         if keys or change.op != "update":
             yield replace(change, changed_keys=sorted_unique(keys), edits=edits)
@@ -76,6 +77,12 @@ def _touching(edits: Iterable[Edit], others: Sequence[Edit]) -> tuple[Edit, ...]
         for it in edits
         if (it.path in orders if it.op == "reorder" else it.path in around or is_within(it.path, paths))
     )
+
+
+def _missing_items(edits: Iterable[Edit], known: Sequence[Edit]) -> set[Edit]:
+    """Return the edits that put back a list item, of which the ``known`` ones change only a part."""
+    paths = {edit.path for edit in known}
+    return {edit for edit in edits if edit.op == "add" and edit.path.endswith("]") and not is_within(edit.path, paths)}
 
 
 def _without_lines(change: Change) -> set[str]:

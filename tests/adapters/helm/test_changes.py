@@ -39,6 +39,12 @@ def test_the_codes_line_is_no_drift_at_another_index_and_an_order_explains_no_it
     assert list(without_edits_of([change(LIVE, OTHER)], [code])) == [change(OTHER)]
 
 
+def test_a_missing_item_is_drift_although_the_code_changes_a_part_of_it() -> None:
+    missing = Edit("add", "env[A]", ("env[1]",))
+    assert list(without_edits_of([change(missing)], [change(OF_THE_CODE)])) == [change(missing)]
+    assert not list(without_edits_of([change(missing)], [change(missing)]))
+
+
 def test_what_two_readings_find_is_one_line() -> None:
     (found,) = joined([change(OF_THE_CODE)], [change(LIVE)])
     assert found.edits == (replace(LIVE, keys=("env[0].value", "env[1].value")),)
