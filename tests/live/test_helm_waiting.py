@@ -24,6 +24,7 @@ def end_job(shop: HelmRepo, name: str, phase: str) -> None:
     until(lambda: {"Complete", "Failed"}.intersection(condition["type"] for condition in conditions()))
 
 
+@pytest.mark.every_version
 def test_a_job_that_fails_after_the_deploy_is_told_and_an_option_waits_for_it(shop: HelmRepo) -> None:
     address = f"Job.batch/{shop.namespace}/migrate"
     shop.only()
@@ -31,7 +32,10 @@ def test_a_job_that_fails_after_the_deploy_is_told_and_an_option_waits_for_it(sh
     assert f"not waited for: {address} (it still runs" in shop.put_out().notes
 
     end_job(shop, "migrate", "Failed")
-    seen, again = shop.preview(), shop.deploy(None)
+    rules = [{"apiGroups": [""], "resources": ["secrets"], "verbs": ["get", "list"]}]
+    rules.append({"apiGroups": ["", "batch"], "resources": ["configmaps", "jobs"], "verbs": ["get"]})
+    without_list = str(shop.cluster.user_kubeconfig(shop.namespace, rules))
+    seen, again = shop.preview(), shop.deploy(None, KUBECONFIG=without_list)
     assert (seen.code, seen.row["state"], seen.row["running"]) == (0, "in-sync", False)
     assert f"not running: {address}: it failed (BackoffLimitExceeded)" in seen.notes
     assert (again.code, again.row["reason"]["detail"]) == (1, "workload-failed")

@@ -18,6 +18,7 @@ Undo = Literal["rollback", "uninstall"] | None
 _HELM_DEFAULT_SECONDS = 300
 _UNINSTALL_SECONDS = 120
 _REPORT_SECONDS = 30
+_FAVOUR_SECONDS = 45
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,13 +61,14 @@ def contradictions(stack: Stack) -> Iterator[FileProblem]:
 
 
 def _allowed_seconds(limit_minutes: float, undo: Undo) -> int:
-    """Return what is left of a limit beside the room for a failure. A third of it is room enough in a short one."""
+    """Return what is left of a limit beside the room for a failure."""
     limit = limit_minutes * 60
-    if undo == "rollback":  # it may take as long as the upgrade
-        room = min(limit / 2, max(limit / 3, limit - _HELM_DEFAULT_SECONDS))
-    else:
-        room = min(limit / 3, _UNINSTALL_SECONDS if undo else _REPORT_SECONDS)
-    return max(1, round(limit - room))
+    if undo != "rollback":
+        return max(1, round(limit - min(limit / 3, _UNINSTALL_SECONDS if undo else _REPORT_SECONDS)))
+    # A rollback may take as long as the upgrade, but seldom does. So a short limit favours the upgrade, by no more than
+    # lets such a rollback end within the two minutes that an interrupted helm gets.
+    favoured = min(limit * 2 / 3, limit / 2 + _FAVOUR_SECONDS, _HELM_DEFAULT_SECONDS)
+    return max(1, round(max(limit / 2, favoured)))
 
 
 def _duration(seconds: int) -> str:

@@ -70,7 +70,8 @@ def wait_for(
     if reader.is_unrecorded:
         return Deployed()
     if isinstance(result, Failure) and _may_go_unread(client, result.reason):
-        return Deployed(notes=(f"Jobs and custom resources were not checked. {result.reason.what}",))
+        unread = result.reason.names.get("resource", "them")
+        return Deployed(notes=(f"Jobs and custom resources were not checked: this account may not get {unread}",))
     return result
 
 
