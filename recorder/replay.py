@@ -22,6 +22,9 @@ from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.recordings import Recording, RecordingError, Replay
 from sluiceway.recordings.paths import ROOT, TMP
 
+_NEWER_KEYS = ("context", "workspace")
+"""The keys of a row that snapshots of format 1 don't have."""
+
 
 @dataclass
 class Replayed:
@@ -154,7 +157,8 @@ def _play_step(scenario: Scenario, ask: Ask, scratch: Path, result: Replayed, *,
     result.relayed += step.lines
     result.seen[ask.name] = player.seen
     if old_format:
-        result.shown[ask.name] = [Shown(json.loads(json.dumps(seen)), []) for seen in player.seen]
+        older = ({key: value for key, value in seen.items() if key not in _NEWER_KEYS} for seen in player.seen)
+        result.shown[ask.name] = [Shown(json.loads(json.dumps(seen)), []) for seen in older]
     else:
         rows = {row.stack: row for row in player.rows}
         is_worth_repeating = player.has_hidden_values and ask.does != "deploy" and not step.replay.missing

@@ -10,7 +10,7 @@ from sluiceway.model.changes import Change, Diff
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
-from sluiceway.model.rows import Footprint
+from sluiceway.model.rows import Destination, Footprint
 from sluiceway.model.sealing import Seals
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Runner
@@ -27,6 +27,7 @@ __all__ = [
     "FindsStacks",
     "JobSteps",
     "LooksAgain",
+    "NamesDestination",
     "Plan",
     "Preview",
     "Proposal",
@@ -149,6 +150,10 @@ class Preview:
     """Of a stack whose options say that it waits: whether its workloads run, as far as the preview's readings tell."""
     is_free_of_drift: bool = False
     """Whether the preview read every object and found no drift, so that a drift check would give the same hash."""
+    other_seals: Callable[[Workplace, Sequence[Change]], Iterable[Seals]] | None = field(
+        default=None, repr=False, compare=False
+    )
+    """Gives other seals of these changes under which an approval holds. Called only if the approved hash differs."""
 
     def hash_with(self, drift: tuple[Change, ...] = ()) -> str:
         """Return the hash of the row, with ``drift`` beside its changes."""
@@ -292,6 +297,15 @@ class Warns(Protocol):
 
     def warnings(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> list[FileProblem]:
         """Return what the stack lacks in ``environment``, which includes its ``envFile``. Starts no tool."""
+        ...
+
+
+@runtime_checkable
+class NamesDestination(Protocol):
+    """An adapter whose rows say where they go."""
+
+    def destination(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> Destination | None:
+        """Return the context or workspace that the stack's tools use in ``environment``. Starts no tool."""
         ...
 
 

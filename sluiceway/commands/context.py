@@ -37,6 +37,8 @@ _MOST_AT_ONCE = 8
 _REQUESTS = 32
 """Requests under way, of all stacks together. An API server has seats for 600, and shares them out among its users."""
 _SHORTEST_KEY = 32
+_SHOWN_ON_ROWS = ("HELM_KUBECONTEXT", "TF_WORKSPACE")
+"""The variables of an env file that say where a stack goes. Their values are not masked."""
 
 
 @dataclass(frozen=True)
@@ -117,7 +119,7 @@ class CommandContext:
         return self._caches.setdefault(frozenset(environment.items()), {})
 
     def _set_up(self, stack: Stack) -> Failure | None:
-        """Make the environment of the stack's tools. A replay reads no env file: it was recorded elsewhere."""
+        """Make the environment of the stack's tools. That of a replay is empty: it was recorded elsewhere."""
         root, added = self.project.root, dict[str, str]()
         if stack.env_file is not None and self.project.replay is None:
             found = read_env_file(root / stack.env_file)
@@ -125,13 +127,16 @@ class CommandContext:
                 return Failure(_bad_env_file(stack.env_file, found))
             # A root module's variable may be part of an address. Its adapter knows which of them are sensitive.
             self.concealed.add(
-                MaybeSecret(value) if name.startswith("TF_VAR_") else value for name, value in found.items()
+                MaybeSecret(value) if name.startswith("TF_VAR_") else value
+                for name, value in found.items()
+                if name not in _SHOWN_ON_ROWS
             )
             added = found
-        environment = tool_environment(self.args.environ, added, root=root, directory=working_directory(stack, root))
+        inherited = self.args.environ if self.project.replay is None else {}
+        environment = tool_environment(inherited, added, root=root, directory=working_directory(stack, root))
         self._environments[stack.id] = environment
         # kubectl and helm go elsewhere without a word.
-        if self.project.replay is None and (missing := missing_kubeconfig(environment)):
+        if missing := missing_kubeconfig(environment):
             self._warn(
                 f"KUBECONFIG names no file that is there: {self.concealed.clean(visible(missing))}. "
                 "The tools then ask the cluster whose pod they run in, or localhost."

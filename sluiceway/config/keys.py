@@ -190,7 +190,7 @@ class StackKeys(Options):
         default=None,
         description=(
             "A file of `NAME=value` lines for the tool's environment, relative to the root of the repo. "
-            "Every value in it is masked in logs."
+            "Its values are masked in logs, except `HELM_KUBECONTEXT` and `TF_WORKSPACE`."
         ),
     )
     environment: Maybe[Environment] = Field(
@@ -239,7 +239,9 @@ class DashboardKeys(Options):
     title: Title = Field(default="Sluiceway", description="The title of the dashboard issue.")
     label: Label = Field(default="sluiceway", description="The label by which the dashboard issue is found.")
     pin: bool = Field(default=False, description="Pin the dashboard issue.")
-    redact: bool = Field(default=False, description="Leave the names of objects out of the dashboard.")
+    redact: bool = Field(
+        default=False, description="Leave the names of objects, contexts and workspaces out of the dashboard."
+    )
     read_only: bool = Field(default=False, description="Show the stacks without boxes to tick.")
     show_values: list[ValueGlob] = Field(
         default=[],

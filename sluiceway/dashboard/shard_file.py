@@ -83,6 +83,7 @@ def _fields(form: Any, value: Mapping[str, Any]) -> Any:
             "upkeep": False,
             "excused": False,
             "running": None,
+            "destination": None,
             "footprint": {"where": "", "addresses": []},
             **value,
         }

@@ -30,6 +30,14 @@ class Footprint:
 
 
 @dataclass(frozen=True, slots=True)
+class Destination:
+    """Where a stack goes, by the name that its tool uses. The name is not hashed: another job may use another one."""
+
+    kind: Literal["context", "workspace"]
+    name: str
+
+
+@dataclass(frozen=True, slots=True)
 class Row:
     """One stack as it is reported.
 
@@ -59,6 +67,7 @@ class Row:
     refreshed: bool = False
     running: bool | None = None
     excused: bool = False
+    destination: Destination | None = None
 
     @property
     def failed(self) -> bool:

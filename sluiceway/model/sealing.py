@@ -16,6 +16,12 @@ UNSEALED = "none"
 NOT_COVERED = "an approval of this row does not cover values"
 """The start of the note on a row whose hash covers no values."""
 
+NOT_TIED = (
+    "an approval of this row can't be tied to one cluster. To tie it, let this account get the ConfigMap "
+    "kube-root-ca.crt in the stack's namespace, or in default while that namespace is missing"
+)
+"""The note on a row whose cluster could not be identified."""
+
 
 @dataclass(frozen=True, slots=True)
 class Seals:
@@ -25,13 +31,15 @@ class Seals:
     deleted, over what tells it from another of its name. ``digests`` is None where there was no key, and ``why`` says
     so in a sentence for the row. Never an unkeyed digest of a value: the hash that it goes into is public. ``target``
     says where the changes go, in words that anybody may know: it is all that counts without a key. ``varying``
-    names covered values that may differ from job to job, for a deploy that ends as moved.
+    names covered values that may differ from job to job, for a deploy that ends as moved. ``tied`` tells whether the
+    seals differ from one cluster to the next; it is None for a tool that has no clusters.
     """
 
     digests: Mapping[str, str] | None = field(repr=False)
     why: str = ""
     target: str = ""
     varying: tuple[str, ...] = ()
+    tied: bool | None = None
 
     @classmethod
     def keyed(cls, key: str, stated: Mapping[str, str], target: str = "") -> "Seals":

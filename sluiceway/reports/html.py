@@ -134,6 +134,8 @@ def _facts(view: RowView) -> Element:
     facts: list[Element | str] = []
     for count in view.counts:
         facts += [element("strong", count.words, class_="loud") if count.destructive else count.words, ", "]
+    if destination := view.row.destination:
+        facts += [f"{destination.kind} ", element("bdi", destination.name, class_="said"), ", "]
     tool = element("span", view.row.tool, class_="said")
     return element("p", *facts, element("span", tool, f", {duration(view.row.seconds)}", class_="faint"))
 

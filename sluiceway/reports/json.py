@@ -50,6 +50,7 @@ def row_document(row: Row) -> Document:
     return _present(
         stack=row.stack,
         tool=row.tool,
+        **({row.destination.kind: row.destination.name} if row.destination else {}),
         state=row.state,
         hash=row.hash,
         seconds=round(row.seconds, 3),

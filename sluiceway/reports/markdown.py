@@ -52,6 +52,11 @@ def count_words(counts: Iterable[Count]) -> list[str]:
     return [f"**{it.words}**" if it.destructive else it.words for it in counts]
 
 
+def destination_words(row: Row, span: Span) -> str:
+    """Return where a row goes; empty if that is not known."""
+    return f"{row.destination.kind} {span(row.destination.name)}" if row.destination else ""
+
+
 def verb_words(it: ObjectView) -> str:
     """Return what happens to an object, in bold where it is taken away."""
     return f"**{it.verb}**" if it.destructive else it.verb
@@ -90,7 +95,7 @@ def _row(view: RowView, options: Sequence[str] | None, detail: Detail = Detail.W
     drift, command = listed(view.drift), view.command(options)
     paragraphs = [
         f"### {code(view.row.stack)}: {view.state_words}",
-        ", ".join(count_words(view.counts)),
+        ", ".join(filter(None, (*count_words(view.counts), destination_words(view.row, code)))),
         "\n".join(changes),
         "\n".join(["Changed outside the code:\n", *drift]) if drift else "",
         *(f"{label}: {escaped(reason.text)}" for label, reason in view.reasons),

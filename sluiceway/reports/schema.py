@@ -163,6 +163,8 @@ class RowDocument(TypedDict):
 
     stack: Id
     tool: Tool
+    context: NotRequired[Annotated[str, Says("The kubeconfig context that was used, if it is known. Not hashed.")]]
+    workspace: NotRequired[Annotated[str, Says("The workspace of a root module, unless it is default.")]]
     state: Annotated[State, Says("Whether there is something to deploy.")]
     hash: NotRequired[
         Annotated[

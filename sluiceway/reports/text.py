@@ -133,6 +133,8 @@ def _head(view: RowView) -> Line:
     parts = [Span(f"{word:<{_WIDTH}}  ", style), Span(visible(view.row.stack), "head")]
     for index, count in enumerate(view.counts):
         parts += [Span(", " if index else "  "), Span(count.words, "delete" if count.destructive else "plain")]
+    if destination := view.row.destination:
+        parts.append(Span(f"  in {destination.kind} {visible(destination.name)}"))
     return line(*parts, f"  ({duration(view.row.seconds)})", hang=_NAMES)
 
 

@@ -19,12 +19,15 @@ from sluiceway.runs.preview import UNOBSERVED, Observer, Previewed, failed_row, 
 
 INTERRUPTED = "Nothing was deployed: the run was interrupted before this stack's deploy began."
 UNSEEN = "Nothing was deployed: what would change could not be told."
+CONTEXT_SWITCHED = "Nothing was deployed: the kubeconfig's current context has changed since the preview."
 IN_VAIN = "Nothing was deployed: this deploy can't do what the row asks for."
 NOT_RUNNING = "Nothing was deployed: the stack is in sync, and counts as done only when its workloads run."
 UNKNOWN_END = "How far the deploy came can't be told. A new preview shows what is left."
 REPAIR_HINT = "If the approved hash is one that `sluiceway drift` gave, deploy it with --repair-drift."
 
 VALUES_HINT = "A value that the row does not show may have changed."
+CLUSTER_HINT = "Or it was approved for another cluster."
+NO_CLUSTER_HERE = "Or it was approved for a cluster that this job can't identify."
 VARYING = "The hash covers values that can differ from job to job: {}."
 NO_KEY_HERE = "It may have been approved with a key for its values, which this job can't read: give it the right to."
 VALUES_COUNT_NOW = "It was approved before approvals covered the values too: preview and approve it anew."
@@ -146,9 +149,12 @@ def _moved_note(previewed: Previewed, approved: str, *, repair_drift: bool) -> s
         return f"{note} {VALUES_COUNT_NOW}"
     if row.state == "in-sync" or approved == diff_hash(Diff(row.stack)):  # what is in sync has no seal
         seals = None
-    values = "" if seals is None else f" {VALUES_HINT if seals.digests is not None else NO_KEY_HERE}"
+    if seals is not None:
+        note += f" {VALUES_HINT if seals.digests is not None else NO_KEY_HERE}"
+    if seals is not None and seals.tied is not None:
+        note += f" {CLUSTER_HINT if seals.tied else NO_CLUSTER_HERE}"
     is_flag_useless = repair_drift or (previewed.preview is not None and previewed.preview.is_free_of_drift)
-    return f"{note}{values}" if is_flag_useless else f"{note}{values} {REPAIR_HINT}"
+    return note if is_flag_useless else f"{note} {REPAIR_HINT}"
 
 
 def _varying_notes(previewed: Previewed) -> tuple[str, ...]:
@@ -214,23 +220,33 @@ def _approve_and_apply(job: Job, stack: Stack, private: Path, previewed: Preview
     decision = options.approve(previewed.row) if previewed.row.hash else Declined(IN_VAIN)
     if isinstance(decision, Declined):
         return _refused(previewed.row, decision.why)
-    if decision.hash != previewed.row.hash and not _approved_without_values(previewed, decision):
+    if decision.hash != previewed.row.hash and decision.hash not in _other_hashes(job, stack, private, previewed):
         note = _moved_note(previewed, decision.hash, repair_drift=options.repair_drift)
         notes = (*previewed.row.notes, *_varying_notes(previewed), note)
         reason = _random_render(job, stack, private, previewed)
         return replace(previewed.row, outcome="moved", notes=notes, reason=reason)
+    if job.destination(stack) != previewed.row.destination:  # a prompt may have been open for a long time
+        return replace(previewed.row, outcome="moved", notes=(*previewed.row.notes, CONTEXT_SWITCHED))
     if job.interrupted():
         return _refused(previewed.row, INTERRUPTED)
     return _apply(job, stack, private, previewed, options)
 
 
-def _approved_without_values(previewed: Previewed, approved: Approved) -> bool:
-    """Tell whether this row was approved when there was no key for its values yet.
+def _other_hashes(job: Job, stack: Stack, private: Path, previewed: Previewed) -> Iterator[str]:
+    """Yield the hashes that the same row had if it was approved with another key for its values, or with none.
 
-    A stack that was deployed since may have brought it, as one that makes the namespace does.
+    A stack that was deployed since may have brought the key, as one that makes the namespace does.
     """
-    seals = previewed.preview.seals if previewed.preview else None
-    return seals is not None and approved.hash == _hash(previewed.row, seal=replace(seals, digests=None).over(()))
+    row, preview = previewed.row, previewed.preview
+    if preview is None or preview.seals is None:
+        return
+    yield _hash(row, seal=replace(preview.seals, digests=None).over(()))
+    changes = (*row.changes, *(row.drift or ()))
+    if preview.other_seals is None or not changes:
+        return
+    with job.workplace(stack, stack.preview_timeout, private) as place:
+        other_seals = list(preview.other_seals(place, changes))
+    yield from (_hash(row, seal=seals.over(changes)) for seals in other_seals)
 
 
 def _random_render(job: Job, stack: Stack, private: Path, previewed: Previewed) -> Reason | None:

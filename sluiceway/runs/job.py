@@ -8,9 +8,10 @@ from pathlib import Path
 from threading import Lock
 from typing import Any
 
-from sluiceway.adapters.base import Adapter, Builds, ChecksVersionInPreview, Preview, Workplace
+from sluiceway.adapters.base import Adapter, Builds, ChecksVersionInPreview, NamesDestination, Preview, Workplace
 from sluiceway.model.reasons import Reason, internal_error
 from sluiceway.model.results import Failure
+from sluiceway.model.rows import Destination
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Runner
 
@@ -74,6 +75,14 @@ class Job:
         if adapter is None:
             raise LookupError(stack.tool)
         return adapter
+
+    def destination(self, stack: Stack) -> Destination | None:
+        """Return where ``stack`` goes, if its adapter can tell and its environment could be set up."""
+        adapter: object = self.find_adapter(stack.tool)
+        environment = self._environment_of(stack)
+        if environment is None or not isinstance(adapter, NamesDestination):
+            return None
+        return adapter.destination(stack, self.root, environment)
 
     def for_a_scan(self, at_once: int) -> "Job":
         """Return this job for previews alone, so many side by side: each has its share of the requests, at least 2."""

@@ -12,7 +12,7 @@ from sluiceway.model.order import by_code_unit
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import CannotCheck, DriftFound, Failure, ToolDiff
 from sluiceway.model.rows import Row, without_secrets
-from sluiceway.model.sealing import NOT_COVERED
+from sluiceway.model.sealing import NOT_COVERED, NOT_TIED
 from sluiceway.model.stacks import Stack
 from sluiceway.runs.job import Job
 
@@ -115,13 +115,15 @@ def preview_row(  # noqa: PLR0913 - all but three are options
     """
     if (failure := job.obstacle(stack)) is not None:
         return Previewed(failed_row(stack, failure, drift=drift))
+    destination = job.destination(stack)
     with job.workplace(stack, stack.preview_timeout, private) as place:
         preview = job.adapter(stack).preview(replace(place, checks_drift=drift, approved=approved), keep=keep)
     if isinstance(preview, Preview):
         preview = _checked(preview)
     job.observe(stack, preview)
     if isinstance(preview, Failure):
-        return Previewed(failed_row(stack, _with_dependencies(stack, preview), drift=drift))
+        row = failed_row(stack, _with_dependencies(stack, preview), drift=drift)
+        return Previewed(replace(row, destination=destination))
     row = _fresh_row(stack, preview)
     if drift:
         found = _drift(job, stack, preview)
@@ -133,7 +135,8 @@ def preview_row(  # noqa: PLR0913 - all but three are options
         row = _with_drift(row, stack, preview, found)
     elif preview.hindrance is not None:
         row = replace(row, hash=None, reason=preview.hindrance)
-    return Previewed(_with_note_on_values(without_secrets(row, job.holds_secret, job.mask_secrets), preview), preview)
+    row = without_secrets(replace(row, destination=destination), job.holds_secret, job.mask_secrets)
+    return Previewed(_with_notes_on_approval(row, preview), preview)
 
 
 def diff_stack(job: Job, stack: Stack) -> ToolDiff | Failure:
@@ -205,12 +208,15 @@ def _hash(stack: Stack, preview: Preview, changes: tuple[Change, ...], drift: tu
     return replace(preview, diff=Diff(stack.id, changes)).hash_with(drift)
 
 
-def _with_note_on_values(row: Row, preview: Preview) -> Row:
-    """Say on a row that can be approved that its approval covers no values, where that is so."""
+def _with_notes_on_approval(row: Row, preview: Preview) -> Row:
+    """Say on a row that can be approved if its approval covers no values, or is tied to no cluster."""
     seals = preview.seals
-    if row.hash is None or row.state == "in-sync" or seals is None or seals.digests is not None:
+    if row.hash is None or row.state == "in-sync" or seals is None:
         return row
-    return replace(row, notes=_joined(row, (f"{NOT_COVERED}: {seals.why}",)))
+    notes = [f"{NOT_COVERED}: {seals.why}"] if seals.digests is None else []
+    if seals.tied is False:
+        notes.append(NOT_TIED)
+    return replace(row, notes=_joined(row, tuple(notes)))
 
 
 def _with_drift(row: Row, stack: Stack, preview: Preview, found: DriftFound | CannotCheck | Failure) -> Row:

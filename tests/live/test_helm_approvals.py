@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from sluiceway.model.sealing import NOT_TIED
 from tests.live.helm_repo import HelmRepo, custom_kind, hook
 from tests.live.repo import SECONDS, SECRET, config_map, documents, secret
 
@@ -91,7 +92,7 @@ def test_an_account_that_may_not_read_the_key_is_told_and_can_bring_its_own(shop
     seen = shop.preview()
     assert ("does not cover values" in seen.notes, "forbidden" in seen.err) == (True, False)
     own = shop.preview(SLUICEWAY_SEAL_KEY="k" * 32)
-    assert own.notes == ""
+    assert own.notes == NOT_TIED
     shop.chart(secret("login", password=f"{SECRET}-three"))
     moves(shop, own.row, SLUICEWAY_SEAL_KEY="k" * 32)
 

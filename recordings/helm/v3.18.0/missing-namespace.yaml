@@ -4,7 +4,7 @@ description: The namespace of a new release is not there, and the stack does not
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:cdf0477de623716f7cee66cb567ac03bb3b6430000f94b9a36a100535881627c
+digest: sha256:81474ab2b0eafb033264e701fcae7015bc1c7e495d057a8398ae2a834e9fffbe
 steps:
 - preview: preview
   files:
@@ -233,9 +233,6 @@ steps:
   - run: helm version '--template={{.Version}}'
     stdout: &version |-
       v3.18.0
-  - run: helm diff version
-    stdout: &diff |
-      3.15.11
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -380,6 +377,7 @@ steps:
           {"name":["apps/v1","Deployment","shop","web"],"object":{}}
           {"name":["v1","ConfigMap","shop","web-released"],"object":{}}
           {"name":["v1","ConfigMap","shop","kube-root-ca.crt"],"object":{}}
+          {"name":["v1","ConfigMap","default","kube-root-ca.crt"],"object":{"apiVersion":"v1","data":{"ca.crt":"<certificate-1>"},"kind":"ConfigMap","metadata":{"annotations":{"kubernetes.io/description":"Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."},"creationTimestamp":"<time-step-0>","managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:data":{".":{},"f:ca.crt":{}},"f:metadata":{"f:annotations":{".":{},"f:kubernetes.io/description":{}}}},"manager":"kube-controller-manager","operation":"Update","time":"<time-step-0>"}],"name":"kube-root-ca.crt","namespace":"default","uid":"<uid-1>"}}}
       MANIFEST:
 
   - run: helm install sluiceway-live <tmp>/live --namespace=shop --dry-run=server --disable-openapi-validation
@@ -406,8 +404,6 @@ steps:
   commands:
   - run: helm version '--template={{.Version}}'
     stdout: *version
-  - run: helm diff version
-    stdout: *diff
   - run: helm version --short
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
@@ -424,7 +420,7 @@ steps:
   - run: helm install sluiceway-live <tmp>/live --namespace=shop --dry-run=server --disable-openapi-validation
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
-    stdout: &install |+
+    stdout: |+
       NAME: sluiceway-live
       LAST DEPLOYED: <time-step-2>
       NAMESPACE: shop
@@ -444,6 +440,7 @@ steps:
           {"name":["apps/v1","Deployment","shop","web"],"object":{}}
           {"name":["v1","ConfigMap","shop","web-released"],"object":{}}
           {"name":["v1","ConfigMap","shop","kube-root-ca.crt"],"object":{}}
+          {"name":["v1","ConfigMap","default","kube-root-ca.crt"],"object":{"apiVersion":"v1","data":{"ca.crt":"<certificate-1>"},"kind":"ConfigMap","metadata":{"annotations":{"kubernetes.io/description":"Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."},"creationTimestamp":"<time-step-0>","managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:data":{".":{},"f:ca.crt":{}},"f:metadata":{"f:annotations":{".":{},"f:kubernetes.io/description":{}}}},"manager":"kube-controller-manager","operation":"Update","time":"<time-step-0>"}],"name":"kube-root-ca.crt","namespace":"default","uid":"<uid-1>"}}}
       MANIFEST:
 
   - run: helm install sluiceway-live <tmp>/live --namespace=shop --dry-run=server --disable-openapi-validation
@@ -478,7 +475,28 @@ steps:
   - run: helm install sluiceway-live <tmp>/live --namespace=shop --dry-run=server --disable-openapi-validation
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}
-    stdout: *install
+    stdout: &install |+
+      NAME: sluiceway-live
+      LAST DEPLOYED: <time-step-2>
+      NAMESPACE: shop
+      STATUS: pending-install
+      REVISION: 1
+      HOOKS:
+      ---
+      # Source: live/templates/live.yaml
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: live, annotations: {helm.sh/hook: test}}
+      data:
+        found: |
+          {"name":["v1","Secret","shop","web-credentials"],"object":{}}
+          {"name":["v1","ConfigMap","shop","web-settings"],"object":{}}
+          {"name":["v1","Service","shop","web"],"object":{}}
+          {"name":["apps/v1","Deployment","shop","web"],"object":{}}
+          {"name":["v1","ConfigMap","shop","web-released"],"object":{}}
+          {"name":["v1","ConfigMap","shop","kube-root-ca.crt"],"object":{}}
+      MANIFEST:
+
   - run: helm version '--template={{.Version}}'
     in: <root>/charts/web
     env: {TMPDIR: <tmp>}

@@ -7,6 +7,7 @@ from typing import Any
 from sluiceway.adapters.base import FileProblem, JobSteps, Plan, Preview, Proposal, Workplace
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
+from sluiceway.model.rows import Destination
 from sluiceway.model.show_values import USUAL
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Runner
@@ -109,6 +110,12 @@ class HelmAdapter:
         if not isinstance(plan, HelmPlan):
             raise TypeError("a plan of another adapter")
         return chance(place, plan)
+
+    def destination(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> Destination | None:
+        """Return the context that helm uses for the stack."""
+        from sluiceway.adapters.helm.destination import destination
+
+        return destination(stack, root, environment)
 
     def propose(self, root: Path) -> list[Proposal]:
         """Return a release for each chart that no other one depends on."""

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
+from sluiceway.adapters.helm.destination import CONTEXT_VARIABLE
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes.errors.quoted_values import QuotedValues
 from sluiceway.adapters.kubernetes.secrets import QUOTES
@@ -276,10 +277,12 @@ class Commands:
         return self._run(("helm", *arguments))
 
     def _run(self, argv: tuple[str, ...], without: tuple[str, ...] = ()) -> Command:
+        # Unlike the flag, the variable is understood by every subcommand and reaches the helm that a plugin starts.
+        context = {CONTEXT_VARIABLE: self.target.context} if self.target.context else {}
         return Command(
             argv,
             self.directory,
-            env={"TMPDIR": str(self.private)},
+            env={"TMPDIR": str(self.private), **context},
             without=without,
             cut=QUOTES,
             sieve=QuotedValues,

@@ -234,7 +234,7 @@ errors:
   - id: context-missing
     pattern: '<unusable>context "(?P<context>[\w.:/@-]{1,300})" does not exist'
     what: the kubeconfig has no context {context}
-    next: Name one of `kubectl config get-contexts` in HELM_KUBECONTEXT, or make the kubeconfig that has it.
+    next: Name one of `kubectl config get-contexts` in options.context, or make the kubeconfig that has it.
 
   - include: access
 

@@ -11,7 +11,7 @@ from pydantic import ConfigDict, Field
 
 from sluiceway.adapters.helm.target import is_local
 from sluiceway.adapters.kubernetes.options import IgnoreDifferences
-from sluiceway.adapters.options import Maybe, Minutes, Misfits, Namespace, Options, Text, text_of
+from sluiceway.adapters.options import Line, Maybe, Minutes, Misfits, Namespace, Options, Text, text_of
 
 RELEASE = r"(?!.{54})[a-z0-9](?:[a-z0-9-]*[a-z0-9])?(?:\.[a-z0-9](?:[a-z0-9-]*[a-z0-9])?)*"
 """A release name: between two dots helm wants a name that could stand alone, and refuses ``a..b`` and ``a.-b``."""
@@ -133,6 +133,10 @@ class HelmOptions(Options):
 
     release: ReleaseName = Field(description="The name of the release.", examples=["web"])
     namespace: Namespace = Field(description="The namespace of the release (`--namespace`).", examples=["shop"])
+    context: Maybe[Line] = Field(
+        default=None,
+        description="The kubeconfig context (`--kube-context`). Defaults to `HELM_KUBECONTEXT`, then the current one.",
+    )
     chart: ChartName = Field(
         description=(
             "A local chart, as `./path` or `../path` from the stack's directory, or a remote one, as `repo/name` or "

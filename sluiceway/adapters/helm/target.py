@@ -21,6 +21,7 @@ class Target:
     rollback: bool = True
     wait_for_jobs: bool = False
     timeout: int | None = None
+    context: str | None = None
 
     @classmethod
     def of(cls, stack: Stack) -> "Target":
@@ -38,6 +39,7 @@ class Target:
             rollback=options.get("wait", True) and options.get("rollback", True),
             wait_for_jobs=options.get("waitForJobs", False),
             timeout=options.get("timeout"),
+            context=options.get("context"),
         )
 
     def waiting(self, *, wait: bool | None) -> "Target":

@@ -5,15 +5,16 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from sluiceway.adapters.base import FileProblem, JobSteps, Plan, Preview, Proposal, Workplace
+from sluiceway.adapters.base import FileProblem, JobSteps, Plan, Preview, Proposal, Workplace, working_directory
 from sluiceway.adapters.kubectl import commands
 from sluiceway.adapters.kubectl.commands import waits
 from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests import paths
-from sluiceway.adapters.kubernetes import tool_versions
+from sluiceway.adapters.kubernetes import kubeconfig, tool_versions
 from sluiceway.adapters.kubernetes.objects import mapping, text
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
+from sluiceway.model.rows import Destination
 from sluiceway.model.show_values import USUAL
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Outcome, Runner
@@ -107,6 +108,10 @@ class KubectlAdapter:
         if not isinstance(plan, KubectlPlan):
             raise TypeError("a plan of another adapter")
         return wait_in_sync(place, plan)
+
+    def destination(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> Destination | None:
+        """Return the stack's context, or the kubeconfig's current one."""
+        return kubeconfig.destination(stack.options.get("context"), environment, working_directory(stack, root))
 
     def propose(self, root: Path) -> list[Proposal]:
         """Return the kustomizations that no other one reads, and the directories of plain manifests."""

@@ -1,13 +1,14 @@
 """Digests of Kubernetes objects for a row's hash, keyed so that a reader of the dashboard can't test a guessed value.
 
 The key is the uid of the ConfigMap that Kubernetes keeps in every namespace with the certificate of its own API. It is
-random, and whoever previews or deploys there can read it.
+random, and whoever previews or deploys there can read it. It also identifies the cluster, whatever a kubeconfig calls
+that, so a user's own key is added to it and does not replace it.
 """
 
 import hashlib
 import hmac
 import json
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -19,8 +20,13 @@ from sluiceway.model.trees import with_numbers
 KEY_OBJECT = "kube-root-ca.crt"
 """The name of that ConfigMap."""
 
+FALLBACK_NAMESPACE = "default"
+"""Its key serves if the stack's own namespace gives none."""
+
 NO_KEY = Seals(
-    None, f"the namespace has no ConfigMap {KEY_OBJECT} yet, or this account may not read it, and its uid is the key"
+    None,
+    f"this account can't get the ConfigMap {KEY_OBJECT}, whose uid is the key, in the stack's namespace or in default",
+    tied=False,
 )
 
 _ROUNDS = 50_000
@@ -45,26 +51,44 @@ def is_key(live: LiveObject) -> bool:
     return live.kind == "ConfigMap" and not live.group and live.name == KEY_OBJECT
 
 
-def seal(key: str, objects: Sequence[Stated]) -> Seals:
-    """Return the digests of ``objects``, none where ``key`` is empty.
+def seal(key_uid: str, objects: Sequence[Stated], own_key: str = "") -> Seals:
+    """Return the digests of ``objects``, keyed by the uid of the key object and the user's key; either may be empty.
 
     Many may read the ConfigMaps of a namespace and not its Secrets. So the digests of Secrets have a key of their own,
     which takes the uids of the live ones, and long to make: all of them have to be guessed at once, and slowly.
     """
+    key = "\n".join(filter(None, (own_key, key_uid))).encode()
     if not key:
         return NO_KEY
     texts = {stated.address: canonical(stated.tree) for stated in objects}
     secrets = [stated for stated in objects if stated.secret]
-    slow = b""
+    slow_key = b""
     if secrets:
-        held = b"\n".join(texts[stated.address] + stated.salt.encode() for stated in secrets)
-        slow = hashlib.pbkdf2_hmac("sha256", held, key.encode(), _ROUNDS)
-    return Seals(
-        {
-            stated.address: hmac.digest(slow if stated.secret else key.encode(), texts[stated.address], "sha256").hex()
-            for stated in objects
-        }
-    )
+        contents = b"\n".join(texts[stated.address] + stated.salt.encode() for stated in secrets)
+        slow_key = hashlib.pbkdf2_hmac("sha256", contents, key, _ROUNDS)
+    digests = {
+        stated.address: hmac.digest(slow_key if stated.secret else key, texts[stated.address], "sha256").hex()
+        for stated in objects
+    }
+    return Seals(digests, tied=bool(key_uid))
+
+
+def without_values(key_uid: str, why: str) -> Seals:
+    """Return seals that cover no values, and still hold on one cluster only if ``key_uid`` is known."""
+    cluster = hmac.digest(key_uid.encode(), b"cluster", "sha256").hex() if key_uid else ""
+    return Seals(None, why, target=cluster, tied=bool(key_uid))
+
+
+def equivalent_seals(own_key: str, key_uids: Sequence[str], objects: Sequence[Stated] | None) -> Iterator[Seals]:
+    """Yield the seals that an earlier preview of the same row may have had on this cluster.
+
+    Its account may have been allowed to read less, or the namespace was not there yet. ``objects`` is None if this
+    account can't read all that their digests need.
+    """
+    for key_uid in dict.fromkeys((*key_uids, "")):
+        if objects is not None:
+            yield seal(key_uid, objects, own_key)
+        yield without_values(key_uid, "")
 
 
 def canonical(tree: Any) -> bytes:

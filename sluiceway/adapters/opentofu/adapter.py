@@ -8,6 +8,7 @@ from sluiceway.adapters.base import FileProblem, JobSteps, Plan, Preview, Propos
 from sluiceway.adapters.opentofu.tools import TOOLS
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
+from sluiceway.model.rows import Destination
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Runner
 
@@ -57,6 +58,13 @@ class OpenTofuAdapter:
         from sluiceway.adapters.opentofu.code.files import check
 
         return check(stack, root)
+
+    def destination(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> Destination | None:  # noqa: ARG002
+        """Return the stack's workspace, unless it is the default one."""
+        from sluiceway.adapters.opentofu.code.states import workspace_of
+
+        workspace = workspace_of(stack, environment)
+        return None if workspace == "default" else Destination("workspace", workspace)
 
     def check_neighbours(self, stack: Stack, earlier: Sequence[Stack]) -> list[FileProblem]:
         """Return a problem where another stack of the directory has the other one of the two tools."""

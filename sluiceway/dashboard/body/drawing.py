@@ -24,9 +24,9 @@ from sluiceway.dashboard.body.rows import (
 from sluiceway.model.order import code_units
 from sluiceway.model.reasons import Kind, Reason
 from sluiceway.model.rows import Row
-from sluiceway.model.sealing import NOT_COVERED
+from sluiceway.model.sealing import NOT_COVERED, NOT_TIED
 from sluiceway.model.text import escaped, number
-from sluiceway.reports.markdown import count_words, object_list, relabelled_list, verb_words
+from sluiceway.reports.markdown import count_words, destination_words, object_list, relabelled_list, verb_words
 from sluiceway.reports.view import ObjectView, RowView
 
 _MOST_AWAITED = 3
@@ -107,7 +107,7 @@ def _open_record(  # noqa: PLR0913, PLR0917 - those of its two callers
 
 def _after_deploy(row: Row) -> Row:
     if row.outcome in {"deployed", "in-sync"}:
-        notes = tuple(note for note in row.notes if not note.startswith(NOT_COVERED))
+        notes = tuple(note for note in row.notes if not note.startswith((NOT_COVERED, NOT_TIED)))
         return replace(row, state="in-sync", hash=None, changes=(), drift=None, reason=None, notes=notes, upkeep=False)
     return replace(row, hash=None) if row.outcome == "failed" or row.reason else row
 
@@ -162,7 +162,8 @@ class _Drawing:
         marker, counts = self.marker(why=False), count_words(self._view.counts)
         if self._unlisted and not self._failed:
             return (row_text("", marker),)
-        line = self._line(*counts, self._link())
+        destination = "" if self._settings.redact else destination_words(self._row, code_span)
+        line = self._line(*counts, destination, self._link())
         texts = [row_text(line, self.marker(why=True), list(self._below(whole=True, notes=True)))]
         # A summary gives up its notes before its deletes.
         shorter = [row_text(line, marker, list(self._below(whole=False, notes=it)), short=True) for it in (True, False)]
@@ -231,7 +232,8 @@ class _Drawing:
             yield from (f"- Note: {escaped(for_the_dashboard(note, self._settings))}" for note in notes)
         elif notes:
             unsealed = " A tick does not cover values." if any(note.startswith(NOT_COVERED) for note in notes) else ""
-            yield f"- {number(len(notes), 'note')}, not listed here.{unsealed}"
+            untied = " A tick is tied to no cluster." if NOT_TIED in notes else ""
+            yield f"- {number(len(notes), 'note')}, not listed here.{unsealed}{untied}"
 
     def _others(self) -> Iterator[str]:
         view, redact = self._view, self._settings.redact

@@ -16,7 +16,7 @@ EXACT = "expected one exact version, such as `1.2.3` or `1.2.3-rc.1`: no range, 
 NO_VERSION = "a chart of this repo is deployed as it stands here: leave `version` out"
 UNKNOWN = (
     "unknown key; did you mean `createNamespace`? "
-    "Known here: release, namespace, chart, version, valuesFiles, createNamespace, ignoreDifferences, wait, "
+    "Known here: release, namespace, context, chart, version, valuesFiles, createNamespace, ignoreDifferences, wait, "
     "waitForJobs, timeout, rollback"
 )
 NEEDS_VERSION = "is required for a chart that is not of this repo: write one exact version"

@@ -108,7 +108,8 @@ def test_a_drift_check_runs_no_command_beyond_the_preview(tmp_path: Path) -> Non
     (tmp_path / "web").mkdir()
     (tmp_path / "web/a.yaml").write_text("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {k: w}\n")
     owners = held_by(applied({"f:data": {"f:other": {}}}), entry("kubectl-patch", {"f:data": {"f:k": {}}}))
-    answers = Answers([changed()], objects(live(data={"k": "v"}, metadata=owners)))
+    key = live(name="kube-root-ca.crt", metadata={"uid": "random"})
+    answers = Answers([changed()], objects(live(data={"k": "v"}, metadata=owners), key))
     place = workplace(answers, tmp_path)
 
     found = adapter.drift(place, adapter.preview(place, keep=False))

@@ -4,7 +4,8 @@ from typing import Any
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.digests import NO_KEY, Stated, cluster_of, seal
+from sluiceway.adapters.kubernetes.digests import NO_KEY, Stated, cluster_of, equivalent_seals, seal, without_values
+from sluiceway.model.changes import Change
 from tests.adapters.kubernetes import random_trees
 from tests.fakes import FakeRunner, stack
 from tests.strategies import any_text, between, for_all, one_of
@@ -79,3 +80,14 @@ def test_all_secrets_of_a_row_have_to_be_guessed_at_once() -> None:
         return (seal(KEY, both).digests or {})["Secret/a"]
 
     assert first("2") != first("3")
+
+
+def test_a_seal_is_accepted_only_on_its_own_cluster_or_if_it_is_tied_to_none() -> None:
+    objects, changes = [Stated("A/a", {"k": "v"})], [Change("A/a", "A", "a", "create")]
+    for own_key in ("", "k" * 32):
+        accepted = {seals.over(changes) for seals in equivalent_seals(own_key, ["here", "default"], objects)}
+        for uid in ("here", "default", "", "elsewhere"):
+            for seals in (seal(uid, objects, own_key), without_values(uid, "why")):
+                assert (seals.over(changes) in accepted, seals.tied) == (uid != "elsewhere", uid != "")
+        assert seal("here", [Stated("A/a", {"k": "other"})], own_key).over(changes) not in accepted
+    assert seal("here", objects, "k" * 32) != seal("here", objects)

@@ -130,13 +130,13 @@ other keys:
     - values: ['chart: ./, createNamespace: null']
       problem: 'createNamespace: expected true or false, found no value'
     - values: ['chart: ./, takeOwnership: true']
-      problem: 'takeOwnership: unknown key. Known here: release, namespace, chart, version, valuesFiles, createNamespace,
+      problem: 'takeOwnership: unknown key. Known here: release, namespace, context, chart, version, valuesFiles, createNamespace,
         ignoreDifferences, wait, waitForJobs, timeout, rollback'
     - values: ['chart: ./, values_files: []']
-      problem: 'values_files: unknown key; did you mean `valuesFiles`? Known here: release, namespace, chart, version,
+      problem: 'values_files: unknown key; did you mean `valuesFiles`? Known here: release, namespace, context, chart, version,
         valuesFiles, createNamespace, ignoreDifferences, wait, waitForJobs, timeout, rollback'
     - values: ['chart: ./, prune: true']
-      problem: 'prune: unknown key. Known here: release, namespace, chart, version, valuesFiles, createNamespace, ignoreDifferences,
+      problem: 'prune: unknown key. Known here: release, namespace, context, chart, version, valuesFiles, createNamespace, ignoreDifferences,
         wait, waitForJobs, timeout, rollback'
 
 a wrong key and a wrong combination do not hide each other:
@@ -153,7 +153,7 @@ a wrong key and a wrong combination do not hide each other:
         - 'version: expected one exact version, such as `1.2.3` or `1.2.3-rc.1`: no range, no `latest`'
         - 'version: a chart of this repo is deployed as it stands here: leave `version` out'
         - 'valuesFiles[1]: is `-`, which helm takes for its standard input: name a file'
-        - 'no: unknown key. Known here: release, namespace, chart, version, valuesFiles, createNamespace, ignoreDifferences,
+        - 'no: unknown key. Known here: release, namespace, context, chart, version, valuesFiles, createNamespace, ignoreDifferences,
           wait, waitForJobs, timeout, rollback'
     - values:
         - {chart: a/b}

@@ -56,7 +56,8 @@ def read_state(client: HelmClient, plan: HelmPlan) -> Readings | Reason:
 
 
 def _touched(target: Target, then: Readings) -> Iterator[ObjectRef]:
-    aside = (key_ref(target), revision_ref(target, then.history.last + 1), revision_ref(target, then.history.last))
+    revisions = (revision_ref(target, then.history.last + 1), revision_ref(target, then.history.last))
+    aside = (key_ref(target), lookup.FALLBACK_KEY, *revisions)
     yield from (ref for ref in (*then.live.objects, *then.live.denied) if ref not in aside)
     yield from (item.ref for item in (*then.items, *then.stored) if not item.only_a_test)
     yield from claims_of(then.items)

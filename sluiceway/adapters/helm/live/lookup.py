@@ -10,7 +10,7 @@ from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.manifests import Manifest, ObjectRef
 from sluiceway.adapters.helm.target import Target
-from sluiceway.adapters.kubernetes.digests import KEY_OBJECT
+from sluiceway.adapters.kubernetes.digests import FALLBACK_NAMESPACE, KEY_OBJECT
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping, place_of, text
 from sluiceway.adapters.kubernetes.secrets import values_of_secret
@@ -58,6 +58,9 @@ _FORBIDDEN = re.compile(r'error calling lookup: \S{1,320} "[^\n]{1,253}" is forb
 _DOING = "helm template of the chart that reads live objects"
 
 _MOST_REPLICAS = 100
+
+FALLBACK_KEY = ObjectRef("v1", "ConfigMap", FALLBACK_NAMESPACE, KEY_OBJECT)
+"""The key of approvals for an install, if the release's namespace is not there yet."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,24 +1,26 @@
 """What an approval covers: the plan that a preview keeps for the deploy, and the digests of its values."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Self
 
+from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm import manifests, rollback
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.comparison import ObjectDiff
 from sluiceway.adapters.helm.ignore_differences import reset_by_rollback
 from sluiceway.adapters.helm.live.forecast import Forecast
-from sluiceway.adapters.helm.live.lookup import key_ref
+from sluiceway.adapters.helm.live.lookup import FALLBACK_KEY, key_ref
 from sluiceway.adapters.helm.manifests import Manifest, ObjectRef
 from sluiceway.adapters.helm.preview.readings import Readings
 from sluiceway.adapters.helm.release import RELEASE
-from sluiceway.adapters.kubernetes.digests import NO_KEY, Stated, seal
+from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.kubernetes.digests import Stated, equivalent_seals, seal, without_values
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change
 from sluiceway.model.sealing import Seals
 
-NO_UID = Seals(None, "this account may not get an object that the row deletes, or a Secret that it changes")
+_UNREADABLE_UID = "this account may not get an object that the row deletes, or a Secret that it changes"
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,22 +60,35 @@ def rollback_objection(client: HelmClient, readings: Readings, expected: Forecas
 
 
 def seals(client: HelmClient, readings: Readings, changes: Sequence[Change]) -> Seals:
-    """Return the keyed digests of what a deploy applies for each change of a row.
+    """Return the keyed digests of what a deploy applies for each change of a row."""
+    own_key = client.place.seal_key
+    key_uid = readings.live.uid(key_ref(client.target)) or readings.live.uid(FALLBACK_KEY)
+    client.place.conceal([own_key, key_uid])
+    stated = _stated(client.target, readings, changes)
+    return without_values(key_uid, _UNREADABLE_UID) if stated is None else seal(key_uid, stated, own_key)
+
+
+def other_seals(readings: Readings, place: Workplace, changes: Sequence[Change]) -> Iterator[Seals]:
+    """Return the seals under which an earlier preview of the same row may have been approved."""
+    target = Target.of(place.stack)
+    # Only a preview of an install uses the fallback, and the deploy's own preview has then read it too.
+    key_uids = [readings.live.uid(ref) for ref in (key_ref(target), FALLBACK_KEY)]
+    return equivalent_seals(place.seal_key, key_uids, _stated(target, readings, changes))
+
+
+def _stated(target: Target, readings: Readings, changes: Sequence[Change]) -> list[Stated] | None:
+    """Return what the digests are made of; None if a uid that belongs in them may not be read.
 
     The uid of a live Secret is its salt, but only in the release's namespace: whoever runs helm may read those.
     """
-    target, live, inputs = client.target, readings.live, readings.drawn.inputs
-    key = client.place.seal_key or live.uid(key_ref(target))
-    if not key:
-        return NO_KEY
-    client.place.conceal([key])
+    live, inputs = readings.live, readings.drawn.inputs
     stated, deleted = _objects_at(readings, changes), deleted_objects(readings.compared, changes)
     plain = (item.object for items in stated.values() for item in items if not item.hook)
     secrets = {it.address: ObjectRef.of(it) for it in plain if it.is_secret and it.namespace == target.namespace}
     if not live.denied.keys().isdisjoint([*deleted.values(), *secrets.values()]):
-        return NO_UID
+        return None
     uids, salts = ({address: live.uid(ref) for address, ref in side.items()} for side in (deleted, secrets))
-    objects = [
+    return [
         Stated(
             address,
             [[item.tree for item in sorted(items, key=lambda item: item.key)], uids.get(address), inputs],
@@ -82,7 +97,6 @@ def seals(client: HelmClient, readings: Readings, changes: Sequence[Change]) -> 
         )
         for address, items in sorted(stated.items())
     ]
-    return seal(key, objects)
 
 
 def deleted_objects(compared: Iterable[ObjectDiff], changes: Iterable[Change]) -> dict[str, ObjectRef]:

@@ -123,7 +123,8 @@ def with_live(client: HelmClient, readings: Readings) -> Readings | Reason:
     """Return the readings with the live objects, which the preview of a stack in sync does without."""
     if readings.live.objects:
         return readings
-    live = lookup.read(client, [*_wanted(client, readings), *readings.hooks.wanted(client)])
+    fallback = [lookup.FALLBACK_KEY] if readings.start is None else []  # last: older recordings lack it
+    live = lookup.read(client, [*_wanted(client, readings), *readings.hooks.wanted(client), *fallback])
     if isinstance(live, Reason):
         return live
     return rollback.unread_revision(client.target, readings.history, live) or replace(readings, live=live)

@@ -3,16 +3,18 @@
 import hashlib
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from functools import partial
 
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.helm.changes import joined, with_holders, with_live_values
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.comparison import changes_of
 from sluiceway.adapters.helm.crds.custom_objects import CustomKinds
+from sluiceway.adapters.helm.destination import SERVER_VARIABLE, chosen_context, surprises
 from sluiceway.adapters.helm.live.forecast import Forecast, forecast
 from sluiceway.adapters.helm.manifests import ANY, Manifest
 from sluiceway.adapters.helm.preview.notes import deploy_notes, only_stored_hooks, row_notes
-from sluiceway.adapters.helm.preview.plan import HelmPlan, deleted_objects, seals
+from sluiceway.adapters.helm.preview.plan import HelmPlan, deleted_objects, other_seals, seals
 from sluiceway.adapters.helm.preview.readings import Readings, read_all, with_live
 from sluiceway.adapters.helm.preview.refusals import too_large, unserved_version
 from sluiceway.adapters.helm.release import RELEASE, Release
@@ -74,11 +76,12 @@ def _row(client: HelmClient, readings: Readings, *, keep: bool) -> Preview | Rea
     job_notes = () if keep and client.target.wait else readings.jobs.notes  # a deploy's wait says it
     return HelmPreview(
         Diff(client.place.stack.id, changes),
-        notes=(*job_notes, *notes, *kinds.notes()),
+        notes=(*surprises(client.place.stack, client.place.environment), *job_notes, *notes, *kinds.notes()),
         fingerprint=hashlib.sha256(readings.render.stdout).hexdigest(),
         plan=HelmPlan(readings, changes, expected, kinds.made) if keep else None,
         shape=tuple(_shape(item) for item in readings.items),
         seals=seals(client, readings, changes) if changes else Seals({}),
+        other_seals=partial(other_seals, readings) if keep else None,
         hindrance=expected.hindrance if changes else None,
         footprint=_footprint(client.place, readings.items),
         running=readings.jobs.running,
@@ -113,7 +116,7 @@ def _with_stored_hooks(changes: Iterable[Change], readings: Readings) -> Iterato
 
 
 def _footprint(place: Workplace, items: Sequence[Manifest]) -> Footprint:
-    cluster = cluster_of(place, place.environment.get("HELM_KUBECONTEXT"), place.environment.get("HELM_KUBEAPISERVER"))
+    cluster = cluster_of(place, chosen_context(place.stack, place.environment), place.environment.get(SERVER_VARIABLE))
     return Footprint(cluster, tuple(it.address for it in items if not it.only_a_test and ANY not in it.object.name))
 
 

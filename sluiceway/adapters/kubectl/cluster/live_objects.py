@@ -15,14 +15,14 @@ from dataclasses import replace
 
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.json_output import read_objects
+from sluiceway.adapters.kubectl.cluster.json_output import read_objects, read_stream
 from sluiceway.adapters.kubectl.cluster.readings import Readings
 from sluiceway.adapters.kubectl.commands import KEY, KEY_DENIED, NAMED, PATCH, PIECES
 from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests import documents
 from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
 from sluiceway.adapters.kubectl.manifests.locating import locate
-from sluiceway.adapters.kubernetes.digests import KEY_OBJECT, is_key
+from sluiceway.adapters.kubernetes.digests import FALLBACK_NAMESPACE, KEY_OBJECT, is_key
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, group_of, is_of_the_cluster
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
@@ -62,26 +62,25 @@ def is_listable(manifest: Manifest) -> bool:
 
 def read_set(kubectl: Kubectl) -> Readings | Failure:
     """Read the live objects of the set and the key of its seals. Where a list is refused, each object is asked for."""
-    commands, key = kubectl.commands, not kubectl.place.seal_key
-    if key:
-        commands.write(KEY, key_file(kubectl.target.namespace, kubectl.manifests))
+    commands = kubectl.commands
+    commands.write(KEY, key_file(kubectl.target.namespace, kubectl.manifests))
     groups = to_list(kubectl.manifests, kubectl.target.concurrency)
-    if groups and (found := _by_lists(kubectl, groups, key=key)):
+    if groups and (found := _by_lists(kubectl, groups)):
         return found
     count = _readers(kubectl, len(kubectl.objects))
     if count == 1:
-        return _with_key(kubectl, [kubectl.run(commands.get_set(key=key))], [])
+        return _with_key(kubectl, [kubectl.run(commands.get_set(key=True))], [])
     # Pieces of the set itself, not its names: what kubectl finds in it is held against what we found.
     with commands.holding(PIECES, [piece.encode() for piece in documents.cut(kubectl.content(), count)]) as files:
-        return _with_key(kubectl, _side_by_side(kubectl, _gets(kubectl, files, key=key)), [])
+        return _with_key(kubectl, _side_by_side(kubectl, _gets(kubectl, files, key=True)), [])
 
 
-def _by_lists(kubectl: Kubectl, groups: dict[str | None, list[Manifest]], *, key: bool) -> Readings | Failure | None:
+def _by_lists(kubectl: Kubectl, groups: dict[str | None, list[Manifest]]) -> Readings | Failure | None:
     """List ``groups``, and read the other objects by name; None where a list is refused."""
     lists = [kubectl.commands.get_list(dict.fromkeys(map(resource_of, group)), at) for at, group in groups.items()]
     in_lists = {manifest.identity for group in groups.values() for manifest in group}
     with _naming(kubectl, [manifest for manifest in kubectl.manifests if manifest.identity not in in_lists]) as files:
-        outcomes = _side_by_side(kubectl, [*lists, *_gets(kubectl, files, key=key)])
+        outcomes = _side_by_side(kubectl, [*lists, *_gets(kubectl, files, key=True)])
         found: list[LiveObject] = []
         for group, outcome in zip(groups.values(), outcomes, strict=False):
             objects = _objects(outcome)
@@ -96,11 +95,21 @@ def _with_key(kubectl: Kubectl, outcomes: Iterable[Outcome], listed: list[LiveOb
     others = _joined(kubectl, outcomes)
     if isinstance(others, Failure):
         return others
-    keys = [] if kubectl.place.seal_key else [live for live in others if is_key(live)]
+    keys = [live for live in others if is_key(live)]
     stated = sum(is_key(LiveObject(manifest.tree)) for manifest in kubectl.manifests)
     own = others[:-1] if len(keys) > stated else others  # the key is named last
     live = _in_order(kubectl, [*listed, *own]) if listed else tuple(own)
     return Readings(live=live, key=keys[-1].uid if keys else "")
+
+
+def fallback_key(kubectl: Kubectl) -> str:
+    """Return the uid of the key object in ``default``; empty if it can't be read. The stacks of a job ask once."""
+    cache_key = ("fallback key", kubectl.target.context)
+    if cache_key not in kubectl.place.shared:
+        command = kubectl.commands.get_one("configmap", KEY_OBJECT, FALLBACK_NAMESPACE)
+        outcome = kubectl.run(replace(command, tried=True, newer=command.argv))
+        kubectl.place.shared[cache_key] = "".join(live.uid for live in read_stream(outcome.stdout))
+    return str(kubectl.place.shared[cache_key])
 
 
 def _in_order(kubectl: Kubectl, objects: list[LiveObject]) -> tuple[LiveObject, ...]:

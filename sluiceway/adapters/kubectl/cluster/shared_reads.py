@@ -51,7 +51,7 @@ def shared_read(kubectl: Kubectl) -> Readings | None:
     """
     if not kubectl.shares or to_list(kubectl.manifests) or not all(map(is_listable, kubectl.objects)):
         return None
-    key = "" if kubectl.place.seal_key else kubectl.place.shared.get(_key_of(kubectl))
+    key = kubectl.place.shared.get(_key_of(kubectl))
     groups: dict[str | None, list[Manifest]] = {}
     for each in kubectl.objects:
         groups.setdefault(each.namespace or kubectl.target.namespace, []).append(each)

@@ -2,13 +2,15 @@
 
 import shlex
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import ExitStack
 from dataclasses import replace
+from functools import partial
 
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.kubectl.client_side.removals import find_removals
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
+from sluiceway.adapters.kubectl.cluster.live_objects import fallback_key
 from sluiceway.adapters.kubectl.cluster.readings import Pairing, Readings, pair
 from sluiceway.adapters.kubectl.commands import PRUNE, digest
 from sluiceway.adapters.kubectl.manifests.documents import stands_twice
@@ -24,7 +26,7 @@ from sluiceway.adapters.kubectl.pruning.in_use import WAY_OUT
 from sluiceway.adapters.kubectl.pruning.planning import settle_deletes
 from sluiceway.adapters.kubectl.saved_set import SavedSet, save_set
 from sluiceway.adapters.kubernetes import object_changes
-from sluiceway.adapters.kubernetes.digests import Stated, cluster_of, seal
+from sluiceway.adapters.kubernetes.digests import Stated, cluster_of, equivalent_seals, seal
 from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change, Diff, repeated_address
@@ -75,6 +77,7 @@ def _preview(saved: SavedSet, *, keep: bool) -> Preview | Failure:
     owners = owners.blocked_by(surveyed.clash) if surveyed.clash else owners
     upkeep, upkeep_notes = _upkeep(saved, pairing, owners, keep=keep)
     running, running_notes = _running(saved, pairing, keep=keep) if kubectl.target.wait else (None, [])
+    stated = _stated(saved, pairing, changes)
     return Preview(
         Diff(kubectl.place.stack.id, owners.changes),
         notes=tuple(dict.fromkeys((*running_notes, *_notes(saved, pairing), *removals.notes, *upkeep_notes))),
@@ -85,7 +88,8 @@ def _preview(saved: SavedSet, *, keep: bool) -> Preview | Failure:
         footprint=Footprint(
             cluster_of(kubectl.place, kubectl.target.context), tuple(it.address for it in pairing.pairs)
         ),
-        seals=_seals(saved, pairing, changes),
+        seals=_seals(kubectl, readings.key, stated),
+        other_seals=partial(_other_seals, readings.key, stated) if keep else None,
         hindrance=owners.hindrance,
         drift=owners.drift,
         running=running,
@@ -164,16 +168,25 @@ def _notes(saved: SavedSet, pairing: Pairing) -> Iterator[str]:
         )
 
 
-def _seals(saved: SavedSet, pairing: Pairing, changes: list[Change]) -> Seals:
-    """Seal what the code states of the objects on the row, and which ones are deleted."""
-    key = saved.kubectl.place.seal_key or pairing.readings.key
-    saved.kubectl.place.conceal([key])
+def _stated(saved: SavedSet, pairing: Pairing, changes: list[Change]) -> list[Stated]:
+    """Return what the code states of the objects on the row, and which ones are deleted."""
     stated = {
         each.address: Stated(each.address, manifest.tree, manifest.is_secret, each.live.uid if each.live else "")
         for each, manifest in zip(pairing.pairs, saved.rendered.manifests, strict=True)
     }
     stated |= {live.address: Stated(live.address, live.uid) for live in saved.deletes}
-    return seal(key, [stated[change.address] for change in changes])
+    return [stated[change.address] for change in changes]
+
+
+def _seals(kubectl: Kubectl, key_uid: str, stated: list[Stated]) -> Seals:
+    if stated and not key_uid:
+        key_uid = fallback_key(kubectl)
+    kubectl.place.conceal([kubectl.place.seal_key, key_uid])
+    return seal(key_uid, stated, kubectl.place.seal_key)
+
+
+def _other_seals(key_uid: str, stated: list[Stated], place: Workplace, _changes: Sequence[Change]) -> Iterator[Seals]:
+    return equivalent_seals(place.seal_key, (key_uid, fallback_key(Kubectl.at(place))), stated)
 
 
 def _shape(saved: SavedSet) -> tuple[str, ...]:

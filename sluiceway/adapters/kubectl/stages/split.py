@@ -6,8 +6,8 @@ from dataclasses import dataclass, replace
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
-from sluiceway.adapters.kubectl.cluster.json_output import applied_words, read_stream
-from sluiceway.adapters.kubectl.cluster.live_objects import read_named
+from sluiceway.adapters.kubectl.cluster.json_output import applied_words
+from sluiceway.adapters.kubectl.cluster.live_objects import fallback_key, read_named
 from sluiceway.adapters.kubectl.cluster.readings import Pair, Readings, pair
 from sluiceway.adapters.kubectl.errors import each_error, failed
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
@@ -16,7 +16,6 @@ from sluiceway.adapters.kubectl.stages.forecast import depends_on_schema, foreca
 from sluiceway.adapters.kubectl.stages.needs import Missing, Needs, expecting, is_namespace, namespace_address
 from sluiceway.adapters.kubectl.stages.validation import namespace_error, schema_error
 from sluiceway.adapters.kubernetes import crd
-from sluiceway.adapters.kubernetes.digests import KEY_OBJECT
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.order import sorted_unique
@@ -59,10 +58,7 @@ class Split:
 
     def _key(self) -> str:
         """Read the key of the seals in `default`: a namespace that the set makes has none yet."""
-        if self.checked.place.seal_key or not any(map(is_namespace, self.missing.objects)):
-            return ""
-        command = replace(self.checked.commands.get_one("configmap", KEY_OBJECT, "default"), tried=True)
-        return "".join(live.uid for live in read_stream(self.checked.run(command).stdout))
+        return fallback_key(self.checked) if any(map(is_namespace, self.missing.objects)) else ""
 
 
 def split_set(kubectl: Kubectl, tried: Readings | Failure) -> Split | Failure | None:

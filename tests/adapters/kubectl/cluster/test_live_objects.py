@@ -23,7 +23,7 @@ DENIED = Outcome("exited", 1, b"", 'Error from server (Forbidden): configmaps is
 
 @dataclass
 class Cluster:
-    """Answers a list, a read of names and a read of the whole set each with its own outcome."""
+    """Answers a list, and a read of names, of the whole set or of the key alone, each with its own outcome."""
 
     lists: Outcome = NOTHING
     alone: Outcome = NOTHING
@@ -34,7 +34,8 @@ class Cluster:
 
     def start(self, command: Command) -> Running:
         self.asked.append(command)
-        file = Path(command.argv[-1])
+        files = (Path(word) for word in command.argv if word.endswith(".yaml"))
+        file = next(files, Path())
         if file.name == "key.yaml":
             return Answered(self.key)
         if file.name == "alone.yaml":
@@ -58,7 +59,7 @@ def many(kind: str = "ConfigMap", count: int = MANY, namespace: str | None = Non
 
 
 def read(tmp_path: Path, cluster: Cluster, manifests: list[Manifest], namespace: str = "t") -> list[str] | Failure:
-    found = read_set(kubectl_for(workplace(cluster, tmp_path, {"namespace": namespace}, seal_key="own"), *manifests))
+    found = read_set(kubectl_for(workplace(cluster, tmp_path, {"namespace": namespace}), *manifests))
     return found if isinstance(found, Failure) else [item.address for item in found.live]
 
 
@@ -73,7 +74,7 @@ def test_many_of_one_kind_are_listed_and_those_of_the_set_picked_out(tmp_path: P
     cluster = Cluster(lists=objects(*there))
     assert read(tmp_path, cluster, many()) == ["ConfigMap/t/n-0", "ConfigMap/t/n-1"]
     assert cluster.lists_asked() == [("ConfigMap.v1.", "--namespace=t")]
-    assert len(cluster.asked) == 1
+    assert len(cluster.asked) == 2  # the list and the key
 
 
 def test_a_list_is_asked_for_in_the_namespace_that_is_written(tmp_path: Path) -> None:
@@ -152,7 +153,7 @@ def with_key(tmp_path: Path, cluster: Cluster, manifests: list[Manifest]) -> Rea
 
 
 def test_the_key_is_read_along_with_the_set_and_is_none_of_its_objects(tmp_path: Path) -> None:
-    cluster = Cluster(key=objects(live(), KEY))
+    cluster = Cluster(whole=objects(live(), KEY))
     found = with_key(tmp_path, cluster, [manifest()])
     assert isinstance(found, Readings)
     assert ([item.name for item in found.live], found.key) == (["a"], "random")
@@ -160,7 +161,7 @@ def test_the_key_is_read_along_with_the_set_and_is_none_of_its_objects(tmp_path:
 
 
 def test_a_set_that_states_that_object_itself_keeps_it(tmp_path: Path) -> None:
-    found = with_key(tmp_path, Cluster(key=objects(KEY, KEY)), [manifest(name="kube-root-ca.crt")])
+    found = with_key(tmp_path, Cluster(whole=objects(KEY, KEY)), [manifest(name="kube-root-ca.crt")])
     assert isinstance(found, Readings)
     assert ([item.name for item in found.live], found.key) == (["kube-root-ca.crt"], "random")
 
@@ -174,7 +175,7 @@ def test_the_key_is_read_alone_where_all_else_is_listed(tmp_path: Path) -> None:
 
 def test_an_account_that_may_not_read_the_key_previews_without(tmp_path: Path) -> None:
     denied = Outcome("exited", 1, objects(live()).stdout, KEY_DENIED)
-    found = with_key(tmp_path, Cluster(key=denied), [manifest()])
+    found = with_key(tmp_path, Cluster(whole=denied), [manifest()])
     assert isinstance(found, Readings)
     assert ([item.name for item in found.live], found.key) == (["a"], "")
 
@@ -182,7 +183,7 @@ def test_an_account_that_may_not_read_the_key_previews_without(tmp_path: Path) -
 @pytest.mark.parametrize("more", ["Error from server: no\n", "Unable to connect to the server: EOF\n"])
 def test_any_other_error_beside_it_fails(tmp_path: Path, more: str) -> None:
     denied = Outcome("exited", 1, objects(live()).stdout, KEY_DENIED + more)
-    assert isinstance(with_key(tmp_path, Cluster(key=denied), [manifest()]), Failure)
+    assert isinstance(with_key(tmp_path, Cluster(whole=denied), [manifest()]), Failure)
 
 
 def test_the_key_is_that_of_the_namespace_that_the_code_names() -> None:

@@ -2,6 +2,7 @@ import json
 from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Any
 
 import pytest
@@ -84,7 +85,8 @@ def objects(*found: Any) -> Outcome:
 
 
 def take(answers: Answers, conceal: Any = lambda _values: None) -> Readings | Failure:
-    return take_readings(kubectl_for(workplace(answers, conceal=conceal, seal_key="own"), manifest()))
+    with TemporaryDirectory() as private:
+        return take_readings(kubectl_for(workplace(answers, Path(private), conceal=conceal), manifest()))
 
 
 def taken(answers: Answers) -> Readings:
@@ -249,7 +251,7 @@ def test_of_a_large_set_only_the_raced_object_is_read_again(
 
     class Cluster(Answers):
         def start(self, command: Command) -> Running:
-            files.append(Path(command.argv[-1]).name)
+            files.append(Path(command.argv[command.argv.index("-f") + 1]).name)
             if files[-1] == "part.yaml":
                 assert (tmp_path / "part.yaml").read_text() == "---\nname: a\n"
                 return Answered(again if command.argv[1] == "diff" else objects(fresh))
@@ -257,7 +259,7 @@ def test_of_a_large_set_only_the_raced_object_is_read_again(
 
     cluster = Cluster([changed("1", "2")], objects(*(live(name=name) for name in names)))
     stated = [replace(manifest(name=name), text=f"name: {name}\n") for name in names]
-    found = take_readings(kubectl_for(workplace(cluster, tmp_path, seal_key="own", requests=32), *stated))
+    found = take_readings(kubectl_for(workplace(cluster, tmp_path, requests=32), *stated))
 
     assert files == ["parts", "manifests.yaml", "part.yaml", "part.yaml"]
     assert ([diff.either.name for diff in found.diffs], found.notes) == (differing, ())
