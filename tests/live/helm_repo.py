@@ -113,6 +113,15 @@ class HelmRepo(Repo):
         assert shows or EXAMPLE_CANARY not in answer.out + answer.err
         return answer
 
+    def look(self, *stacks: str) -> Answer:
+        """Check for drift if the diff plugin is installed, else preview: for a test that is not about drift."""
+        return self.drift(*stacks) if self.plugins else self.preview(*stacks)
+
+    def assert_in_sync(self, *stacks: str) -> None:
+        """Check that a stack has no changes and, if that can be told, no drift."""
+        row = self.look(*stacks).row
+        assert (row["state"], row["changes"], row.get("drift", []), row.get("driftReason")) == ("in-sync", [], [], None)
+
     def put_out_all(self) -> Answer:
         """Preview and deploy all stacks at once, which must go well; return the preview."""
         seen = self.preview()

@@ -135,13 +135,14 @@ def test_the_checkout_stays_as_it_is_and_no_old_package_hides_a_change(shop: Hel
     seen = shop.put_out_all()
 
     assert shop.config_maps() == {"app", "newer", "held", "pulled", "unlisted"}
-    assert shop.drift().row["state"] == "in-sync"
+    shop.assert_in_sync()
     assert files_in(shop.root) == before
     assert "app |" not in seen.err
 
 
 def failing(shop: HelmRepo, **environment: str) -> Any:
     """Return why nothing can be previewed, and check that nothing can be deployed or shown either."""
+    environment["HELM_PLUGINS"] = str(shop.machine / "nowhere")  # no command gets as far as the plugin
     seen = shop.preview(**environment)
     assert (seen.code, seen.row["state"]) == (1, "preview-failed")
     assert seen.argv("template") == []

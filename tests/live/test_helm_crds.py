@@ -46,7 +46,7 @@ def test_a_first_install_makes_what_is_missing_and_an_upgrade_nothing(shop: Helm
     assert shop.deploy(seen.row["hash"]).code == 0
     assert shop.live("ConfigMap", "asks")["data"] == {"found": "Namespace", "has": "true"}
     assert (shop.server.get(*CRD, f"others.{group}") or {})["spec"] == there["spec"]
-    assert shop.drift().row["state"] == "in-sync"
+    shop.assert_in_sync()
 
     shop.edit("app/values.yaml", "false", "true")
     apply_first(shop)

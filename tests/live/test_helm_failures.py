@@ -65,8 +65,7 @@ def gets_out(shop: HelmRepo, text: str, command: str) -> None:
     assert shop.follow(text) == command
     mended(shop)
     shop.put_out()
-    settled = shop.drift()
-    assert (settled.row["state"], settled.changes, settled.drift) == ("in-sync", {}, {})
+    shop.assert_in_sync()
     assert shop.statuses()[-1] == "deployed"
     assert shop.live("ConfigMap", "c")["data"] == {"k": f"{CANARY}-3"}
 
@@ -100,13 +99,13 @@ def went_back(shop: HelmRepo, answer: Answer) -> None:
     assert shop.statuses() == ["superseded", "failed", "deployed"]
     assert shop.live("ConfigMap", "c")["data"] == {"k": f"{CANARY}-1"}
     assert shop.live("Deployment", "web", "apps/v1") is None
-    seen = shop.drift()
+    seen = shop.look()
     assert seen.changes == {
         f"ConfigMap/{shop.namespace}/c": ["data.k"],
         f"Deployment.apps/{shop.namespace}/web": "create",
         f"Secret/{shop.namespace}/s": ["data"],
     }
-    assert seen.drift == {}
+    assert not seen.row.get("drift")
 
 
 def test_a_deploy_that_is_ended_goes_back(shop: HelmRepo) -> None:
@@ -163,8 +162,7 @@ def test_a_release_that_failed_is_not_in_sync(shop: HelmRepo) -> None:
     back = shop.preview()
     assert back.changes == {f"Release/{space}/app": ["status"]}
     shop.put_out()
-    settled = shop.drift()
-    assert (settled.row["state"], settled.changes, settled.drift) == ("in-sync", {}, {})
+    shop.assert_in_sync()
     assert shop.live("ConfigMap", "c")["data"] == {"k": f"{CANARY}-1"}
 
 
@@ -174,9 +172,9 @@ def test_a_release_that_was_uninstalled_is_made_anew(shop: HelmRepo) -> None:
     shop.put_out()
     shop.by_hand_helm("uninstall", "app", "--keep-history")
 
-    seen = shop.drift()
+    seen = shop.look()
 
-    assert (seen.changes, seen.drift) == ({f"ConfigMap/{shop.namespace}/c": "create"}, {})
+    assert (seen.changes, seen.row.get("drift", [])) == ({f"ConfigMap/{shop.namespace}/c": "create"}, [])
     assert "uninstalled since revision 1: a deploy installs it anew" in seen.notes
     shop.put_out()
     assert shop.config_maps() == {"c"}

@@ -11,7 +11,7 @@ import pytest
 from tests.live.helm_repo import HelmRepo, annotated, custom_kind
 from tests.live.repo import SECONDS, SECRET, config_map, deployment, documents, secret
 
-pytestmark = pytest.mark.live
+pytestmark = [pytest.mark.live, pytest.mark.every_version]
 
 KEEP = {"helm.sh/resource-policy": "keep"}
 

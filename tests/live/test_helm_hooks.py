@@ -73,7 +73,7 @@ def test_a_hook_with_a_new_name_each_time(shop: HelmRepo, ending: str, shown: st
     made = (f"ConfigMap/{shop.namespace}/one", f"Job.batch/{shop.namespace}/migrate-{shown}")
     assert shop.put_out().changes == dict.fromkeys(made, "create")
     assert len(shop.server.names("batch/v1", "Job", shop.namespace)) == 2
-    assert shop.drift().row["state"] == "in-sync"
+    shop.assert_in_sync()
 
 
 def test_a_drawn_value_deploys_and_what_stands_beside_it_is_covered(shop: HelmRepo) -> None:

@@ -43,8 +43,9 @@ def test_the_rounds_of_the_example(shop: HelmRepo) -> None:
     assert set(done.rows[WEB]["done"]["applied"]) == set(web)
     assert all("--hide-notes" in argv for argv in done.argv("upgrade"))
     assert shop.statuses("web") == shop.statuses("worker") == ["deployed"]
-    again = shop.drift(WEB, "--exit-code")
-    assert (again.code, again.row["state"], again.row["driftChecked"], again.notes) == (0, "in-sync", True, "")
+    again = shop.look(WEB, "--exit-code")
+    assert (again.code, again.row["state"], again.notes) == (0, "in-sync", "")
+    assert again.row.get("driftChecked", False) == bool(shop.plugins)
     assert shop.preview("--exit-code").code == 0
     nothing = shop.deploy(None, stack=WEB)
     assert (nothing.code, nothing.row["outcome"], nothing.argv("upgrade")) == (0, "in-sync", [])
@@ -67,6 +68,8 @@ def test_the_rounds_of_the_example(shop: HelmRepo) -> None:
         f"Service/{space}/web": "delete",
     }
     every_form(shop, mixed.row["hash"])
+    if shop.plugins:
+        the_plugins_diff(shop)
     deployed = shop.deploy(mixed.row["hash"], stack=WEB)
     assert (deployed.code, deployed.row["outcome"]) == (0, "deployed")
     assert deployed.row["done"]["deleted"] == [f"Service/{space}/web"]
@@ -76,9 +79,12 @@ def test_the_rounds_of_the_example(shop: HelmRepo) -> None:
 
 def every_form(shop: HelmRepo, digest: str) -> None:
     text, markdown = shop.run("preview", WEB), shop.run("preview", WEB, "--format=markdown")
-    shown = shop.run("diff", WEB)
     for form in (text, markdown):
         assert (form.code, digest in form.out, f"{shop.namespace}/web-settings" in form.out) == (0, True, True)
+
+
+def the_plugins_diff(shop: HelmRepo) -> None:
+    shown = shop.run("diff", WEB)
     assert shown.code == 0
     # A person's own diff shows the code's values, and nothing of a Secret.
     assert "web-settings, ConfigMap" in shown.out

@@ -40,11 +40,11 @@ def test_a_template_that_prints_a_value_and_fails(shop: HelmRepo) -> None:
         assert seen.code == 1
         assert all(f"{name}/templates/all.yaml" in seen.out for name in ENDS)
         assert seen.err.count("***") >= len(ENDS)
+    hashes = [f"--hash={name}={'0' * 16}" for name in ENDS]
+    hidden(shop.run("deploy", *ENDS, *hashes, "--verbose", "--format=text"), *words)
     hidden(shop.run("drift", "--verbose"), *words)
     for name in ENDS:
         hidden(shop.run("diff", name, "--verbose"), *words)
-    hashes = [f"--hash={name}={'0' * 16}" for name in ENDS]
-    hidden(shop.run("deploy", *ENDS, *hashes, "--verbose", "--format=text"), *words)
 
 
 def test_a_secret_is_on_no_surface(shop: HelmRepo) -> None:

@@ -7,7 +7,7 @@ import pytest
 from tests.live.helm_repo import HelmRepo, annotated, custom_kind, difference
 from tests.live.repo import CANARY, SECRET, Answer, config_map, deployment, secret
 
-pytestmark = pytest.mark.live
+pytestmark = [pytest.mark.live, pytest.mark.every_version]
 
 KINDS = (
     ("v1", "ConfigMap"),
@@ -118,7 +118,7 @@ def test_a_deploy_changes_in_the_cluster_what_the_row_says(shop: HelmRepo) -> No
     shop.put_out()
     before = shop.objects(*KINDS, *kinds)
     assert difference({}, before) == installed.changes
-    assert shop.drift().row["state"] == "in-sync"
+    shop.assert_in_sync()
 
     shop.chart(*second_version(group))
     seen = shop.preview()
@@ -143,8 +143,7 @@ def test_a_deploy_changes_in_the_cluster_what_the_row_says(shop: HelmRepo) -> No
         assert any(address.startswith(f"{loser}/{space}/") for address in said)
     assert stays(seen) == {f"ConfigMap/{space}/kept"}
     assert shop.live("ConfigMap", "kept")["data"] == {"k": f"{CANARY}-1"}
-    settled = shop.drift()
-    assert (settled.row["state"], settled.changes, settled.drift) == ("in-sync", {}, {})
+    shop.assert_in_sync()
 
 
 def test_each_loss_alone_is_never_called_in_sync(shop: HelmRepo) -> None:
@@ -189,8 +188,7 @@ def test_what_is_written_otherwise_is_in_sync(shop: HelmRepo) -> None:
         f"metadata:\n  name: c\n  namespace: {space}\ndata:\n  b: z\n  a: |-\n    x\n"
     )
 
-    seen = shop.drift()
-    assert (seen.row["state"], seen.changes, seen.drift) == ("in-sync", {}, {})
+    shop.assert_in_sync()
     nothing = shop.deploy(None)
     assert (nothing.row["outcome"], nothing.argv("upgrade")) == ("in-sync", [])
 
@@ -233,5 +231,4 @@ def test_a_chart_that_renders_otherwise_at_an_install(shop: HelmRepo) -> None:
     shop.put_out()
     assert shop.live("ConfigMap", "c")["data"]["at"] == "upgrade"
     assert shop.live("ConfigMap", "c")["data"]["there"] == "yes"
-    settled = shop.drift()
-    assert (settled.row["state"], settled.changes, settled.drift) == ("in-sync", {}, {})
+    shop.assert_in_sync()

@@ -7,7 +7,7 @@ import pytest
 
 from tests.live.repo import CANARY, SECRET, Repo, config_map, deployment, documents, secret
 
-pytestmark = pytest.mark.live
+pytestmark = [pytest.mark.live, pytest.mark.every_version]
 
 
 def test_the_first_rounds_of_a_stack(repo: Repo) -> None:

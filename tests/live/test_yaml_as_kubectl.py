@@ -20,7 +20,7 @@ from tests.adapters.kubectl import saved
 from tests.adapters.kubectl.strategies import HOSTILE_TEXTS
 from tests.adapters.kubernetes.yaml_cases import CASES
 
-pytestmark = pytest.mark.live
+pytestmark = [pytest.mark.live, pytest.mark.every_version]
 
 
 HEAD = "apiVersion: example.com/v1\nkind: Asked\nmetadata: {name: asked}\nitem:\n"
