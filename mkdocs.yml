@@ -88,6 +88,7 @@ nav:
   - Development:
       - ../CONTRIBUTING.md
       - recording.md
+      - mutation.md
       - adapters.md
       - how-to/record-any-tool.md
       - api.md

@@ -4,7 +4,6 @@ import json
 import shlex
 from collections.abc import Iterator
 from contextlib import contextmanager
-from enum import StrEnum
 from pathlib import Path
 from typing import Annotated
 
@@ -15,7 +14,10 @@ from recorder.clusters import standing
 from recorder.clusters.base import ClusterError, ClusterKind
 from recorder.commands import scenarios
 from recorder.commands.convert import convert
+from recorder.commands.mutate import mutate
+from recorder.commands.pin import pin
 from recorder.commands.review.cli import review
+from recorder.commands.scenarios import Format
 from recorder.tools import Found, Missing
 
 app = typer.Typer(
@@ -29,13 +31,8 @@ app.add_typer(cluster_app, name="cluster")
 scenarios.add_to(app)
 app.command()(review)
 app.command()(convert)
-
-
-class Format(StrEnum):
-    """How a report is printed."""
-
-    text = "text"
-    json = "json"
+app.command()(mutate)
+app.command()(pin)
 
 
 @app.command("tools")

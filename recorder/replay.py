@@ -8,6 +8,7 @@ from contextlib import closing, contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from recorder import pins
 from recorder.scenarios.check import Files, check
 from recorder.scenarios.model import Ask, Scenario
 from recorder.scenarios.player import Player, Seen
@@ -196,3 +197,7 @@ def refuse_outdated(scenario: Scenario, recording: Recording, expected: Files) -
                 f"{recording.path}: the files of step {name} are not what {scenario.file.name} now makes of "
                 f"examples/{scenario.example}{advice}"
             )
+    if scenario.digest and pins.scenario_digest(recording) not in ("", scenario.digest):
+        raise RecordingError(
+            f"{recording.path} was recorded before the steps or the setting of {scenario.file.name} changed{advice}"
+        )

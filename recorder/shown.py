@@ -54,7 +54,7 @@ def shown(seen: Seen, row: Row | None, printed: Printed, row_with_all_values: Ro
     for key in ("reason", "driftReason"):
         if reason := seen.get(key):
             data[key] = _reason_data(reason, known_names)
-            text += [] if row else [reason["text"]]
+            text += [] if row else reason["text"].splitlines()
     if row:
         data["notes"] = [{"mentions": _mentions(note, known_names)} for note in row.notes]
     extras = {

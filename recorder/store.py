@@ -8,6 +8,7 @@ from pathlib import Path
 
 import yaml
 
+from recorder import pins
 from recorder.scenarios.model import Scenario
 from recorder.writing import dump
 from sluiceway.recordings import RecordedCommand, RecordedStep, Recording, RecordingError
@@ -72,8 +73,13 @@ def holds(recording: Recording) -> bool:
     return alike and there.steps in (recording.steps, _steps_on(there.versions.get("server", ""), recording))
 
 
+def is_up_to_date(recording: Recording) -> bool:
+    """Tell whether ``recording``'s file :func:`holds` the same, and is known to be of the same scenario."""
+    return holds(recording) and recording.scenario_digest in ("", pins.scenario_digest(load_recording(recording.path)))
+
+
 def _heading(recording: Recording) -> Recording:
-    return replace(recording, cluster="", versions={**recording.versions, "server": ""}, steps=())
+    return replace(recording, cluster="", versions={**recording.versions, "server": ""}, steps=(), scenario_digest="")
 
 
 def _steps_on(server: str, recording: Recording) -> tuple[RecordedStep, ...]:
@@ -88,8 +94,8 @@ def _steps_on(server: str, recording: Recording) -> tuple[RecordedStep, ...]:
 
 
 def save(recording: Recording) -> None:
-    """Write ``recording``'s file, unless it :func:`holds` the same. It replaces a directory of format 1."""
-    if not holds(recording):
+    """Write ``recording``'s file, unless it :func:`is_up_to_date`. It replaces a directory of format 1."""
+    if not is_up_to_date(recording):
         _write(recording)
     directory = recording.path.with_suffix("")
     if (directory / MANIFEST).is_file():

@@ -72,6 +72,8 @@ def _lines(recording: Recording) -> Iterator[str]:
     yield f"cluster: {inline(recording.cluster)}"
     yield f"versions: {_in_braces(recording.versions)}"
     yield f"digest: {digest(recording.steps)}"
+    if recording.scenario_digest:
+        yield f"scenario_digest: {inline(recording.scenario_digest)}"
     yield "steps:"
     outputs = _Outputs(recording)
     for step, files in with_changed_files(recording.steps):

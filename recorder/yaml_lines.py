@@ -114,6 +114,14 @@ class Located:
         """Return a scalar that must match ``pattern``; ``expected`` is the error if it does not."""
         return self.text() if re.fullmatch(pattern, self.text()) else self.fail(expected)
 
+    def as_texts(self) -> Any:
+        """Return the node as plain data, with every scalar as it is written."""
+        if isinstance(self.node, yaml.MappingNode):
+            return {str(key.value): Located(value, self.file).as_texts() for key, value in self.node.value}
+        if isinstance(self.node, yaml.SequenceNode):
+            return [item.as_texts() for item in self.items()]
+        return self.node.value
+
     def plain(self) -> Any:
         """Return the node as plain data."""
         loader = yaml.SafeLoader("")

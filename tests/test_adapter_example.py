@@ -100,8 +100,11 @@ def test_recording_it_anew_gives_the_same_bytes(installed: dict[str, str], tmp_p
     done = run(installed, copy, "pytest", "-q", "-p", "no:cacheprovider", *mode)
 
     assert done.returncode == 0, done.stdout
-    for kept in ("recordings", "scenarios"):
-        assert files(copy / kept) == files(EXAMPLE / kept)
+    assert files(copy / "scenarios") == files(EXAMPLE / "scenarios")
+    # The example's recordings are pinned: they are older than the line with the scenario's digest.
+    recorded = files(copy / "recordings/filesync")
+    without_digest = {name: re.sub(rb"(?m)^scenario_digest: .*\n", b"", data) for name, data in recorded.items()}
+    assert without_digest == files(EXAMPLE / "recordings/filesync")
 
 
 @pytest.mark.slow

@@ -18,7 +18,7 @@ def choose(
     With ``unlisted``, a version counts too that has recordings but is not in ``versions.yaml``.
     """
     scenarios, mistakes = [], []
-    for file in _with_versions(home, _named(home.resolve(), names), wanted, unlisted=unlisted):
+    for file in _with_versions(home, named_files(home.resolve(), names), wanted, unlisted=unlisted):
         try:
             scenario = Scenario.load(file)
             check(scenario, versions(home / "scenarios", scenario.tool))
@@ -28,7 +28,8 @@ def choose(
     return scenarios, mistakes
 
 
-def _named(home: Path, names: Sequence[str]) -> list[Path]:
+def named_files(home: Path, names: Sequence[str]) -> list[Path]:
+    """Return the files of the scenarios of these ``names``, or of all."""
     found = sorted(file for file in home.glob("scenarios/*/[!.]*") if file.suffix in (".yaml", ".yml"))
     if not found:
         raise ScenarioError(f"there are no scenarios in {home}")

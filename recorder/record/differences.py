@@ -16,7 +16,7 @@ from recorder.rules.loading import UNDECLARED
 from recorder.rules.values import is_json
 from recorder.scenarios.model import Scenario
 from recorder.scenarios.player import Seen
-from sluiceway.recordings import RecordedStep, RecordingError
+from sluiceway.recordings import RecordedStep, RecordingError, load_recording
 
 _MISREAD = (
     "If the adapter parses a value that has a stand-in, give the stand-in a text of the same form. "
@@ -32,6 +32,20 @@ def difference(one: Finished, other: Finished) -> str | None:
             return f"step {ours.name}, {found}"
     step = _shown_otherwise(one, other.seen)
     return step and f"step {step}, in what Sluiceway showed"
+
+
+def difference_from_kept(finished: Finished) -> str:
+    """Return how a take differs from the recording in its place, as the end of a sentence about the take."""
+    try:
+        kept = load_recording(finished.recording.path)
+    except RecordingError:
+        return "has no recording to match"
+    for old, new in zip(kept.steps, finished.recording.steps, strict=False):
+        if (old.name, old.does, old.files) != (new.name, new.does, new.files):
+            return f"differs from the recording in step {new.name} or its files"
+        for place in _in_step(old, new):
+            return f"differs from the recording in step {new.name}, {place.splitlines()[0].removesuffix('.')}"
+    return "differs from the recording in its heading or its number of steps"
 
 
 def checked_replay(scenario: Scenario, finished: Finished) -> Replayed:

@@ -83,11 +83,15 @@ def _interrupt_once(*_: object) -> None:
 
 @dataclass
 class _Order:
-    """One recording in the making. ``takes`` gets the number of each take as it begins, and None after the last."""
+    """One recording in the making. ``takes`` gets a line for each take as it begins, and None after the last."""
 
     result: Future[Finished] = field(default_factory=Future)
-    takes: SimpleQueue[int | None] = field(default_factory=SimpleQueue)
+    takes: SimpleQueue[str | None] = field(default_factory=SimpleQueue)
     stderr: list[str] = field(default_factory=list)
+
+    def taking(self, number: int, why: str) -> None:
+        """Announce a take."""
+        self.takes.put(f"take {number}: {why}" if why else f"take {number}")
 
 
 class Scheduler:
@@ -118,7 +122,8 @@ class Scheduler:
             self._begin()
         finished = self._wait_for(test)
         replayed = checked_replay(self._scenario(test), finished)
-        outcome = "unchanged" if store.holds(finished.recording) else "changed" if find(self._place(test)) else "new"
+        is_kept = store.is_up_to_date(finished.recording)
+        outcome = "unchanged" if is_kept else "changed" if find(self._place(test)) else "new"
         store.save(finished.recording)
         self._saved[outcome] += 1
         return replayed
@@ -179,7 +184,7 @@ class Scheduler:
         for test in self._due or ():
             order = self._orders[test] = _Order()
             kind, stopped = self._kind(test), self._stopped.is_set
-            setup = Setup(self._scenario(test), test[1], resources, kind, order.stderr.append, stopped, order.takes.put)
+            setup = Setup(self._scenario(test), test[1], resources, kind, order.stderr.append, stopped, order.taking)
             try:
                 find_tools(setup)
                 ready.append((order, setup, self._worker(setup)))
@@ -210,8 +215,12 @@ class Scheduler:
         which = f"{list(self._orders).index(test) + 1} of {len(self._orders)}"
         name = f"{file.parent.name}/{file.stem} {version}"
         try:
-            for take in iter(order.takes.get, None):
-                self._progress.show(f"recording {which}: {name}, take {take}")
+            for number, take in enumerate(iter(order.takes.get, None), 1):
+                line = f"recording {which}: {name}, {take}"
+                if number == 1:
+                    self._progress.show(line)
+                else:  # the reason stays, and is not cut to the terminal's width
+                    self._progress.tell(line)
             return order.result.result()
         finally:
             self._progress.show("")

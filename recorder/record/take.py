@@ -92,7 +92,14 @@ def finish(take: Take) -> Finished:
     scenario = take.scenario
     place = store.place(scenario, take.versions[scenario.tool])
     recording = Recording(
-        place, scenario.name, scenario.description, scenario.repository, take.cluster, take.versions, steps
+        place,
+        scenario.name,
+        scenario.description,
+        scenario.repository,
+        take.cluster,
+        take.versions,
+        steps,
+        scenario.digest,
     )
     return Finished(recording, json.loads(built_in(shown)), take.rules)
 

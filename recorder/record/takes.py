@@ -15,7 +15,7 @@ from recorder.clusters.api import wait_until
 from recorder.clusters.client import AdminError
 from recorder.clusters.held import Held
 from recorder.providers import mirror, pulumi_home, shelf
-from recorder.record.differences import difference
+from recorder.record.differences import difference, difference_from_kept
 from recorder.record.pace import Pace, Timeline
 from recorder.record.resources import Resources, Standing
 from recorder.record.runner import RecordingRunner, Tape
@@ -61,7 +61,7 @@ class Setup:
     """What one recording is made with: a scenario, a tool's version, and where. ``kind`` is the cluster's.
 
     ``say`` gets each line that a tool wrote on stderr, and why a take was taken again. ``stopped`` tells whether to
-    give up before the next step. ``taking`` gets the number of each take as it begins.
+    give up before the next step. ``taking`` gets the number of each take as it begins, and why it is needed.
     """
 
     scenario: Scenario
@@ -70,7 +70,7 @@ class Setup:
     kind: str
     say: Callable[[str], None] = lambda _line: None
     stopped: Callable[[], bool] = lambda: False
-    taking: Callable[[int], None] = lambda _number: None
+    taking: Callable[[int, str], None] = lambda _number, _why: None
 
 
 def find_tools(setup: Setup) -> None:
@@ -98,17 +98,19 @@ def record(setup: Setup) -> Finished:
     Raises ``TakeError`` when that did not happen in :data:`TAKES` takes, and whatever makes a take impossible.
     """
     before: Finished | None = None
-    trouble = ""
+    trouble = why = ""
     for number in range(1, TAKES + 1):
-        setup.taking(number)
+        setup.taking(number, why)
         try:
             finished = finish(take(setup))
         except UnsteadyError as error:
             before, trouble = None, str(error)
+            why = f"take {number} was disturbed in {trouble}"
             setup.say(f"taken again: {trouble}")
             continue
         if store.holds(finished.recording):
             return finished
+        why = f"to confirm take {number}, which {difference_from_kept(finished)}"
         if before is not None:
             if (found := difference(before, finished)) is None:
                 return finished
@@ -116,6 +118,7 @@ def record(setup: Setup) -> Finished:
             # Without a cluster nothing races: taking again until two agree by luck would hide a missing rule.
             if finished.rules != UNDECLARED and finished.recording.cluster == "none":
                 raise TakeError(f"{setup.scenario.name} {setup.version}: {trouble}")
+            why = f"takes {number - 1} and {number} differ in {found.splitlines()[0].removesuffix('.')}"
             setup.say(f"taken again: {trouble.splitlines()[0]}")
         before = finished
     raise TakeError(f"{setup.scenario.name} {setup.version}: no two of {TAKES} takes in a row were alike; {trouble}")

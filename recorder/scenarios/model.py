@@ -3,6 +3,8 @@
 One YAML file, ``scenarios/<tool>/<name>.yaml``. A step is a mapping whose first key names what it does.
 """
 
+import hashlib
+import json
 import re
 from collections import Counter
 from collections.abc import Callable, Iterator
@@ -146,6 +148,11 @@ class Scenario:
             isinstance(step, Outside) or (isinstance(step, Ask) and step.does not in _FILES) for step in self.steps
         )
 
+    @property
+    def digest(self) -> str:
+        """What changes with the steps, or with where they are played. Empty for a scenario without a file."""
+        return digest_of(self.document) if self.document else ""
+
     def where(self, *path: Segment) -> str:
         """Return ``file:line`` of the key or item at ``path``, such as ``"steps", 0``."""
         return self.document.where(*path) if self.document else str(self.file)
@@ -193,6 +200,15 @@ class Scenario:
             show_values=parts["showValues"].texts() if "showValues" in parts else None,
             document=document,
         )
+
+
+_PLAYED_KEYS: Final = ("example", "namespaces", "services", "pods", "stacks", "steps")
+
+
+def digest_of(document: Located) -> str:
+    """Return :attr:`Scenario.digest` for a scenario's file. Comments, quotes and the order of keys don't count."""
+    played = {key: value for key, value in document.as_texts().items() if key in _PLAYED_KEYS}
+    return f"sha256:{hashlib.sha256(json.dumps(played, sort_keys=True).encode()).hexdigest()[:32]}"
 
 
 _FILES: Final = ("check_version", "prepare")

@@ -9,7 +9,7 @@ from typing import Any, Protocol
 
 from recorder.scenarios.model import Ask, ScenarioError
 from recorder.yaml_lines import told
-from sluiceway.adapters.base import Adapter, Preview
+from sluiceway.adapters.base import Adapter, Preview, ReadsElsewhere
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.config.discovery import Discovered, discover
 from sluiceway.job_log.masking import Concealed
@@ -161,7 +161,18 @@ class Player:
         job.make_ready(stacks)
         if ask.does == "diff":
             return [{"stack": stack.id, **self._tool_diff(job, stack)} for stack in stacks]
-        return [_document(self._row(job, ask, stack), shapes.get(stack.id)) for stack in stacks]
+        return [
+            _document(self._row(job, ask, stack), shapes.get(stack.id)) | self._reads(job, ask, stack)
+            for stack in stacks
+        ]
+
+    def _reads(self, job: Job, ask: Ask, stack: Stack) -> Seen:
+        """Return the files elsewhere whose change makes the dashboard preview ``stack``."""
+        adapter = job.find_adapter(stack.tool)
+        if self.old_format or self.shows_all_values or ask.does != "preview" or not isinstance(adapter, ReadsElsewhere):
+            return {}
+        globs = adapter.reads(stack, job.root)
+        return {"reads": list(globs)} if globs else {}
 
     def _tool_diff(self, job: Job, stack: Stack) -> Seen:
         result = diff_stack(job, stack)

@@ -65,7 +65,8 @@ class Recording:
     """What a real tool printed for one scenario.
 
     ``cluster`` is the kind of cluster that made it (``kind``, ``local``, or ``none`` where none was needed),
-    ``versions`` are those of client and server by name.
+    ``versions`` are those of client and server by name. ``scenario_digest`` stands for the steps of the scenario that
+    was played, also those that were not recorded; older recordings have none.
     """
 
     path: Path = field(compare=False)
@@ -75,6 +76,7 @@ class Recording:
     cluster: str
     versions: Mapping[str, str]
     steps: tuple[RecordedStep, ...]
+    scenario_digest: str = ""
 
     def step(self, name: str) -> RecordedStep:
         """Return the step called ``name``; raise :class:`RecordingError` that lists the steps there are."""

@@ -105,7 +105,8 @@ def _recording(document: Any, file: Path) -> Recording:
     scenario, description, repository, cluster = (
         _text(document[key]) for key in ("scenario", "description", "repository", "cluster")
     )
-    return Recording(path, scenario, description, repository, cluster, _texts(document["versions"]), steps)
+    versions, scenario_digest = _texts(document["versions"]), _text(document.get("scenario_digest", ""))
+    return Recording(path, scenario, description, repository, cluster, versions, steps, scenario_digest)
 
 
 def _steps(items: list[Any]) -> Iterator[RecordedStep]:

@@ -100,7 +100,7 @@ def test_a_wrong_file_is_one_failing_test_and_is_told_before_anything_is_recorde
             "*/versions.yaml:1: the versions of unlisted are missing",
             "kubectl 1.34.99 was not found*",
             f"recording 1 of 2: kubectl/version {VERSION}, take 1",
-            f"recording 1 of 2: kubectl/version {VERSION}, take 2",
+            f"recording 1 of 2: kubectl/version {VERSION}, take 2: to confirm take 1, which has no recording to match",
             "1 new, 0 changed, 0 unchanged, 1 not saved. * sluiceway-recorder review",
         ]
     )

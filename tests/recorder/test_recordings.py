@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from recorder import tools
+from recorder import pins, tools
 from recorder.record import volatile
 from recorder.replay import Replayed, Replays
 from recorder.rules.loading import rules_of
@@ -110,6 +110,11 @@ def test_a_recording_says_which_cluster_and_versions_made_it(played) -> None:
         names = {scenario.tool, "server", *([tools.PLUGIN] if scenario.tool == "helm" else [])}
         assert recording.versions.keys() == (names if minor else names - {"server"}), recording.path
         assert recording.description == scenario.description, recording.path
+
+
+def test_every_recording_is_tied_to_the_steps_of_its_scenario(played) -> None:
+    loose = [replayed.recording.path for _, _, replayed in played if not pins.scenario_digest(replayed.recording)]
+    assert loose == [], "run: sluiceway-recorder pin"
 
 
 def test_nothing_in_a_recording_is_of_one_run_or_one_machine(played) -> None:

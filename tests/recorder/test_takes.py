@@ -393,7 +393,18 @@ def test_without_a_cluster_a_missing_rule_is_not_left_to_luck(
 ) -> None:
     declare(monkeypatch)
     repo.kubectl().write_text(f"#!/bin/sh\necho {VERSION} $$\n")
-    takes: list[int] = []
+    takes: dict[int, str] = {}
     with pytest.raises(TakeError, match="two takes differ in step check_version, command 1"):
-        record(session("  - check_version: recorded\n", taking=takes.append))
-    assert takes == [1, 2]
+        record(session("  - check_version: recorded\n", taking=takes.__setitem__))
+    assert takes == {1: "", 2: "to confirm take 1, which has no recording to match"}
+
+
+def test_each_repeated_take_says_why(repo: Repo, session: Open) -> None:
+    repo.kubectl()
+    store.save(record(session("  - check_version: recorded\n")).recording)
+    repo.kubectl().write_text(f"#!/bin/sh\necho {VERSION} $$\n")
+    takes: dict[int, str] = {}
+    with pytest.raises(TakeError, match="no two of 10 takes"):
+        record(session("  - check_version: recorded\n", taking=takes.__setitem__))
+    assert takes[2].startswith("to confirm take 1, which differs from the recording in step check_version, command 1")
+    assert takes[3].startswith("takes 1 and 2 differ in step check_version, command 1 (kubectl version")

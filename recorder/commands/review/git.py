@@ -4,7 +4,7 @@ import os
 import re
 import subprocess
 import tempfile
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
 _ROOMS = ("recordings", "scenarios")
@@ -37,6 +37,21 @@ class Index:
     def staged(self) -> set[str]:
         """Return the files that differ between the last commit and the index."""
         return self._differing("--cached")
+
+    def history(self, room: str) -> Iterator[tuple[str, list[tuple[str, str]]]]:
+        """Yield each commit that changed files in ``room``, newest first, with each file's status and path."""
+        options = ("--format=%x01%H", "--name-status", "--no-renames", "--relative", "--topo-order", "-z")
+        for entry in self._git("log", *options, "--", room).split("\x01")[1:]:
+            commit, *fields = entry.rstrip("\0").split("\0")
+            yield commit, [(status.strip(), path) for status, path in zip(fields[::2], fields[1::2], strict=False)]
+
+    def is_shallow(self) -> bool:
+        """Tell whether the clone lacks older commits."""
+        return self._git("rev-parse", "--is-shallow-repository").strip() == "true"
+
+    def text_at(self, commit: str, path: str) -> str:
+        """Return the file ``path`` as ``commit`` has it."""
+        return self._git("show", f"{commit}:./{path}")
 
     def export(self, paths: Iterable[str], directory: Path) -> Path:
         """Write the index's ``paths`` below ``directory``, and return what stands for ``home`` there."""
