@@ -26,6 +26,7 @@ __all__ = [
     "FileProblem",
     "FindsStacks",
     "JobSteps",
+    "ListsObjects",
     "LooksAgain",
     "NamesDestination",
     "Plan",
@@ -99,6 +100,8 @@ class Workplace:
     """Whether a drift check follows the preview, so that one reading can serve both."""
     approved: str = ""
     """The hash that a deploy was given, if it is known before the preview. It may only save work."""
+    objects_of: Callable[[Stack], Sequence[str] | None] = lambda _stack: ()
+    """Asks a neighbour's adapter, if it :class:`ListsObjects`, for its addresses. None if that fails."""
 
     @property
     def directory(self) -> Path:
@@ -348,6 +351,15 @@ class Builds(Protocol):
 
         Return, by the id of each stack that needs any, its ``Workplace.built``, or why it can't go on.
         """
+        ...
+
+
+@runtime_checkable
+class ListsObjects(Protocol):
+    """An adapter whose objects can move to or from a stack of another tool, which then must not delete them."""
+
+    def list_objects(self, place: Workplace) -> Sequence[str] | Failure:
+        """Return the addresses of all objects in the stack's code, deployed or not. Changes nothing."""
         ...
 
 

@@ -8,7 +8,15 @@ from pathlib import Path
 from threading import Lock
 from typing import Any
 
-from sluiceway.adapters.base import Adapter, Builds, ChecksVersionInPreview, NamesDestination, Preview, Workplace
+from sluiceway.adapters.base import (
+    Adapter,
+    Builds,
+    ChecksVersionInPreview,
+    ListsObjects,
+    NamesDestination,
+    Preview,
+    Workplace,
+)
 from sluiceway.model.reasons import Reason, internal_error
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import Destination
@@ -68,6 +76,7 @@ class Job:
     _set_up: dict[str, Failure | None] = field(default_factory=dict, repr=False)
     _failures: dict[str, Failure | None] = field(default_factory=dict, repr=False)
     _built: dict[str, Path] = field(default_factory=dict, repr=False)
+    _objects: dict[str, Sequence[str] | None] = field(default_factory=dict, repr=False)
 
     def adapter(self, stack: Stack) -> Adapter:
         """Return the adapter of ``stack``, which :meth:`make_ready` has found."""
@@ -122,11 +131,29 @@ class Job:
                 wait=self.wait,
                 tell=lambda lines: self.tell(stack, lines),
                 holds_secret=self.holds_secret,
+                objects_of=self._objects_of,
             )
 
     def _environment_of(self, stack: Stack) -> Mapping[str, str] | None:
         """Return the environment of any stack, also of one that this job does not work on; None where it has none."""
         return self.environment(stack) if self._set_up_once(stack) is None else None
+
+    def _objects_of(self, stack: Stack) -> Sequence[str] | None:
+        """Return the addresses in the code of any stack, or None. A scan asks each stack once."""
+        cache = self._objects if self.scanning else {}
+        if stack.id not in cache:
+            cache[stack.id] = self._list_objects(stack)
+        return cache[stack.id]
+
+    def _list_objects(self, stack: Stack) -> Sequence[str] | None:
+        adapter = self.find_adapter(stack.tool)
+        if not isinstance(adapter, ListsObjects):
+            return ()
+        if self.obstacle(stack) is not None:
+            return None
+        with self.open_private() as private, self.workplace(stack, stack.preview_timeout, private) as place:
+            addresses = adapter.list_objects(place)
+        return None if isinstance(addresses, Failure) else addresses
 
     def _set_up_once(self, stack: Stack) -> Failure | None:
         if stack.id not in self._set_up:

@@ -117,6 +117,12 @@ class HelmAdapter:
 
         return destination(stack, root, environment)
 
+    def list_objects(self, place: Workplace) -> Sequence[str] | Failure:
+        """Return the addresses of what the chart renders."""
+        from sluiceway.adapters.helm.preview.other_stacks import list_objects
+
+        return list_objects(place)
+
     def propose(self, root: Path) -> list[Proposal]:
         """Return a release for each chart that no other one depends on."""
         from sluiceway.adapters.helm.chart.proposals import propose

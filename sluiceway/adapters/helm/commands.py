@@ -95,6 +95,8 @@ class RenderMode:
     """Where a first install creates CRDs: what the cluster serves before and after that."""
     cluster_kinds: frozenset[tuple[str, str]] = frozenset()
     """The kinds of the chart's ``crds`` whose objects have no namespace."""
+    knows_revision: bool = False
+    """Whether the render is a dry run of the upgrade, since objects of the chart depend on ``.Release.Revision``."""
 
     def flags(self) -> tuple[str, ...]:
         """Return the flags of ``helm template`` that say so."""
@@ -122,7 +124,8 @@ def plugin_version(root: Path) -> Command:
 def build_dependencies(copy: Path, originals: Mapping[str, str]) -> Command:
     """Package what the private ``copy`` of a chart lists into its ``charts`` directory."""
     argv = ("helm", "dependency", "build", ".")
-    return Command(argv, copy, cut=QUOTES, sieve=QuotedValues, originals=originals, chatter=_FOLLOWS_A_LINK)
+    command = Command(argv, copy, cut=QUOTES, sieve=QuotedValues, originals=originals, chatter=_FOLLOWS_A_LINK)
+    return if_recorded(command)  # older recordings built no chart just to see if an object has moved to it
 
 
 @dataclass(frozen=True, slots=True)
@@ -228,6 +231,10 @@ class Commands:
     def which_helm(self) -> Command:
         """Ask for helm's version before a render, which decides its flags."""
         return if_recorded(self._command("version", "--short"))
+
+    def which_helm_lists(self) -> Command:
+        """Ask the same for a list of the chart's objects. A replay must not take it for the stack's own preview."""
+        return if_recorded(self._command("version", "--short=true"))
 
     def release(self, revision: int | None = None) -> Command:
         """Read what helm stored for the release: for its last revision, or for the one named."""

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Literal, NamedTuple
 
 from sluiceway.adapters.helm.errors import FILE
-from sluiceway.adapters.kubernetes import goyaml
+from sluiceway.adapters.kubernetes import goyaml, helm_ownership
 from sluiceway.adapters.kubernetes.objects import (
     LiveObject,
     address_of,
@@ -20,7 +20,7 @@ from sluiceway.adapters.kubernetes.secrets import from_base64, values_of_secret
 from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.reasons import Reason, unreadable
 
-HOOK, HOOK_DELETE, POLICY = "helm.sh/hook", "helm.sh/hook-delete-policy", "helm.sh/resource-policy"
+HOOK, HOOK_DELETE, POLICY = "helm.sh/hook", "helm.sh/hook-delete-policy", helm_ownership.POLICY
 """The annotations that make an object a hook, that say when helm deletes that, and that keep an object."""
 
 BEFORE, SUCCEEDED, FAILED = "before-hook-creation", "hook-succeeded", "hook-failed"

@@ -10,6 +10,10 @@ from sluiceway.adapters.kubernetes.tool_versions import Version, dotted, read
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome, Runner
 
+_API_VERSION_FIX = (4, 1, 1)
+KEEPS_ON_NEW_API_VERSION = f"v{dotted(_API_VERSION_FIX)}"
+"""Before this, Helm 4 took an object in another apiVersion for a new one, and deleted the old one after the update."""
+
 
 def check(runner: Runner, root: Path) -> Reason | None:
     """Return why helm can't be used, or None: it can't be started, prints no version, or is too old."""
@@ -49,8 +53,21 @@ def is_helm_3(outcome: Outcome) -> bool:
     return version is not None and version.major == commands.OLDEST_HELM[0]
 
 
+def deleting_on_new_api_version(outcome: Outcome) -> str | None:
+    """Return the version that helm printed if that helm deletes an object whose apiVersion changes, else None."""
+    version = _version(outcome)
+    if version is None or version.major != _API_VERSION_FIX[0] or not version.older_than(_API_VERSION_FIX):
+        return None
+    return f"v{dotted(version.numbers)}"
+
+
 def warning(outcome: Outcome) -> str:
     """Return what is known to be wrong with the helm that printed its version; empty for nothing."""
+    if faulty := deleting_on_new_api_version(outcome):
+        return (
+            f"warning: helm {faulty} deletes an object whose apiVersion changes, so such a row is refused. "
+            f"Install {KEEPS_ON_NEW_API_VERSION} or newer."
+        )
     version = _version(outcome)
     if version is None or not version.older_than(commands.SOUND_HELM):
         return ""

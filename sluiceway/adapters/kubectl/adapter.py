@@ -113,6 +113,12 @@ class KubectlAdapter:
         """Return the stack's context, or the kubeconfig's current one."""
         return kubeconfig.destination(stack.options.get("context"), environment, working_directory(stack, root))
 
+    def list_objects(self, place: Workplace) -> Sequence[str] | Failure:
+        """Return the addresses of the manifests."""
+        from sluiceway.adapters.kubectl.pruning.other_stacks import list_objects
+
+        return list_objects(place)
+
     def propose(self, root: Path) -> list[Proposal]:
         """Return the kustomizations that no other one reads, and the directories of plain manifests."""
         from sluiceway.adapters.kubectl.proposals import propose

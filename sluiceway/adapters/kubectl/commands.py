@@ -256,6 +256,16 @@ class Commands:
         """Read them for a note alone: where that fails, nothing is said."""
         return self._attempt(*self.get_inventories().argv[1:])
 
+    def get_release(self, name: str, namespace: str) -> Command:
+        """Read the revisions of a Helm release that are not history; it may well be denied."""
+        selector = f"--selector=owner=helm,name={name},status notin (superseded,uninstalled)"
+        return self._attempt("get", "secrets", *self.target.cluster_flags(namespace), selector, "--output=json")
+
+    def deletion_times(self) -> Command:
+        """Print nothing if all named objects exist and none is being deleted. Fails if one is missing."""
+        output = "--output=jsonpath={.metadata.deletionTimestamp}{.items[*].metadata.deletionTimestamp}"
+        return self._attempt("get", *self.target.cluster_flags(), output, *self._from(NAMED))
+
     def get_pruned(self, *, namespaced: bool) -> Command:
         """Read what the prune file names. Objects that state a namespace are read without ``--namespace=``."""
         return self._command("get", *self._prune_flags(namespaced), *_LIVE, *self._from(PRUNE))

@@ -19,6 +19,7 @@ from sluiceway.adapters.kubectl.pruning.candidates import delete_file
 from sluiceway.adapters.kubectl.pruning.deletion import delete, recheck
 from sluiceway.adapters.kubectl.pruning.in_use import WAY_OUT, still_read
 from sluiceway.adapters.kubectl.pruning.planning import Pruning
+from sluiceway.adapters.kubectl.read_back import read_back
 from sluiceway.adapters.kubectl.refusals import explain_apply
 from sluiceway.adapters.kubectl.stages.applies import stages_of
 from sluiceway.adapters.kubectl.waiting import (
@@ -88,8 +89,11 @@ def _apply_and_prune(kubectl: Kubectl, plan: KubectlPlan, patience: Patience | N
     waited = wait_for(kubectl, plan, patience) if patience else Deployed()
     if isinstance(waited, Failure):
         return _nothing_deleted(_with_unpruned(waited.reason, plan), done)
+    checked = read_back(kubectl, plan, done)
+    if isinstance(checked, Failure):
+        return checked
     result = _prune(kubectl, plan, pruning, done) if pruning and pruning.deletes else Deployed(done)
-    return replace(result, notes=(*waited.notes, *result.notes))
+    return replace(result, notes=(*waited.notes, *checked.notes, *result.notes))
 
 
 def _apply(kubectl: Kubectl, plan: KubectlPlan, patience: Patience | None) -> tuple[Counter[str], str, Reason | None]:

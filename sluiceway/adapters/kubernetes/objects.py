@@ -150,6 +150,11 @@ class LiveObject:
         return self.kind == "Secret" and self.group == ""
 
     @property
+    def is_namespace(self) -> bool:
+        """Whether this is a v1 Namespace."""
+        return self.kind == "Namespace" and self.group == ""
+
+    @property
     def deletes_itself(self) -> bool:
         """Whether this is a Job that goes some time after it is done."""
         ttl = mapping(self.tree.get("spec")).get("ttlSecondsAfterFinished")

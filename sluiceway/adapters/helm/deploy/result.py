@@ -1,6 +1,7 @@
 """Tells what ``helm upgrade`` did from the release and the cluster: helm's exit code and words leave much out."""
 
 import re
+import shlex
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import Any
@@ -19,11 +20,12 @@ from sluiceway.adapters.helm.live.lookup import (
     namespace_ref,
     revision_ref,
 )
-from sluiceway.adapters.helm.manifests import ObjectRef
+from sluiceway.adapters.helm.manifests import ANY, ObjectRef
 from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.preview.readings import Readings
 from sluiceway.adapters.helm.release import History, read_history
 from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.kubernetes.missing_objects import missing_after_deploy
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
 from sluiceway.adapters.kubernetes.wording import fields_and_holders, listed
 from sluiceway.model.order import by_code_unit, sorted_unique
@@ -105,10 +107,32 @@ def _went_through(client: HelmClient, plan: HelmPlan, before: Readings) -> Deplo
             *([f"in the release, and not so in the cluster: {fields_and_holders(lost)}"] if lost else ()),
         ),
     )
+    if missing := _missing(plan, before.live, after.live, set(deletes)):
+        step = f"Then `sluiceway drift {shlex.quote(client.place.stack.id)}` gives the repair that creates it again."
+        not_done = {f"applied {address}" for address in missing}
+        done = tuple(line for line in deployed.done if line not in not_done)
+        return Failure(missing_after_deploy(missing, step), (*deployed.notes, _state(client, after.history)), done)
     if after.history.blocks and after.history.last == before.history.last + 1:  # a later one is somebody else's
         reason = rollback.blocked(client, after.history, release.read_revision(client))
         return Failure(replace(reason, what=f"helm ended well, but {reason.what}"), deployed.notes, deployed.done)
     return deployed
+
+
+def _missing(plan: HelmPlan, before: ClusterState, after: ClusterState, deletes: set[str]) -> list[str]:
+    """Return the addresses of the applied objects that are gone, or whose deletion began during the deploy.
+
+    Hooks and Jobs with a time to live may go. Of a kind that isn't served yet, or a random name, nothing is known.
+    """
+    missing = []
+    for manifest in (*plan.crds, *plan.readings.items):
+        ref = manifest.ref
+        may_go = manifest.hook or manifest.object.deletes_itself or manifest.address in deletes
+        if may_go or ANY in ref.name or ref in after.unserved:
+            continue
+        old, new = before.get(ref), after.get(ref)
+        if after.lacks(ref) or (new and new.deletion_time and not (old and old.deletion_time)):
+            missing.append(manifest.address)
+    return missing
 
 
 def _staying(deletes: set[str], before: ClusterState, after: ClusterState) -> Iterator[tuple[str, str]]:

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from sluiceway.adapters.helm.client import HelmClient
@@ -9,15 +10,25 @@ from sluiceway.adapters.helm.comparison import ObjectDiff, changed
 from sluiceway.adapters.helm.errors import ERRORS
 from sluiceway.adapters.helm.live.apply import REPLICAS, ObjectApply, as_change, stand_ins, taken_over
 from sluiceway.adapters.helm.live.lookup import ClusterState, deleted_claims
-from sluiceway.adapters.helm.manifests import MARK, POLICY, says_keep
+from sluiceway.adapters.helm.manifests import MARK, POLICY, Manifest, says_keep
 from sluiceway.adapters.helm.release import ApplyMethod
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.errors.table import NAME
-from sluiceway.adapters.kubernetes.helm_ownership import LABEL, by_hand, hand_over, name_the_release, release_of
+from sluiceway.adapters.kubernetes.helm_ownership import (
+    LABEL,
+    by_hand,
+    hand_over,
+    is_helm,
+    keep,
+    move_between_releases,
+    name_the_release,
+    release_of,
+    release_writers,
+)
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.stated_fields import Field
+from sluiceway.adapters.kubernetes.stated_fields import Field, stated_fields
 from sluiceway.adapters.kubernetes.wording import conflict_names, fields_and_holders, listed
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason, unreadable
@@ -85,6 +96,8 @@ def forecast(
     if refusal := ownership_refusal(plain, live, client.target):
         return refusal
     settled = [_settled(it, live) for it in plain]
+    if refusal := _namespace_in_use(settled, client.target):
+        return refusal
     shows, objects = client.place.shows, list(_objects(client, plain, live, method))
     own = [it for it in objects if it.before]
     turned = [changed(new, (), shows) for old, new in zip(plain, settled, strict=True) if new.op != old.op]
@@ -156,6 +169,8 @@ def _each(
 def _of_objects(settled: Sequence[ObjectDiff], live: ClusterState) -> Iterator[str]:
     for one in (it for it in settled if it.op == "forget"):
         yield f"{one.address} is no longer in the chart and stays in the cluster: its annotation {POLICY} says so"
+    for namespace in _deleted_namespaces(settled):
+        yield f"{namespace.address} is deleted with everything that is in that namespace"
     stored = [it.before for it in settled if it.before and it.op != "forget"]
     going = deleted_claims(stored, [it.after for it in settled if it.after])
     if lost := [named.address for named in going if not live.lacks(named)]:
@@ -215,13 +230,65 @@ def ownership_refusal(
             continue
         owner = _other_release(there, target)
         if owner and one.after is not None:
-            return _of_another(there, owner, installed=any(it.before for it in compared))
+            reason = _of_another(there, owner, installed=any(it.before for it in compared))
+            move = move_between_releases(there, target.release, target.namespace)
+            return reason if one.before else replace(reason, next_step=f"{reason.next_step} {move}")
         if owner and not _is_kept(one, there):
             return _would_go(there, owner)
+        if one.after is None and not _is_kept(one, there) and (manager := _taken_over_by(one.either, there)):
+            return _applied_by_another(there, manager)
         marked = release_of(there) == (target.release, target.namespace) and at_path(there.tree, LABEL) == "Helm"
         if one.op == "create" and not marked:
             unmarked.append(there)
     return _unmarked([*unmarked, *hooks], target) if unmarked else None
+
+
+def deleted_live_objects(compared: Iterable[ObjectDiff], live: ClusterState) -> list[LiveObject]:
+    """Return what helm deletes because the chart drops it; as it is stored, if the account may not read it."""
+    dropped = (diff.either for diff in compared if not diff.either.hook and _settled(diff, live).op == "delete")
+    return [live.get(stored.ref) or stored.object for stored in dropped if not live.lacks(stored.ref)]
+
+
+def keep_or_delete(objects: Sequence[LiveObject]) -> str:
+    """Return the next step for objects that the chart drops and that someone else has now."""
+    return f"Let it stay: {keep(objects)}. If it really should go: {by_hand('delete', objects)}."
+
+
+def _deleted_namespaces(settled: Iterable[ObjectDiff]) -> list[LiveObject]:
+    return [diff.either.object for diff in settled if diff.op == "delete" and diff.either.object.is_namespace]
+
+
+def _namespace_in_use(settled: Sequence[ObjectDiff], target: Target) -> Reason | None:
+    """Return the reason if the chart drops the namespace of the release, or of an object that the row lets stay."""
+    deleted = {namespace.name: namespace for namespace in _deleted_namespaces(settled)}
+    users = {diff.either.ref.namespace: diff.address for diff in reversed(settled) if diff.op != "delete"}
+    users[target.namespace] = f"the release {target.release} itself"
+    namespace = next((deleted[name] for name in deleted if name in users), None)
+    if namespace is None:
+        return None
+    return Reason(
+        "preparation-failed",
+        f"the chart drops {namespace.address}, which would take everything in it along, even {users[namespace.name]}",
+        f"Let it stay: {keep([namespace])}.",
+        names={"kind": namespace.kind, "object": namespace.name},
+    )
+
+
+def _taken_over_by(stored: Manifest, live: LiveObject) -> str | None:
+    """Return the field manager that applies an object which helm created, if helm owns only its metadata now.
+
+    A kubectl stack leaves an object so when it takes it over. One that went the other way was marked by hand.
+    """
+    marked_by = release_writers(live)
+    if not marked_by or not all(map(is_helm, marked_by)):
+        return None
+    with suppress(UnreadableFields):
+        fields = stated_fields(stored.tree, live)
+        owners = [owner for field in fields if field.path[0] != "metadata" for owner in field.holders]
+        appliers = [owner.manager for owner in owners if owner.applied_by(owner.manager)]
+        if appliers and not any(map(is_helm, owners)):
+            return appliers[0]
+    return None
 
 
 def _settled(one: ObjectDiff, live: ClusterState) -> ObjectDiff:
@@ -264,8 +331,18 @@ def _would_go(there: LiveObject, owner: str) -> Reason:
     return Reason(
         "preparation-failed",
         f"the chart drops {there.address}, which belongs to the release {owner} now: helm would delete it all the same",
-        f"Let it stay: {by_hand('annotate', [there], '--overwrite', f'{POLICY}=keep')}.",
+        f"Let it stay: {keep([there])}.",
         names=_names(there, owner),
+    )
+
+
+def _applied_by_another(live: LiveObject, manager: str) -> Reason:
+    return Reason(
+        "preparation-failed",
+        f"the chart drops {live.address}, which the field manager {manager} has taken over: helm would delete it all "
+        "the same",
+        keep_or_delete([live]),
+        names={**_names(live, ""), "manager": manager},
     )
 
 

@@ -120,6 +120,12 @@ def row_notes(client: HelmClient, readings: Readings) -> Iterator[str]:
     )
     yield from ciphertext.notes(item.tree for item in readings.items)
     yield from _hook_notes(readings)
+    changed = {diff.address for diff in readings.compared if diff.op != "same"}
+    if by_revision := [address for address in readings.drawn.by_revision if address in changed]:
+        yield (
+            f"the chart uses .Release.Revision for {listed(by_revision)}: the stack stays pending as long as each new "
+            "revision changes an object"
+        )
     if not readings.crds.items and all(item.only_a_test for item in readings.items):
         yield "the chart renders no object with these values" + ("" if readings.start else ": no release is installed")
 

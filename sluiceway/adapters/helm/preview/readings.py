@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from functools import cache
 
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import manifests, rollback
@@ -13,10 +14,11 @@ from sluiceway.adapters.helm.crds.directory import Crds
 from sluiceway.adapters.helm.hooks import Hooks
 from sluiceway.adapters.helm.live import lookup
 from sluiceway.adapters.helm.live.lookup import ClusterState, deleted_claims, key_ref, revision_ref
-from sluiceway.adapters.helm.manifests import Event, Manifest, ObjectRef
+from sluiceway.adapters.helm.manifests import ANY, Event, Manifest, ObjectRef
 from sluiceway.adapters.helm.preview.jobs import JobReport, report_on_jobs, start_reading_jobs
 from sluiceway.adapters.helm.preview.refusals import (
     failed_install,
+    lost_by_this_helm,
     other_version,
     rendered_twice,
     unnamed_object,
@@ -116,7 +118,8 @@ def read_all(client: HelmClient) -> Readings | Reason:
     report = report_on_jobs(client, jobs, readings.items if isinstance(readings, Readings) else ())
     if isinstance(readings, Reason):
         return readings
-    return unnamed_object(readings.compared) or replace(readings, jobs=report)
+    refusal = unnamed_object(readings.compared) or lost_by_this_helm(version(), readings.compared)
+    return refusal or replace(readings, jobs=report)
 
 
 def with_live(client: HelmClient, readings: Readings) -> Readings | Reason:
@@ -135,6 +138,7 @@ def _which_helm(client: HelmClient) -> Callable[[], Outcome]:
     shared, command = client.place.shared, client.commands.which_helm()
     running = None if command.argv in shared else client.start(command)
 
+    @cache
     def wait() -> Outcome:
         outcome = running.wait() if running else Outcome("exited", 0, shared[command.argv].encode())
         if succeeded(outcome):
@@ -194,7 +198,9 @@ def _with_drawn_and_live(client: HelmClient, readings: Readings) -> Readings | R
     """Where a deploy has something to do: read the cluster, and side by side with that find what the chart draws."""
     ignored, pending = client.target.ignored, readings.is_pending
     # A drawn value in an ignored field is no change, but a repair renders it.
-    second = SecondRender.start(client, readings.items, readings.mode, pending=pending or bool(ignored))
+    second = SecondRender.start(
+        client, readings.items, readings.mode, pending=pending or bool(ignored), suspect=_may_hide_revision(readings)
+    )
     found = with_live(client, readings) if pending and not second.numbered else readings
     drawn = second.finish()
     if isinstance(drawn, Reason):
@@ -202,10 +208,26 @@ def _with_drawn_and_live(client: HelmClient, readings: Readings) -> Readings | R
     if isinstance(found, Reason):
         return found
     found = replace(found, drawn=drawn)
-    if drawn.paths:
+    if drawn.by_revision:
+        found = replace(found, mode=replace(found.mode, knows_revision=True))
+    if drawn.paths or drawn.by_revision:
         stored = drawn.stored(manifests.placed(found.stored, found.mode.cluster_kinds))
         found = replace(found, items=drawn.items, compared=compare(stored, drawn.items, ignored))
-    return with_live(client, found) if second.numbered and found.is_pending else found  # only now are the names known
+    new_names = {item.ref for item in found.items if ANY not in item.ref.name} - {item.ref for item in readings.items}
+    if found.is_pending and (second.numbered or new_names):  # only now are the names known
+        return with_live(client, replace(found, live=ClusterState()))
+    return found
+
+
+def _may_hide_revision(readings: Readings) -> bool:
+    """Tell whether a pending row may miss what the revision does, since ``helm template`` renders revision 1.
+
+    Against revision 1 nothing of it differs. Against a later one a field shows as changed, but a name as the wrong one.
+    """
+    if readings.start is None or not readings.is_pending:
+        return False
+    plain = (diff for diff in readings.compared if not diff.either.hook)
+    return readings.start.revision == 1 or any(diff.op not in ("same", "update") for diff in plain)
 
 
 def _wanted(client: HelmClient, readings: Readings) -> Iterator[ObjectRef]:

@@ -9,6 +9,7 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 
 from sluiceway.adapters.exits import succeeded
+from sluiceway.adapters.helm import versions
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import Capabilities, RenderMode
 from sluiceway.adapters.helm.comparison import ObjectDiff, compare, duplicates
@@ -21,10 +22,11 @@ from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import Manifest
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.helm_ownership import HAND_OVER, name_the_release, release_of
-from sluiceway.adapters.kubernetes.objects import is_built_in, mapping, text
+from sluiceway.adapters.kubernetes.helm_ownership import HAND_OVER, move_between_releases, name_the_release, release_of
+from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in, mapping, text
+from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason
-from sluiceway.processes import Running
+from sluiceway.processes import Outcome, Running
 
 _LONGEST_VERSION = 128
 _ROOM = 1024 * 1024 * 3 // 4
@@ -62,11 +64,38 @@ def unnamed_object(compared: Iterable[ObjectDiff]) -> Reason | None:
     )
 
 
+def lost_by_this_helm(version: Outcome, compared: Iterable[ObjectDiff]) -> Reason | None:
+    """Return the reason if an object changes its apiVersion, and the helm of that ``version`` would then delete it."""
+    faulty = versions.deleting_on_new_api_version(version)
+    if faulty is None:
+        return None
+    pairs = ((diff.before, diff.after) for diff in compared if diff.before and diff.after and not diff.after.hook)
+    addresses = [after.address for before, after in pairs if before.ref.api_version != after.ref.api_version]
+    if not addresses:
+        return None
+    return Reason(
+        "tool-too-old",
+        f"helm {faulty} deletes an object whose apiVersion changes, and the chart changes that of {listed(addresses)}",
+        f"Install helm {versions.KEEPS_ON_NEW_API_VERSION} or newer.",
+        names={
+            "tool": "helm",
+            "found": faulty,
+            "needed": versions.KEEPS_ON_NEW_API_VERSION,
+            "objects": ", ".join(addresses),
+        },
+    )
+
+
 def failed_install(client: HelmClient, reason: Reason, mode: RenderMode) -> Reason:
     """Return why a render failed. Helm names one object that lacks the release's marks; a person needs them all."""
     if reason.next_step == ERRORS["not-owned"].next:
         namespace = reason.names.get("owner_namespace", client.target.namespace)
-        return replace(reason, next_step=name_the_release(reason.names["owner"], namespace))
+        step = name_the_release(reason.names["owner"], namespace)
+        if {"kind", "object"} <= reason.names.keys():
+            metadata = {"name": reason.names["object"], "namespace": reason.names.get("namespace")}
+            owned = LiveObject({"kind": reason.names["kind"], "metadata": metadata})
+            step += f" {move_between_releases(owned, client.target.release, client.target.namespace)}"
+        return replace(reason, next_step=step)
     told = unserved.capabilities(client, mode) if reason.next_step.startswith(HAND_OVER) else None
     if not isinstance(told, Capabilities):
         return reason

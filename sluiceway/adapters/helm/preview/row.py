@@ -14,6 +14,7 @@ from sluiceway.adapters.helm.destination import SERVER_VARIABLE, chosen_context,
 from sluiceway.adapters.helm.live.forecast import Forecast, forecast
 from sluiceway.adapters.helm.manifests import ANY, Manifest
 from sluiceway.adapters.helm.preview.notes import deploy_notes, only_stored_hooks, row_notes
+from sluiceway.adapters.helm.preview.other_stacks import check_deletes
 from sluiceway.adapters.helm.preview.plan import HelmPlan, deleted_objects, other_seals, seals
 from sluiceway.adapters.helm.preview.readings import Readings, read_all, with_live
 from sluiceway.adapters.helm.preview.refusals import too_large, unserved_version
@@ -69,10 +70,14 @@ def _row(client: HelmClient, readings: Readings, *, keep: bool) -> Preview | Rea
         )
         if isinstance(hooked, Reason):
             return hooked
+        on_other_stacks = check_deletes(client, readings)
+        if isinstance(on_other_stacks, Reason):
+            return on_other_stacks
         with_lines = with_live_values(_with_stored_hooks(hooked.changes, readings), expected.held)
         changes = kinds.marked(with_holders(with_lines, expected.held))
         drawn = readings.drawn.notes(readings.event, readings.stored, live, client.target.ignored)
-        notes = [*hooked.notes, *drawn, *expected.notes(), *deploy_notes(client, readings, expected), *notes]
+        on_objects = (*expected.notes(), *on_other_stacks)
+        notes = [*hooked.notes, *drawn, *on_objects, *deploy_notes(client, readings, expected), *notes]
     job_notes = () if keep and client.target.wait else readings.jobs.notes  # a deploy's wait says it
     return HelmPreview(
         Diff(client.place.stack.id, changes),

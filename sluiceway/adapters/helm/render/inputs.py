@@ -3,7 +3,7 @@
 import hashlib
 import re
 import zlib
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from io import BytesIO
 from pathlib import Path, PurePosixPath
 
@@ -18,6 +18,7 @@ _RENDERED = (charts.FILE, charts.OLDER_FILE, values.FILE, "templates", "charts")
 _NEVER_READ = frozenset({".git", "README.md", "NOTES.txt"})
 _ACTION = re.compile(rb'\{\{(?:-?\s?/\*.*?(?:\*/|\Z)|((?:"(?:[^"\\\n]|\\.)*+"?|[^}]|\}(?!\}))*+))', re.DOTALL)
 _WORD = re.compile(rb"[.$]?\w+")
+_REVISION = re.compile(rb'[."]Revision\b')
 
 File = tuple[PurePosixPath, bytes | None]
 """A file by its path in the repo, or below a package there; None for one that can't be read."""
@@ -28,14 +29,32 @@ def words(client: HelmClient) -> frozenset[str] | None:
 
     None where some of the chart can't be read here.
     """
-    tree, root = client.charts, client.place.root
-    if not tree or any(it.is_remote for chart in tree for it in charts.listed(root / chart, root)):
+    if _is_remote(client):
         return None
     files = [*_of_the_chart(client), *_of_the_stack(client)]
-    if any(data is None or path.suffix == _PACKAGE for path, data in files):
+    if not _are_readable(files):
         return None
     actions = b" ".join(action for _, data in files if data for action in _ACTION.findall(data))
     return frozenset(word.decode() for word in set(_WORD.findall(actions)))
+
+
+def names_revision(client: HelmClient) -> bool | None:
+    """Tell whether the inputs name the revision. None if those that can be read don't, and others can't be read."""
+    files = [*_of_the_chart(client), *_of_the_stack(client)]
+    texts = (data for _, data in files if data and b"Revision" in data)
+    if any(_REVISION.search(action) for data in texts for action in _ACTION.findall(data)):
+        return True
+    return False if _are_readable(files) and not _is_remote(client) else None
+
+
+def _is_remote(client: HelmClient) -> bool:
+    """Tell whether the chart, or one that it depends on, comes from a repository."""
+    tree, root = client.charts, client.place.root
+    return not tree or any(listed.is_remote for chart in tree for listed in charts.listed(root / chart, root))
+
+
+def _are_readable(files: Iterable[File]) -> bool:
+    return not any(data is None or path.suffix == _PACKAGE for path, data in files)
 
 
 def digest(client: HelmClient) -> str:

@@ -30,11 +30,13 @@ class DrawnValues:
     """A render with marks, and of each object that has some their paths.
 
     ``inputs`` is the digest of chart and values: a mark may hide a person's text too, as in ``user:drawn@host``.
+    ``by_revision`` are the addresses of the objects that ``helm template`` gets wrong, since it knows no revision.
     """
 
     items: Sequence[Manifest] = field(default=(), repr=False)
     paths: Mapping[Key, tuple[Path, ...]] = field(default_factory=dict, repr=False)
     inputs: str = field(default="", repr=False)
+    by_revision: tuple[str, ...] = ()
 
     def marked(self, render: Sequence[Manifest]) -> list[Manifest]:
         """Return another render of the chart with the same marks."""
@@ -117,10 +119,15 @@ def _paired(ours: Sequence[Manifest], others: Sequence[Manifest]) -> Iterator[tu
         yield None if item.only_a_test else named.get(item.key) or (alike.popleft() if alike else None), item
 
 
+def is_renumbered(first: str, second: str, revision: int) -> bool:
+    """Tell whether two strings differ only in that the second has ``revision`` where the first has a 1."""
+    parts = zip_longest(_NUMBERS.split(first), _NUMBERS.split(second))
+    return all(old == new or (old, new) == ("1", str(revision)) for old, new in parts)
+
+
 def _name(first: str, second: str, revision: int) -> str:
     """Return the name that the revision gives, or else the words that every draw of the name begins with."""
-    parts = zip_longest(_NUMBERS.split(first), _NUMBERS.split(second))
-    if all(one == other or (one, other) == ("1", str(revision)) for one, other in parts):
+    if is_renumbered(first, second, revision):
         return second
     words = zip(first.split("-")[:-1], second.split("-"), strict=False)
     fixed = takewhile(lambda pair: pair[0] == pair[1] and not _OF_A_TIME.search(pair[0]), words)

@@ -4,11 +4,13 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
+from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubectl.ownership.claims import Claims
 from sluiceway.adapters.kubernetes import field_managers
 from sluiceway.adapters.kubernetes.errors.table import NAME
-from sluiceway.adapters.kubernetes.helm_ownership import release_of
+from sluiceway.adapters.kubernetes.helm_ownership import POLICY, is_kept, release_of
 from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, Entry, entries_of
+from sluiceway.adapters.kubernetes.neighbours import HELM, release_of_stack, stacks_in_cluster
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, edits_of
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.wording import listed
@@ -31,14 +33,18 @@ def with_holders(change: Change, found: Claims) -> Change:
 
 
 def notes(
-    changes: Sequence[Change], live: Iterable[LiveObject], unchanged: Sequence[LiveObject], deploy: str
+    place: Workplace,
+    changes: Sequence[Change],
+    live: Iterable[LiveObject],
+    unchanged: Sequence[LiveObject],
+    deploy: str,
 ) -> Iterator[str]:
     """Yield what there is to say of the takeovers among ``changes``, and of those that are ``unchanged``."""
     if any(change.op == "none" for change in changes):
         yield "a takeover without an update changes only kubectl's own last-applied-configuration annotation"
     yield from _of_unchanged(unchanged, deploy)
     taken = {change.address for change in changes if change.tracking == "import"}
-    yield from _of_releases([*unchanged, *(it for it in live if it.address in taken)])
+    yield from _of_releases(place, [*unchanged, *(it for it in live if it.address in taken)])
 
 
 def _of_unchanged(objects: Iterable[LiveObject], deploy: str) -> Iterator[str]:
@@ -52,10 +58,23 @@ def _of_unchanged(objects: Iterable[LiveObject], deploy: str) -> Iterator[str]:
         yield f"{deploy} takes over {number(len(addresses), 'unchanged object')} {whose}: {which}"
 
 
-def _of_releases(objects: Iterable[LiveObject]) -> Iterator[str]:
-    """Warn once of each Helm release whose objects are taken over."""
-    for name, namespace in dict.fromkeys(map(release_of, objects)):
-        if re.fullmatch(NAME, name) and re.fullmatch(NAME, namespace):
+def _of_releases(place: Workplace, objects: Sequence[LiveObject]) -> Iterator[str]:
+    """Warn once of each Helm release whose objects are taken over. One that is a stack is in use, and must stay."""
+    releases = [
+        release
+        for release in dict.fromkeys(map(release_of, objects))
+        if all(re.fullmatch(NAME, part) for part in release)
+    ]
+    stacks = {release_of_stack(stack): stack.id for stack in stacks_in_cluster(place, HELM)} if releases else {}
+    at_risk = {release_of(live) for live in objects if not is_kept(live)}
+    for name, namespace in releases:
+        stack = stacks.get((name, namespace))
+        if stack and (name, namespace) in at_risk:
+            yield (
+                f"what is taken over comes from the release of the stack {stack}. Take it out of that chart: the "
+                f"preview of {stack} then gives the command that sets {POLICY}=keep, so that helm leaves it"
+            )
+        elif not stack:
             yield (
                 f"the Helm release {namespace}/{name} still lists what is taken over from it, and `helm uninstall` "
                 "would delete that. To make Helm forget the release and keep its objects: "

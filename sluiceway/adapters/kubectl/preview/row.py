@@ -129,7 +129,7 @@ def _upkeep(saved: SavedSet, pairing: Pairing, owners: Ownership, *, keep: bool)
     found = find_leftovers(pairing.pairs, target.manager, {change.address for change in owners.changes}, target.ignored)
     deploy = "the deploy" if owners.changes or keep else f"`sluiceway deploy {shlex.quote(kubectl.place.stack.id)}`"
     notes = [*grouped_notes(found.left), *owners.notes]
-    notes += takeover.notes(owners.changes, pairing.readings.live, found.taken_over, deploy)
+    notes += takeover.notes(kubectl.place, owners.changes, pairing.readings.live, found.taken_over, deploy)
     unowned = bool(found.unheld or found.taken_over)
     stale = any(kubectl.is_inventory(diff.either) for diff in pairing.readings.diffs)
     if keep:  # this deploy sees to the rest

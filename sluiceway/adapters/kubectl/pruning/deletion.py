@@ -15,6 +15,7 @@ from sluiceway.adapters.kubectl.pruning.candidates import delete_file, read_one_
 from sluiceway.adapters.kubectl.pruning.inventory import objects_text
 from sluiceway.adapters.kubectl.pruning.other_stacks import listed_uses, read_inventories
 from sluiceway.adapters.kubectl.pruning.planning import Pruning
+from sluiceway.adapters.kubectl.pruning.releases import release_uses
 from sluiceway.adapters.kubectl.pruning.rules import Rules, by_object, changed_since
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
@@ -31,6 +32,7 @@ def recheck(kubectl: Kubectl, pruning: Pruning) -> _ByAddress | Reason:
     there = _read(kubectl, pruning)
     if isinstance(there, Reason):
         return there
+    in_releases = list(release_uses(kubectl, there.values()))
     inventories = read_inventories(kubectl, pruning.inventory)
     if isinstance(inventories, Reason):
         return inventories
@@ -43,7 +45,7 @@ def recheck(kubectl: Kubectl, pruning: Pruning) -> _ByAddress | Reason:
             "Preview again; what should go is still listed.",
             names={"inventory": address},
         )
-    rules = Rules(kubectl.manifests, kubectl.target.manager, own, others)
+    rules = Rules(kubectl.manifests, kubectl.target.manager, own, [*others, *in_releases])
     for planned in (candidate.live for candidate in pruning.deletes):
         live = there.get(planned.address)
         if live and (why := changed_since(planned, live, rules.manager) or _kept_now(live, rules)):

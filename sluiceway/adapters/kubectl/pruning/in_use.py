@@ -118,12 +118,17 @@ def still_read(
 
 
 def still_needed(deletes: Sequence[Candidate], pairing: Pairing, *, waits: bool) -> Iterator[str]:
-    """Yield a warning for each delete that a live object of the set refers to, unless the deploy waits that out."""
+    """Yield a warning for each delete that the manifests refer to, or old pods that the deploy doesn't wait out."""
     safe = _rolled_out(pairing) if waits else set()
-    stated = _users(_as_stated(each.manifest, each.live) for each in pairing.pairs if each.address in safe)
-    users = _users(live for live in pairing.live if live.address not in safe) | stated
+    stated = _users(_as_stated(each.manifest, each.live or each.created) for each in pairing.pairs)
+    users = _users(live for live in pairing.live if live.address not in safe)
     for address in (candidate.live.address for candidate in deletes):
-        if address in users:
+        if address in stated:
+            yield (
+                f"{address} is deleted, but {stated[address]} in the manifests still refers to it: new pods that "
+                "require it will not start. Put it back, or remove the reference"
+            )
+        elif address in users:
             yield (
                 f"{address} is deleted, and {users[address]} referred to it so far: its pods may need it, at least "
                 "until a rollout is over. Taking it out one deploy later is safer"

@@ -1,7 +1,7 @@
-"""Which objects other stacks need: by the other inventories of the namespace, and by ``sluiceway.yaml``."""
+"""Which objects other stacks need: by other inventories, by ``sluiceway.yaml``, and by Helm releases."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
@@ -17,9 +17,17 @@ from sluiceway.adapters.kubectl.pruning.inventory import (
     is_inventory,
     own_name,
 )
+from sluiceway.adapters.kubectl.pruning.releases import release_uses
 from sluiceway.adapters.kubectl.pruning.rules import Candidate, OtherUse, by_object
 from sluiceway.adapters.kubernetes.managed_fields import entries_of
-from sluiceway.adapters.kubernetes.objects import LiveObject, text
+from sluiceway.adapters.kubernetes.neighbours import (
+    HELM,
+    KUBECTL,
+    Neighbour,
+    render_neighbours,
+    stacks_in_cluster,
+)
+from sluiceway.adapters.kubernetes.objects import LiveObject, address_of, text
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
@@ -36,20 +44,43 @@ _IF_RENAMED = (
 )
 
 
-def read_other_uses(
-    kubectl: Kubectl, own: Inventory, candidates: Sequence[Candidate]
-) -> tuple[list[OtherUse], list[str]] | Reason:
-    """Return what others need, and a note where the inventories may not be listed."""
+@dataclass(frozen=True, slots=True)
+class OtherUses:
+    """What others need, a note if the inventories may not be listed, and the stacks of the same cluster."""
+
+    uses: Sequence[OtherUse] = ()
+    notes: Sequence[str] = ()
+    neighbours: Sequence[Neighbour] = ()
+
+
+def read_other_uses(kubectl: Kubectl, own: Inventory, candidates: Sequence[Candidate]) -> OtherUses | Reason:
+    """Read the other inventories, render the other stacks, and read the releases that candidates are marked for."""
     objects = _list_inventories(kubectl)
     if isinstance(objects, Reason):
         return objects
-    stated, rendered = _in_manifests(kubectl, own, [candidate.live for candidate in candidates])
+    live = [candidate.live for candidate in candidates]
+    stated, rendered = _in_manifests(kubectl, own, live)
     needed = {use.ref.identity for use in stated}
     uses = [
         replace(use, advice=_LET_GO) if use.inventory in rendered and use.ref.identity not in needed else use
         for use in _in_inventories(kubectl.place, objects or (), own)
     ]
-    return [*uses, *stated], [_NOT_LISTED] if objects is None else []
+    charts = render_neighbours(kubectl.place, stacks_in_cluster(kubectl.place, HELM))
+    uses += (*stated, *_in_charts(charts, live), *release_uses(kubectl, live))
+    return OtherUses(uses, [_NOT_LISTED] if objects is None else [], [*rendered.values(), *charts])
+
+
+def list_objects(place: Workplace) -> tuple[str, ...] | Failure:
+    """Return the addresses of a stack's manifests. One has no namespace if neither it nor the options name one."""
+    kubectl = Kubectl.at(place)
+    stated = _stated_by(kubectl)
+    if isinstance(stated, Failure):
+        return () if stated.reason.detail == "empty-set" else stated
+    return _addresses(stated, kubectl.target.namespace)
+
+
+def _addresses(stated: Iterable[ObjectRef], home: str | None) -> tuple[str, ...]:
+    return tuple(address_of(ref.group, ref.kind, ref.namespace or home, ref.name) for ref in stated)
 
 
 def read_inventories(kubectl: Kubectl, planned: Inventory) -> tuple[Inventory, list[OtherUse]] | Reason:
@@ -125,26 +156,34 @@ def _advice(place: Workplace, inventory: str, stack: str) -> str:
     return f"; it is of a former name of the repository: deploy {stack}, which takes it over" if is_former else ""
 
 
-def _in_manifests(kubectl: Kubectl, own: Inventory, candidates: list[LiveObject]) -> tuple[list[OtherUse], set[str]]:
-    """Render the other stacks of the same cluster. Return what they state, and the inventories of those that render."""
-    uses, inventories, alike = list[OtherUse](), set[str](), by_name(candidates)
-    for stack in (each for each in kubectl.place.neighbours if each.tool == kubectl.place.stack.tool):
+def _in_manifests(
+    kubectl: Kubectl, own: Inventory, candidates: list[LiveObject]
+) -> tuple[list[OtherUse], dict[str, Neighbour]]:
+    """Render the other stacks of the same cluster. Return what they state, and those that render by inventory."""
+    uses, rendered, alike = list[OtherUse](), dict[str, Neighbour](), by_name(candidates)
+    for stack in stacks_in_cluster(kubectl.place, KUBECTL):
         other = Kubectl.at(replace(kubectl.place, stack=stack))
-        if other.target.context != kubectl.target.context:
-            continue
         stated = _stated_by(other)
         if isinstance(stated, Failure):
             by = f"the stack {stack.id}, which can't be rendered, perhaps"
             uses += (OtherUse(ObjectRef.of(live), by) for live in candidates if stated.reason.detail != "empty-set")
             continue
-        inventories.add(own_name(other.place))
         home = own.home if other.target.namespace == kubectl.target.namespace else other.target.namespace
+        rendered[own_name(other.place)] = Neighbour(stack, _addresses(stated, home))
         for ref in (replace(each, namespace=each.namespace or home) for each in stated):
             uses.append(OtherUse(ref, f"the stack {stack.id}"))
             if ref.namespace is None:  # it may be any
                 by = f"the stack {stack.id}, which names no namespace, perhaps"
                 uses += (OtherUse(ObjectRef.of(live), by) for live in alike.get((ref.group, ref.kind, ref.name), ()))
-    return uses, inventories
+    return uses, rendered
+
+
+def _in_charts(charts: Sequence[Neighbour], candidates: Iterable[LiveObject]) -> Iterator[OtherUse]:
+    for live in candidates:
+        if chart := next((chart for chart in charts if chart.has(live)), None):
+            yield OtherUse(ObjectRef.of(live), f"the stack {chart.stack.id}")
+        elif chart := next((chart for chart in charts if chart.may_have(live)), None):
+            yield OtherUse(ObjectRef.of(live), f"the stack {chart.stack.id}, which can't be rendered, perhaps")
 
 
 def _stated_by(other: Kubectl) -> list[ObjectRef] | Failure:

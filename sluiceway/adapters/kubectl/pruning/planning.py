@@ -20,8 +20,9 @@ from sluiceway.adapters.kubectl.pruning.inventory import (
     leaving_mark,
     objects_text,
 )
-from sluiceway.adapters.kubectl.pruning.other_stacks import earlier_inventories, read_other_uses
+from sluiceway.adapters.kubectl.pruning.other_stacks import OtherUses, earlier_inventories, read_other_uses
 from sluiceway.adapters.kubectl.pruning.rules import Candidate, Rules
+from sluiceway.adapters.kubernetes.neighbours import namespace_users
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
@@ -57,10 +58,11 @@ def plan_pruning(kubectl: Kubectl) -> Pruning | Failure:
         return Failure(found)
     # A stack with a generator nearly always has a generated one: who else needs that is read when it is due.
     later = generated_among(found.live, manifests)
-    others = read_other_uses(kubectl, inventory, found.live) if len(later) < len(found.live) else ([], [])
+    others = read_other_uses(kubectl, inventory, found.live) if len(later) < len(found.live) else OtherUses()
     if isinstance(others, Reason):
         return Failure(others)
-    deletes, kept, notes = Rules(manifests, kubectl.target.manager, inventory, others[0]).sort(found.live)
+    deletes, kept, notes = Rules(manifests, kubectl.target.manager, inventory, others.uses).sort(found.live)
+    notes += namespace_users((candidate.live for candidate in deletes), others.neighbours)
     objects = objects_text([*manifests, *(candidate.listed for candidate in (*deletes, *kept))])
     if not fits(objects):
         return Failure(_overfull(kubectl.place.stack.id, len(manifests), len(deletes) + len(kept)))
@@ -72,7 +74,7 @@ def plan_pruning(kubectl: Kubectl) -> Pruning | Failure:
         leaving_mark(candidate.listed for candidate in deletes),
         deletes=tuple(candidate for candidate in deletes if candidate.live.address not in later),
         generated=tuple(candidate for candidate in deletes if candidate.live.address in later),
-        notes=(*map(_taken_over, inventory.former), *found.notes, *others[1], *notes),
+        notes=(*map(_taken_over, inventory.former), *found.notes, *others.notes, *notes),
         behind=not (labelled and stated <= {ref.identity for ref in inventory.listed}),
     )
 
@@ -112,8 +114,8 @@ def settle_deletes(kubectl: Kubectl, pruning: Pruning, pairing: Pairing, *, chan
         others = read_other_uses(kubectl, pruning.inventory, due)
         if isinstance(others, Reason):
             return others
-        due, _, said = Rules(kubectl.manifests, kubectl.target.manager, pruning.inventory, others[0]).sort(due)
-        notes += (*others[1], *said)
+        due, _, said = Rules(kubectl.manifests, kubectl.target.manager, pruning.inventory, others.uses).sort(due)
+        notes += (*others.notes, *said)
     deletes, kept = _without_the_set((*pruning.deletes, *due), pairing)
     checked = {each.live.address for each in due}  # against the pods themselves
     needed = still_needed([it for it in deletes if it.live.address not in checked], pairing, waits=kubectl.target.wait)

@@ -11,8 +11,10 @@ from functools import cached_property
 from sluiceway.adapters.kubectl.manifests.documents import Manifest, Names, ObjectRef
 from sluiceway.adapters.kubectl.pruning.inventory import Inventory, is_inventory
 from sluiceway.adapters.kubernetes import crd
+from sluiceway.adapters.kubernetes.helm_ownership import is_helm
 from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
+from sluiceway.model.trees import leaves
 
 KEEP_ANNOTATION = "sluiceway.dev/prune"
 KEEP_VALUE = "disabled"
@@ -75,7 +77,7 @@ class Rules:
         if why := self._protected(live) or self._not_ours(live) or self._needed(live):
             return why
         other = self._uses.of(live)
-        return f"{other.by} holds it{other.advice}" if other else None
+        return f"{other.by} holds it{other.advice}" if other else self._applied_by_another(live)
 
     @cached_property
     def _stated(self) -> Names[Manifest]:
@@ -111,6 +113,22 @@ class Rules:
             )
         names = ", ".join(dict.fromkeys(entry.manager for entry in entries if entry.manager)) or "someone else"
         return f"the field manager {self.manager} no longer applies it; it is held by {names}"
+
+    def _applied_by_another(self, live: LiveObject) -> str | None:
+        """Find a later manager that applies all of the stack's fields too, such as a stack of another repo.
+
+        An apply that changes no value leaves no time, so such an entry came after the one that set the values. An
+        earlier one is the stack's own former ``fieldManager``. Whether helm still has the object, its release tells.
+        """
+        appliers = [entry for entry in entries_of(live) if entry.applied_by(entry.manager) and not is_helm(entry)]
+        own = next((entry for entry in appliers if entry.manager == self.manager), None)
+        if own is None or own.time is None:
+            return None
+        for entry in appliers:
+            is_later = entry.time is None or entry.time > own.time
+            if is_later and set(leaves(own.fields)) <= set(leaves(entry.fields)):
+                return f"the field manager {entry.manager} applies it too; if nothing needs it, delete it by hand"
+        return None
 
     def _needed(self, live: LiveObject) -> str | None:
         if (live.group, live.kind) == _NAMESPACE:

@@ -11,7 +11,7 @@ from sluiceway.adapters.helm.preview import refusals
 from sluiceway.model.results import Failure
 from sluiceway.processes import Outcome
 from tests.adapters.helm.answering import exited, printed, world
-from tests.adapters.helm.made import config, manifest, stored
+from tests.adapters.helm.made import Tree, config, made, manifest, stored
 from tests.adapters.helm.scenes import PreviewScene
 
 NOISE = hashlib.shake_128().digest(9_000)
@@ -98,3 +98,28 @@ def test_nothing_is_concluded_where_helm_can_not_tell(scene: PreviewScene, shown
 def test_a_local_chart_is_the_one_that_is_there(scene: PreviewScene) -> None:
     scene.row()
     assert not any("show" in line for line in scene.runner.lines)
+
+
+@pytest.mark.parametrize(
+    ("version", "refused"),
+    [
+        ("v3.21.4", False),
+        ("v4.0.0-rc.1", True),
+        ("v4.0.5+conda-forge+g2e8a9f3", True),
+        ("v4.1.0", True),
+        ("v4.1.1", False),
+    ],
+)
+def test_a_new_api_version_is_refused_if_this_helm_would_delete_the_object(
+    tmp_path: Path, version: str, refused: bool
+) -> None:
+    old, new = (made("Database", "main", f"old.example/{name}") for name in ("v1beta1", "v1"))
+
+    def preview(after: Tree, name: str) -> Preview | Failure:
+        render, release = printed(manifest(after)), printed(stored(old))
+        return PreviewScene(tmp_path / name, render=render, release=release, which=printed(version)).run()
+
+    result = preview(new, "version")
+    objects = result.reason.names["objects"] if isinstance(result, Failure) else None
+    assert objects == ("Database.old.example/shop/main" if refused else None)
+    assert isinstance(preview({**old, "spec": {"size": 2}}, "field"), Preview)

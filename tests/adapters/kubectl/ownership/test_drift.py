@@ -78,7 +78,7 @@ def test_a_release_of_many_objects_has_two_short_notes() -> None:
     marks = {"meta.helm.sh/release-name": "web", "meta.helm.sh/release-namespace": "t"}
     objects = [live(name=f"c{n}", metadata=held_by(entry("helm", MADE), annotations=marks)) for n in range(120)]
 
-    taken, release = takeover.notes([], objects, objects, "the deploy")
+    taken, release = takeover.notes(workplace(), [], objects, objects, "the deploy")
 
     assert taken.startswith("the deploy takes over 120 unchanged objects from helm: ConfigMap/t/c0, ")
     assert taken.endswith(" and 115 more")

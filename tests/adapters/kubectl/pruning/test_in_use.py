@@ -6,7 +6,7 @@ import pytest
 
 from sluiceway.adapters.kubectl.cluster.readings import Pair, Pairing
 from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
-from sluiceway.adapters.kubectl.pruning.in_use import generated_after_wait, generated_due, still_read
+from sluiceway.adapters.kubectl.pruning.in_use import generated_after_wait, generated_due, still_needed, still_read
 from sluiceway.adapters.kubectl.pruning.rules import Candidate
 from sluiceway.model.reasons import Reason
 from tests.adapters.kubectl.made import live, manifest
@@ -67,3 +67,11 @@ def test_pods_whose_age_no_status_tells_keep_it(kind, version, status):
         there = live(kind, version=version, status=now)
         pairs = (Pair(manifest(kind, version=version), there, address=there.address),)
         assert generated_after_wait(kubectl(), GENERATED, Pairing(pairs, None, "t"), [])[0] == due
+
+
+@pytest.mark.parametrize("waits", [False, True])
+def test_a_delete_that_the_manifests_still_refer_to_says_so(waits):
+    used = [Candidate(ObjectRef.of(each), each) for each in (OLD, NEW)]
+    *old, new = still_needed(used, pairing(workload("Deployment", {}, OLD), {}), waits=waits)
+    assert new.startswith(f"{NEW.address} is deleted, but Deployment.apps/t/db in the manifests still refers to it")
+    assert ["referred to it so far" in note for note in old] == ([] if waits else [True])

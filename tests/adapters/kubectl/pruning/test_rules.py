@@ -386,3 +386,17 @@ def test_what_is_generated_is_told_by_its_name(kind: str, name: str, generated: 
     gone = Candidate(ObjectRef("v1", kind, None, name), live(kind, name))
 
     assert bool(generated_among([gone], [manifest(name="conf-00aa00aa")])) is generated
+
+
+@pytest.mark.parametrize(
+    ("other", "kept"),
+    [
+        (applied(manager="team-b"), True),
+        (applied(manager="team-b", time="2026-03-01T00:00:00Z"), True),
+        (applied(manager="former-name", time="2026-01-01T00:00:00Z"), False),
+        (applied({"f:metadata": {"f:labels": {}}}, manager="labeller"), False),
+    ],
+)
+def test_what_a_later_manager_applies_whole_is_kept(other: dict[str, Any], kept: bool) -> None:
+    shared = live(metadata=held_by(applied(time="2026-02-01T00:00:00Z"), other))
+    assert ("applies it too" in why(shared)) == kept

@@ -1,0 +1,72 @@
+"""Compares ``helm template``, in which ``.Release.Revision`` is always 1, with a dry run of the upgrade."""
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+
+from sluiceway.adapters.helm.manifests import Manifest, decoded_secret
+from sluiceway.adapters.helm.render.random_values import is_renumbered
+from sluiceway.model.order import sorted_unique
+from sluiceway.model.trees import MISSING, at_path, changed_paths, same
+
+_FIRST_REVISION = re.compile(r"[-.](?:r|v|rev)?1(?:-|\Z)")
+
+
+@dataclass(frozen=True, slots=True)
+class Render:
+    """The objects of a render, and the revision that it was made for."""
+
+    items: Sequence[Manifest] = field(repr=False)
+    revision: int
+
+
+def has_numbered_name(first: Iterable[Manifest], release: str) -> bool:
+    """Tell whether the name of an object of an upgrade looks as if it held revision 1."""
+    names = (manifest.object.name for manifest in first if manifest.made_by("upgrade"))
+    return any(_FIRST_REVISION.search(name.replace(release, "", 1)) for name in names)
+
+
+def changes_objects(first: Iterable[Manifest], upgrade: Render, *, may_draw: bool) -> bool:
+    """Tell whether the revision seems to change the objects of a chart, or which hooks it has.
+
+    If the chart ``may_draw`` random values, a value that differs counts only if it holds the revision's number.
+    """
+    first = list(first)
+    before, after = _plain(first), _plain(upgrade.items)
+    if before.keys() != after.keys() or _hook_kinds(first) != _hook_kinds(upgrade.items):
+        return True
+    for address, manifest in before.items():
+        old, new = (
+            decoded_secret(side.tree) if side.object.is_secret else side.tree for side in (manifest, after[address])
+        )
+        for path in changed_paths(old, new):
+            values = at_path(old, path), at_path(new, path)
+            is_shape = any(value is MISSING or isinstance(value, dict | list) for value in values)
+            if not may_draw or is_shape or is_renumbered(str(values[0]), str(values[1]), upgrade.revision):
+                return True
+    return False
+
+
+def with_first_hooks(upgrade: Sequence[Manifest], first: Sequence[Manifest]) -> list[Manifest]:
+    """Return the objects of ``upgrade`` with the hooks of ``first``, if both have the same kinds of hooks.
+
+    A hook's numbered name then gets a mark, as a random one does, and makes no stack pending.
+    """
+    if _hook_kinds(first) != _hook_kinds(upgrade):
+        return list(upgrade)
+    return [*_plain(upgrade).values(), *(manifest for manifest in first if manifest.hook)]
+
+
+def differing_objects(first: Iterable[Manifest], upgrade: Iterable[Manifest]) -> tuple[str, ...]:
+    """Return the addresses of what only one of the two renders has, or what they have with different content."""
+    before, after = ({item.key: item.tree for item in side if not item.only_a_test} for side in (first, upgrade))
+    return sorted_unique(key[0] for key in before.keys() | after.keys() if not same(before.get(key), after.get(key)))
+
+
+def _plain(render: Iterable[Manifest]) -> dict[str, Manifest]:
+    return {manifest.address: manifest for manifest in render if not manifest.hook}
+
+
+def _hook_kinds(render: Iterable[Manifest]) -> Counter[object]:
+    return Counter((hook.group_kind, hook.events) for hook in render if hook.hook and not hook.only_a_test)

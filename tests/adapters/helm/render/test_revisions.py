@@ -1,0 +1,73 @@
+"""A chart from a repository can't be searched for ``.Release.Revision``, so a dry run of the upgrade has to tell."""
+
+import json
+from pathlib import Path
+
+import pytest
+
+from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.commands import RenderMode
+from sluiceway.adapters.helm.manifests import MARK
+from sluiceway.adapters.helm.render import inputs
+from sluiceway.adapters.helm.render.random_values import DrawnValues
+from sluiceway.adapters.helm.render.template import SecondRender
+from sluiceway.processes import Outcome
+from tests.adapters.helm.answering import exited, printed, world
+from tests.adapters.helm.made import Tree, config, manifest
+
+
+def dry_run(*trees: Tree) -> Outcome:
+    return printed(json.dumps({"version": 2, "manifest": manifest(*trees)}))
+
+
+def probed(root: Path, first: Tree, *dry_runs: Outcome) -> tuple[DrawnValues, list[str]]:
+    answers = {"helm upgrade": list(dry_runs), "helm template": printed(manifest(first))}
+    here = world(root, answers, chart="repo/web", version="1.0.0")
+    items, mode = manifests.read(manifest(first), "shop"), RenderMode(upgrade=True)
+    drawn = SecondRender.start(HelmClient.at(here.place), items, mode, pending=True, suspect=True).finish()
+    assert isinstance(drawn, DrawnValues), drawn
+    return drawn, [command.argv[1] for command in here.runner.asked]
+
+
+def test_a_name_that_hashes_the_revision_is_the_upgrades(tmp_path: Path) -> None:
+    drawn, _ = probed(tmp_path, config("run-ab"), dry_run(config("run-cd")), dry_run(config("run-cd")))
+    assert [item.object.name for item in drawn.items] == ["run-cd"]
+    assert (drawn.by_revision, drawn.paths) == (("ConfigMap/shop/run-ab", "ConfigMap/shop/run-cd"), {})
+
+
+def test_a_revision_beside_a_random_value_is_no_random_value(tmp_path: Path) -> None:
+    first, second, third = (config(number=number, key=key) for number, key in (("r1", "a"), ("r2", "b"), ("r2", "c")))
+    drawn, _ = probed(tmp_path, first, dry_run(second), dry_run(third))
+    assert drawn.items[0].tree["data"] == {"number": "r2", "key": MARK}
+
+
+@pytest.mark.parametrize(
+    ("answer", "key", "commands"),
+    [
+        (dry_run(config(key="a")), "a", ["upgrade"]),
+        (dry_run(config(key="b")), MARK, ["upgrade"]),
+        (exited("Error: refused"), "a", ["upgrade", "template"]),
+        (printed(), "a", ["upgrade", "template"]),
+    ],
+)
+def test_the_dry_run_replaces_the_second_render_unless_it_fails(
+    tmp_path: Path, answer: Outcome, key: str, commands: list[str]
+) -> None:
+    drawn, asked = probed(tmp_path, config(key="a"), answer)
+    assert (drawn.items[0].tree["data"], drawn.by_revision, asked) == ({"key": key}, (), commands)
+
+
+@pytest.mark.parametrize(
+    ("template", "names"),
+    [
+        ("{{ $.Release.Revision }}", True),
+        ('{{ index .Release "Revision" }}', True),
+        ("description: status.Revision {{/* .Release.Revision */}} {{ .Values.RevisionLimit }}", False),
+    ],
+)
+def test_a_local_chart_is_searched(tmp_path: Path, template: str, names: bool) -> None:
+    place = world(tmp_path, {}).place
+    (place.directory / "web" / "templates").mkdir()
+    (place.directory / "web" / "templates" / "a.yaml").write_text(template)
+    assert inputs.names_revision(HelmClient.at(place)) is names

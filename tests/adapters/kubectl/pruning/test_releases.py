@@ -1,0 +1,62 @@
+"""Prune keeps what a Helm release has, or may have."""
+
+import base64
+import gzip
+import json
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from sluiceway.adapters.kubectl.pruning.inventory import Inventory
+from sluiceway.adapters.kubectl.pruning.other_stacks import read_other_uses
+from sluiceway.adapters.kubectl.pruning.releases import release_uses
+from sluiceway.adapters.kubectl.pruning.rules import Candidate
+from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.model.stacks import Stack
+from sluiceway.processes import Outcome
+from tests.adapters.kubectl.made import applied, entry, held_by, kubectl_for, live, manifest, workplace
+from tests.adapters.kubectl.pruning.test_deletion import DENIED, Answers, printed
+
+MARKS = {"meta.helm.sh/release-name": "web", "meta.helm.sh/release-namespace": "t"}
+MARK_FIELDS = {"f:metadata": {"f:annotations": {f"f:{key}": {} for key in MARKS}}}
+OWNED, UNSURE = "the Helm release t/web", "the Helm release t/web, which can't be read, perhaps"
+
+
+def marked(by: str = "helm", name: str = "a") -> LiveObject:
+    return live(name=name, metadata=held_by(applied(), entry(by, MARK_FIELDS), annotations=MARKS))
+
+
+def revision(*trees: Any, packed: bytes | None = None) -> Outcome:
+    manifest = "".join(f"---\n# Source: web/templates/a.yaml\n{json.dumps(tree)}\n" for tree in trees)
+    packed = packed or gzip.compress(json.dumps({"manifest": manifest}).encode())
+    return printed(live("Secret", "v1", data={"release": base64.b64encode(base64.b64encode(packed)).decode()}).tree)
+
+
+@pytest.mark.parametrize(
+    ("stored", "owners"),
+    [
+        (revision(live(namespace=None).tree), [OWNED]),
+        (revision({"kind": "List", "items": [live().tree]}), [OWNED]),
+        (revision(live(namespace="u").tree, live("Secret").tree), []),
+        (printed(), []),
+        (Outcome("exited", 1, b"", DENIED), [UNSURE]),
+        (revision(packed=b"damaged"), [UNSURE]),
+    ],
+)
+def test_the_stored_release_decides_if_helm_wrote_the_annotations(stored: Outcome, owners: list[str]) -> None:
+    uses = release_uses(kubectl_for(workplace(Answers([stored]))), [marked(), marked(name="b"), live(name="c")])
+    assert [use.by for use in uses if use.ref.name in ("a", "c")] == owners
+
+
+def test_what_was_handed_over_is_kept_before_the_release_is_deployed() -> None:
+    (use,) = release_uses(kubectl_for(workplace(Answers([]))), [marked(by="kubectl-annotate")])
+    assert (use.by, "meta.helm.sh/release-name-`" in use.advice) == (OWNED, True)
+
+
+def test_a_chart_that_cant_be_rendered_keeps_what_is_in_its_namespace() -> None:
+    chart = Stack("chart", "chart", "helm", {"release": "web", "namespace": "t"})
+    place = replace(workplace(Answers([printed()])), neighbours=(chart,), objects_of=lambda _stack: None)
+    candidates = [Candidate(manifest(), live(namespace=namespace)) for namespace in "tu"]
+    (use,) = read_other_uses(kubectl_for(place), Inventory("own"), candidates).uses
+    assert (use.ref.namespace, use.by) == ("t", "the stack chart, which can't be rendered, perhaps")

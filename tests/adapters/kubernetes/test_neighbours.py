@@ -1,0 +1,81 @@
+"""Which other stacks go to the same cluster, and which objects they have."""
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.kubernetes.neighbours import HELM, KUBECTL, Neighbour, namespace_users, stacks_in_cluster
+from sluiceway.model.stacks import Stack
+from tests.adapters.kubectl.made import live
+from tests.fakes import FakeRunner
+
+ROLE = live("ClusterRole", "reader", None, version="rbac.authorization.k8s.io/v1")
+
+
+@pytest.mark.parametrize(
+    ("own_context", "stack", "variables", "same"),
+    [
+        (None, (KUBECTL, {}), {}, True),
+        (None, (KUBECTL, {}), {"KUBECONFIG": "../kc"}, True),
+        (None, (KUBECTL, {}), {"KUBECONFIG": "../kc2"}, False),
+        (None, (KUBECTL, {}), None, True),
+        (None, (KUBECTL, {}), {"HELM_KUBECONTEXT": "staging"}, True),
+        (None, (KUBECTL, {"context": "current"}), {}, True),
+        (None, (KUBECTL, {"context": "staging"}), {}, False),
+        ("current", (HELM, {}), {}, True),
+        ("staging", (HELM, {}), {}, False),
+        ("staging", (HELM, {}), {"HELM_KUBECONTEXT": "staging"}, True),
+        ("staging", (HELM, {"context": "staging"}), {}, True),
+        ("staging", (HELM, {"context": "current"}), {}, False),
+        (None, (HELM, {}), {"HELM_KUBEAPISERVER": "https://127.0.0.1:1"}, False),
+        (None, ("pulumi", {}), {}, False),
+    ],
+)
+def test_the_kubeconfig_and_the_context_tell_clusters_apart(
+    tmp_path: Path, own_context: str | None, stack: tuple[str, Any], variables: Any, same: bool
+) -> None:
+    (tmp_path / "other").mkdir()
+    (tmp_path / "kc").write_text("current-context: current\n")
+    own, other = Stack("own", "own", KUBECTL, {"context": own_context}), Stack("other", "other", *stack)
+    environment = {"KUBECONFIG": str(tmp_path / "kc")}
+    place = Workplace(
+        own,
+        tmp_path,
+        FakeRunner(),
+        tmp_path,
+        neighbours=(other,),
+        environment=environment,
+        environment_of=lambda _stack: None if variables is None else environment | variables,
+    )
+    assert stacks_in_cluster(place, KUBECTL, HELM) == [other] * same
+
+
+def neighbour(addresses: list[str] | None, **options: str) -> Neighbour:
+    return Neighbour(Stack("other", "other", KUBECTL, options), addresses)
+
+
+@pytest.mark.parametrize(
+    ("address", "has"),
+    [("ConfigMap/t/a", True), ("ConfigMap/a", True), ("ConfigMap/u/a", False), ("ConfigMap.e.com/t/a", False)],
+)
+def test_an_object_is_matched_by_group_kind_namespace_and_name(address: str, has: bool) -> None:
+    assert neighbour([address]).has(live()) == has
+
+
+def test_a_cluster_scoped_object_is_matched_in_any_namespace() -> None:
+    assert neighbour(["ClusterRole.rbac.authorization.k8s.io/t/reader"]).has(ROLE)
+
+
+def test_a_stack_that_cant_be_rendered_may_have_what_its_namespace_allows() -> None:
+    broken = neighbour(None, namespace="t")
+    assert [broken.may_have(each) for each in (live(), ROLE, live(namespace="u"))] == [True, True, False]
+    assert (neighbour(None).may_have(live()), neighbour([]).may_have(live())) == (True, False)
+
+
+def test_a_deleted_namespace_names_the_stacks_in_it() -> None:
+    deleted = [live("Namespace", "t", None), live("Namespace", "u", None), live(name="t")]
+    assert list(namespace_users(deleted, [neighbour(["Secret/t/s"])])) == [
+        "DATA IS LOST: Namespace/t takes the objects of other stacks with it: other"
+    ]
