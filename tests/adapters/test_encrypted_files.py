@@ -9,7 +9,7 @@ import pytest
 
 from sluiceway.adapters.kubectl.manifests.encrypted import in_manifests
 from sluiceway.adapters.kubectl.manifests.rendering import from_kustomize
-from sluiceway.adapters.kubernetes.ciphertext import ALLOW, notes
+from sluiceway.adapters.kubernetes.ciphertext import ALLOW, undeclared_metadata
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.commands.init.proposals import proposed
 from sluiceway.model.sops import holds_ciphertext, is_encrypted_file
@@ -85,9 +85,12 @@ def test_which_rendered_objects_are_refused(tree: dict[str, Any], refused: bool)
     assert all("SOPS" in reason.what and "AES256" not in reason.text for reason in reasons)
 
 
-def test_only_a_kind_that_is_not_named_after_sops_gets_a_note() -> None:
-    (note,) = notes(thing(kind, "a.example/v1", sops={"mac": VALUE}) for kind in ("Widget", "SopsSecret"))
-    assert note.startswith("Widget.a.example/a is deployed encrypted")
+def test_a_sops_key_is_refused_only_if_the_kind_does_not_declare_it() -> None:
+    tree = thing("Widget", "a.example/v1", sops={"mac": VALUE})
+    assert undeclared_metadata(tree, [("spec", "sops")], "a.yaml") is None
+    refusal = undeclared_metadata(tree, [("sops",)], "a.yaml")
+    assert refusal is not None
+    assert refusal.what.startswith("a.yaml: Widget a is encrypted with SOPS")
 
 
 def write(directory: Path, files: dict[str, str]) -> None:

@@ -9,6 +9,7 @@ from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, group_of, is_built_in, items, mapping, text
 from sluiceway.adapters.kubernetes.secrets import from_base64
 from sluiceway.model import sops
+from sluiceway.model.paths import Path
 from sluiceway.model.reasons import Reason
 
 ALLOW = "sluiceway.dev/allow-ciphertext"
@@ -46,12 +47,13 @@ def is_refused_file(content: str) -> bool:
     return any(not isinstance(tree, dict) or is_refused(tree) for tree in objects)
 
 
-def notes(trees: Iterable[Tree]) -> Iterator[str]:
-    """Yield a note for each object that is let through only for its ``sops`` key: Helm 3 drops an unknown field."""
-    for tree in trees:
-        if sops.is_metadata(tree.get("sops")) and not _is_sops_kind(tree):
-            address = LiveObject(tree).address
-            yield f"{address} is deployed encrypted with SOPS: if its operator does not decrypt it, decrypt it first"
+def undeclared_metadata(tree: Tree, undeclared: Iterable[Path], place: str) -> Reason | None:
+    """Refuse a custom object whose ``sops`` key is among the ``undeclared`` fields, else return None."""
+    if ("sops",) not in undeclared or not sops.is_metadata(tree.get("sops")):
+        return None
+    live = LiveObject(tree)
+    what = f"{place}: {live.kind} {live.name} {sops.ENCRYPTED}, and its kind has no field sops, so nothing decrypts it"
+    return Reason("preparation-failed", what, sops.how_to_decrypt(), names={"kind": live.kind, "object": live.name})
 
 
 def refusal(tree: Tree, place: str, file: str = "") -> Reason:

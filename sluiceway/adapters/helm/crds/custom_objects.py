@@ -11,7 +11,7 @@ from sluiceway.adapters.helm.errors import ERRORS
 from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import Event, Manifest, ObjectRef, says_keep
 from sluiceway.adapters.helm.release import ApplyMethod
-from sluiceway.adapters.kubernetes import crd
+from sluiceway.adapters.kubernetes import ciphertext, crd
 from sluiceway.adapters.kubernetes.objects import LiveObject, group_of, is_built_in
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change
@@ -181,6 +181,8 @@ class CustomKinds:
     def _unknown(self) -> Iterator[Reason]:
         """Yield the fields that fail a server-side apply. Any other one loses them, which a note says."""
         for it in self._misfits():
+            if encrypted := ciphertext.undeclared_metadata(it.item.tree, it.unknown, it.item.source or "the render"):
+                yield encrypted
             if it.unknown and self.method.ask(self.client) is True:
                 yield Reason(
                     "preparation-failed",

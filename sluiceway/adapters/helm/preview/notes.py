@@ -15,7 +15,6 @@ from sluiceway.adapters.helm.manifests import decoded_secret
 from sluiceway.adapters.helm.preview.plan import rollback_objection
 from sluiceway.adapters.helm.preview.readings import Readings
 from sluiceway.adapters.helm.release import DEPLOYED, SUPERSEDED, Release
-from sluiceway.adapters.kubernetes import ciphertext
 from sluiceway.adapters.kubernetes.helm_ownership import is_applied
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.order import sorted_unique
@@ -118,7 +117,6 @@ def row_notes(client: HelmClient, readings: Readings) -> Iterator[str]:
     yield from client.target.ignored.unmatched(
         it.after.object for it in readings.compared if it.after and not it.after.hook
     )
-    yield from ciphertext.notes(item.tree for item in readings.items)
     yield from _hook_notes(readings)
     changed = {diff.address for diff in readings.compared if diff.op != "same"}
     if by_revision := [address for address in readings.drawn.by_revision if address in changed]:

@@ -7,7 +7,7 @@ from sluiceway.adapters.kubectl.cluster.live_objects import read_named
 from sluiceway.adapters.kubectl.errors import ERRORS
 from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
 from sluiceway.adapters.kubectl.stages.needs import Needs, is_namespace
-from sluiceway.adapters.kubernetes import crd
+from sluiceway.adapters.kubernetes import ciphertext, crd
 from sluiceway.adapters.kubernetes.managed_fields import entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.wording import listed
@@ -19,7 +19,10 @@ from sluiceway.model.results import Failure
 def schema_error(manifest: Manifest, live: LiveObject | None, definition: LiveObject) -> Reason | None:
     """Check a manifest and its live object against the set's own definition of their kind."""
     stated, version, stored = LiveObject(manifest.tree), manifest.api_version, crd.stored_version(definition)
-    if field := _fields(crd.undeclared(stated, definition)):
+    undeclared = crd.undeclared(stated, definition)
+    if encrypted := ciphertext.undeclared_metadata(manifest.tree, undeclared, manifest.place):
+        return encrypted
+    if field := _fields(undeclared):
         what = f"has the field {field}, which its CustomResourceDefinition in this stack does not declare"
         return _wrong(manifest, what, "Take the field out, or correct its name.", field=field)
     if field := _fields(crd.mistyped(stated, definition, version)):
