@@ -60,6 +60,17 @@ def secret(name: str, values: Mapping[str, str] | None = None) -> Any:
     return {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}, "stringData": dict(values or {})}
 
 
+def shown_values(secrets: Mapping[str, str]) -> Any:
+    """Return a ConfigMap whose values ``showValues`` lists, and that hold a Secret's values within longer texts."""
+    data = {}
+    for shape, text in secrets.items():
+        data[f"shown_{shape}"] = f"a:{text}"
+        data[f"shown_{shape}_url"] = f"db://a:{quote(text, safe='')}@b"
+        data[f"shown_{shape}_cut"] = f"{text}{'.' * 40}{text}"
+        data[f"shown_{shape}_login"] = b64encode(f"a:{text}".encode()).decode()
+    return config_map("shown", data=data)
+
+
 def env_file(texts: Mapping[str, str]) -> str:
     """Return an env file that sets these values."""
     quoted = {key: text.replace("\\", "\\\\").replace('"', '\\"').replace("\n", "\\n") for key, text in texts.items()}
@@ -116,7 +127,7 @@ class Kubectl:
 
     def arrange(self) -> None:
         """Have the stacks, and in those that are bad what is refused."""
-        self.repo.configure(*(self._stack(name) for name in self.stacks))
+        self.repo.configure(*map(self._stack, self.stacks), dashboard={"showValues": ["data.shown_*"]})
         self._write_bad()
 
     def _stack(self, name: str) -> dict[str, Any]:
@@ -149,6 +160,7 @@ class Kubectl:
                 "data": encoded(texts("Secret data", side)),
             },
             config_map("c", data=texts("ConfigMap", side)),
+            shown_values(held),
             config_map(held["name"], data={"k": "on"}),
             _pods("web", texts("env", side), texts("annotation", side)),
         ]
@@ -282,6 +294,7 @@ class Helm(Kubectl):
         self.side = side
         texts = self.flock.texts
         constants = [secret("constant", texts("Secret of the chart", side))]
+        constants.append(shown_values(texts("Secret of the chart", side)))
         constants.append(config_map("constant", data=texts("ConfigMap of the chart", side)))
         constants = [json.loads(json.dumps(each).replace("{{", "{ {")) for each in constants]
         own = {"own": texts("values.yaml of the chart", side)}
