@@ -29,7 +29,7 @@ from sluiceway.adapters.kubectl.manifests import documents, rendering
 from sluiceway.adapters.kubectl.proposals import propose
 from sluiceway.adapters.kubectl.pruning import inventory
 from sluiceway.adapters.kubernetes import goyaml, managed_fields, object_changes
-from sluiceway.adapters.kubernetes.ignore_differences import PathGlob
+from sluiceway.adapters.kubernetes.ignored_paths import covers, patterns_of
 from sluiceway.adapters.kubernetes.managed_fields import Counterparts
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.pulumi import changes as pulumi_changes
@@ -333,7 +333,7 @@ def _version_range(data: bytes) -> Iterator[str]:
 
 def _path_glob(data: bytes) -> Iterator[str]:
     try:
-        PathGlob.read(data.decode("utf-8", "replace")).covers(("spec", 0, "a.b"))
+        covers(patterns_of(data.decode("utf-8", "replace"))[0], ("spec", 0, "a.b"))
     except ValueError as error:
         yield str(error)
 

@@ -16,6 +16,7 @@ from sluiceway.config.model import Config, Entry
 from sluiceway.config.reading import Find, PartialEntry, Reading, read
 from sluiceway.model.globs import glob_matches
 from sluiceway.model.order import by_code_unit
+from sluiceway.model.path_patterns import parse_pattern
 from sluiceway.model.paths import Path as KeyPath
 from sluiceway.model.stacks import Problem, Stack
 
@@ -61,6 +62,7 @@ def discover(root: Path, find: Find = find_adapter, wanted: Sequence[str] = ()) 
     stacks = by_code_unit([*(entry.stack for entry in entries), *found.stacks], key=lambda stack: stack.id)
     ids += found.ids
     warnings = [*(_idle_globs(reading, ids) if searches else ()), *_gone(reading, entries, root), *found.warnings]
+    warnings += _malformed_value_globs(reading)
     return Discovered(config, tuple(stacks), _once(warnings), tuple(found.remarks), tuple(filter(config.ignores, ids)))
 
 
@@ -154,6 +156,18 @@ def _idle_globs(reading: Reading, ids: Sequence[str]) -> tuple[Problem, ...]:
         if not any(glob_matches(glob, stack_id) for stack_id in ids)
     ]
     return problems_of(idle, reading.file)
+
+
+def _malformed_value_globs(reading: Reading) -> tuple[Problem, ...]:
+    """Return a warning for each glob of ``showValues`` that is no path. It only shows less, so it stops nothing."""
+    findings = []
+    for index, glob in enumerate(reading.config.dashboard.show_values):
+        try:
+            parse_pattern(glob)
+        except ValueError as error:
+            key = ("dashboard", "showValues", index)
+            findings.append(Finding(reading.position(key), key, f"shows nothing: {error}"))
+    return problems_of(findings, reading.file)
 
 
 def _remedy(glob: str, ids: Sequence[str]) -> str:

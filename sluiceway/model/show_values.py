@@ -5,6 +5,8 @@ from collections.abc import Callable, Iterable
 from typing import Any
 
 from sluiceway.model.changes import ShownValue
+from sluiceway.model.path_patterns import POD_LISTS, POD_SPECS, Item, Step, parse_pattern
+from sluiceway.model.paths import write_path
 from sluiceway.model.trees import MISSING, Float
 
 LONGEST = 40
@@ -21,11 +23,9 @@ USUAL = (
 )
 """What everybody wants to see and nobody keeps secret: images, replicas, resources, chart versions, RBAC rules."""
 
-POD_SPEC = r"spec\.(?:jobTemplate\.spec\.)?template\.spec\.(?=(?:containers|initContainers|volumes)\b)"
+POD_SPEC = rf"(?:{'|'.join(re.escape(write_path(path)) for path in POD_SPECS)})\.(?=(?:{'|'.join(POD_LISTS)})\b)"
 """The way to the containers and volumes of a workload, which a row leaves out."""
 
-_ANY_DEPTH = re.compile(r"(\w+)\.\.([A-Za-z].*)")
-_BY_NAME = re.compile(r'\[[0-9*]*+[^"\]]')
 _BY_INDEX = re.compile(r"(\[\**[0-9][0-9*]*\])")
 _IMAGE = re.compile(r"((?:[\w.-]+:[0-9]+/)?[\w./-]{1,255})(:[\w.-]{1,128})?(@sha[0-9]+:[0-9a-f]{1,128})?")
 
@@ -33,7 +33,7 @@ _IMAGE = re.compile(r"((?:[\w.-]+:[0-9]+/)?[\w./-]{1,255})(:[\w.-]{1,128})?(@sha
 class ShowValues:
     """The globs of ``dashboard.showValues``: ``*`` stands for a run of characters inside one name.
 
-    ``..`` behind the first name stands for any depth. A glob that names an item may begin where the row does.
+    ``..`` stands for any depth. A glob may begin where the row does.
     """
 
     def __init__(self, globs: Iterable[str] = ()) -> None:
@@ -45,9 +45,25 @@ class ShowValues:
 
 
 def _expression(glob: str) -> str:
-    if deep := _ANY_DEPTH.fullmatch(glob):
-        return rf"{deep[1]}(?:[.\[].*)?\.{_starred(deep[2])}"
-    return (f"(?:{POD_SPEC})?" if _BY_NAME.search(glob) else "") + _starred(glob)
+    """Return a regular expression over written paths. A glob that is no path is matched as text."""
+    try:
+        pattern = parse_pattern(glob)
+    except ValueError:
+        return _starred(glob)
+    names_an_item = any(isinstance(step, Item) and step.is_name for step in pattern.steps)
+    prefix = f"(?:{POD_SPEC})?" if pattern.starts_in_pod_spec or names_an_item else ""
+    start, deep = ("".join(map(_as_written, steps)) for steps in (pattern.steps, pattern.deep_steps))
+    return prefix + _starred(start.removeprefix(".")) + (rf"(?:[.\[].*)?{_starred(deep)}" if deep else "")
+
+
+def _as_written(step: Step) -> str:
+    """Write a step as a row would. A key with a wildcard keeps its quotes, so `*` matches no more than it names."""
+    if isinstance(step, Item):
+        return f"[{step.glob}]"
+    is_plain = not write_path([step.glob.replace("*", "_")]).startswith("[")
+    if is_plain and not (step.is_quoted and "*" in step.glob):
+        return f".{step.glob}"
+    return write_path([step.glob])
 
 
 def _starred(glob: str) -> str:

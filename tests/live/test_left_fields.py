@@ -1,8 +1,10 @@
 """``ignoreDifferences``: what others wrote is in the cluster after every deploy, with kubectl and with both helms."""
 
 import json
+import re
 from collections.abc import Callable
 from typing import Any
+from urllib.parse import quote
 
 import pytest
 
@@ -95,3 +97,48 @@ def test_helm_leaves_them_and_so_does_a_deploy_that_fails(shop: HelmRepo) -> Non
     shop.chart(*objects(4), REFUSED, text=FOLDED)
     assert "not rolled back" in shop.put_out_fails().notes
     assert theirs(shop) == written
+
+
+def pasting_story(repo: Repo, write: Callable[[list[Any]], object]) -> None:
+    def code(password: str, *sidecars: Any) -> list[Any]:
+        web = deployment(container={"env": [{"name": "URL", "value": f"db://app:{quote(password, safe='')}@db"}]})
+        web["spec"]["template"]["spec"]["containers"][:0] = sidecars
+        return [web, secret("keys", password=password)]
+
+    def containers() -> dict[str, Any]:
+        pod = repo.live("Deployment", "web", "apps/v1")["spec"]["template"]["spec"]
+        return {container["name"]: container for container in pod["containers"]}
+
+    write(code(f"{SECRET}/old"))
+    repo.only()
+    repo.put_out()
+    repo.by_hand("set", "image", "deployment/web", "web=web:sha1")
+    pasted = re.findall(r"changed +(containers\S+)", repo.run("drift").out)
+    assert pasted == ["containers[web].image"]
+    repo.by_hand("set", "env", "deployment/web", "SHA=1")
+
+    entry = {"kind": "Deployment", "paths": [*pasted, "containers[web].env[SHA]"]}
+    repo.configure(repo.stack(ignoreDifferences=[entry]), dashboard={"showValues": ["containers[*].env[URL].value"]})
+    write(code(f"{SECRET}/new", {"name": "proxy", "image": "envoy:1"}))
+    seen = repo.run("preview").out
+    assert "db://app:***@db → db://app:***@db" in seen
+    assert "image" not in seen.replace("image, ", "")
+    repo.put_out()
+    assert {name: container["image"] for name, container in containers().items()} == {
+        "proxy": "envoy:1",
+        "web": "web:sha1",
+    }
+    assert {"name": "SHA", "value": "1"} in containers()["web"]["env"]
+
+    repo.by_hand("set", "image", "deployment/web", "web=web:sha2")
+    assert repo.drift().row["state"] == "in-sync"
+    repo.by_hand("set", "image", "deployment/web", "proxy=envoy:2")
+    assert re.findall(r"changed +(containers\S+)", repo.run("drift").out) == ["containers[proxy].image"]
+
+
+def test_kubectl_takes_a_pasted_path_and_shows_no_secret(repo: Repo) -> None:
+    pasting_story(repo, lambda trees: repo.write("app/all.yaml", documents(*trees)))
+
+
+def test_helm_takes_a_pasted_path_and_shows_no_secret(shop: HelmRepo) -> None:
+    pasting_story(shop, lambda trees: shop.chart(*trees))

@@ -99,10 +99,11 @@ problems:
       db/a.yaml: ""
       a/a.yaml: ""
       b/a.yaml: ""
-  - says: "A glob that leaves out nothing, which is a warning:"
+  - says: "Globs that match nothing, which are warnings:"
     files:
       sluiceway.yaml: |
         ignore: ["gone*"]
+        dashboard: {showValues: [/spec/replicas]}
         stacks:
           - {path: web, tool: kubectl}
       web/a.yaml: ""

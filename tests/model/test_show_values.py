@@ -26,6 +26,15 @@ from tests.strategies import any_text, for_all, for_each
         ("a.(b|c)", "a.b", False),
         ("a.b*", "a.b\nc", True),
         ("", "a", False),
+        ("data.log-level", 'data["log-level"]', True),
+        ('data["level"]', "data.level", True),
+        ("data.*", 'data["a-b"]', False),
+        ("containers[].image", "spec.template.spec.containers[web].image", True),
+        ("volumes[0].name", "spec.jobTemplate.spec.template.spec.volumes[0].name", True),
+        ("spec.template..image", "spec.template.spec.containers[0].image", True),
+        ("spec..*", "spec.a.b", False),
+        ("*[0].image", "spec.template.spec.containers[0].image", False),
+        ("a[0]*", "a[0]", True),
     ]
 )
 def test_a_star_stands_for_a_run_of_characters_inside_one_name(glob: str, path: str, shown: bool) -> None:

@@ -22,6 +22,7 @@ from sluiceway.reports.json import rows_document, written
 from sluiceway.reports.lines import as_text
 from sluiceway.reports.markdown import rows_markdown
 from sluiceway.reports.text import closing_lines, row_lines
+from tests.adapters.kubernetes.test_pasted_paths import check_pasting
 
 HOME = Path(__file__).parents[2]
 TOOLS = sorted(path for path in (HOME / "scenarios").iterdir() if path.is_dir())
@@ -46,6 +47,12 @@ def played(replays: Replays) -> list[tuple[Scenario, str, Replayed]]:
         for owner, name in ((subprocess, "Popen"), (os, "posix_spawn"), (os, "fork"), (socket, "socket")):
             patch.setattr(owner, name, refuse)
         return [(replays.checked(file), version, replays.of(file, version)) for file, version in PLAYED]
+
+
+def test_every_path_that_a_recorded_row_prints_can_be_pasted(played: list[tuple[Scenario, str, Replayed]]) -> None:
+    rows = (row for _scenario, _version, replayed in played for row in replayed.rows)
+    changes = [(row.tool, change) for row in rows for change in (*row.changes, *(row.drift or ()))]
+    assert sum(check_pasting(tool, change) for tool, change in changes) > 500
 
 
 def surfaces(rows: list[Row]) -> Iterator[tuple[str, str]]:

@@ -4,109 +4,23 @@ Leaving a field out is best: whatever is written to it meanwhile stays too. But 
 before and states no more, and replaces an atomic list as a whole. There the live value is stated (decision 0128).
 """
 
-import re
 from base64 import b64encode
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from fnmatch import fnmatchcase
-from functools import lru_cache
 from typing import Any
 
+from sluiceway.adapters.kubernetes.ignored_paths import IgnoredPaths, NamedIndex, name_matches, patterns_of
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of, nodes_of
-from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED, LAST_APPLIED_PATH
-from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, mapping
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping
 from sluiceway.adapters.kubernetes.tree_diff import ITEM_KEYS
-from sluiceway.model.paths import Path, Segment
+from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, at_path
 
 OPTION = "ignoreDifferences"
 
-_OF_THE_TOOLS = (LAST_APPLIED, "helm.sh/", "meta.helm.sh/", "postrenderer.helm.sh/", "sluiceway.dev/")
-"""How the annotations begin that steer a deploy. They stay the code's even where all annotations are ignored."""
-
-
 AtRisk = Callable[[Path], bool]
 """Tells whether the live node at a path would be lost if the deploy did not state it."""
-
-
-_STEP = re.compile(r'\.(?P<plain>[\w*-]+)|\[(?P<index>[0-9]{1,9}|\*)\]|\["(?P<quoted>(?:\\"|[^"])*+)"\]')
-
-
-@dataclass(frozen=True, slots=True)
-class PathGlob:
-    """A path whose keys may hold ``*``; None stands for any index."""
-
-    steps: tuple[Segment | None, ...]
-
-    @staticmethod
-    @lru_cache(maxsize=1024)
-    def read(written: str) -> "PathGlob":
-        """Read ``webhooks[*].clientConfig.caBundle``. All items of a list are the list. Raises ``ValueError``."""
-        text = written if written.startswith('["') else f".{written}"
-        steps: list[Segment | None] = []
-        at = 0
-        while found := _STEP.match(text, at):
-            steps.append(_step(found))
-            at = found.end()
-        if at < len(text):
-            raise ValueError(
-                "expected a path as a row prints it, such as `spec.replicas`, `webhooks[*].clientConfig.caBundle` or "
-                '`metadata.annotations["example.com/key"]`'
-            )
-        while steps[-1] is None:
-            steps.pop()
-        return PathGlob(tuple(steps))
-
-    def covers(self, path: Path) -> bool:
-        """Tell whether ``path`` matches, or lies below what does."""
-        return len(path) >= len(self.steps) and self.touches(path)
-
-    def touches(self, path: Path) -> bool:
-        """Tell whether ``path`` matches as far as both go."""
-        return all(map(_step_matches, self.steps, path))
-
-
-def _name_matches(glob: str, name: str) -> bool:
-    """Tell whether ``glob``, in which only ``*`` is special, matches the whole of ``name``."""
-    return fnmatchcase(name, glob.replace("[", "[[]").replace("?", "[?]"))
-
-
-def _step(found: re.Match[str]) -> Segment | None:
-    if found["index"]:
-        return None if found["index"] == "*" else int(found["index"])
-    return found["plain"] or found["quoted"].replace('\\"', '"')
-
-
-def _step_matches(step: Segment | None, segment: Segment) -> bool:
-    if isinstance(segment, int):
-        return step in (None, "*", segment)
-    return isinstance(step, str) and _name_matches(step, segment)
-
-
-@dataclass(frozen=True, slots=True)
-class IgnoredPaths:
-    """The ignored fields of one object; false where there are none."""
-
-    globs: tuple[PathGlob, ...]
-    secret: bool = False
-
-    def __bool__(self) -> bool:
-        return bool(self.globs)
-
-    def cover(self, path: Path) -> bool:
-        """Tell whether ``path`` is such a field, or lies below one."""
-        if path[:-1] == ("metadata", "annotations") and str(path[-1]).startswith(_OF_THE_TOOLS):
-            return False
-        return any(glob.covers(spelled) for spelled in self._spellings(path) for glob in self.globs)
-
-    def touch(self, path: Path) -> bool:
-        """Tell whether ``path`` is covered, or leads to what is."""
-        return any(glob.touches(spelled) for spelled in self._spellings(path) for glob in self.globs)
-
-    def _spellings(self, path: Path) -> Sequence[Path]:
-        if self.secret and path[:1] in (("data",), ("stringData",)):
-            return ("data", *path[1:]), ("stringData", *path[1:])
-        return (path,)
 
 
 @dataclass(frozen=True, slots=True)
@@ -121,17 +35,19 @@ class IgnoreRules:
     def of(self, live: LiveObject) -> IgnoredPaths:
         """Return the ignored fields of an object, whose namespace must be filled in."""
         paths = (path for entry in self.entries if _matches(entry, live) for path in entry["paths"])
-        return IgnoredPaths(tuple(map(PathGlob.read, paths)), live.is_secret)
+        return IgnoredPaths(tuple(pattern for path in paths for pattern in patterns_of(path)), live)
 
     def may_name(self, kind: str, name: str) -> bool:
         """Tell whether any entry may be about an object whose namespace is not known yet."""
-        return any(entry["kind"] == kind and _name_matches(entry.get("name", "*"), name) for entry in self.entries)
+        return any(entry["kind"] == kind and name_matches(entry.get("name", "*"), name) for entry in self.entries)
 
     def unmatched(self, objects: Iterable[LiveObject]) -> Iterator[str]:
-        """Yield a note for each entry that is about none of a stack's ``objects``: it protects nothing."""
+        """Yield a note for each entry that is about none of a stack's ``objects``, and each path that fits none."""
         objects = list(objects) if self else []
         for number, entry in enumerate(self.entries):
-            if not any(_matches(entry, live) for live in objects):
+            if selected := [live for live in objects if _matches(entry, live)]:
+                yield from _futile_paths(number, entry["paths"], selected)
+            else:
                 keys = ", ".join(f"{key} {entry[key] or '(core)'}" for key in entry if key != "paths")
                 yield f"{OPTION}[{number}] ({keys}) matches no object of the stack, and leaves nothing to others"
 
@@ -139,21 +55,31 @@ class IgnoreRules:
 NO_IGNORE_RULES = IgnoreRules()
 
 
+def _futile_paths(number: int, paths: Sequence[str], objects: Sequence[LiveObject]) -> Iterator[str]:
+    from sluiceway.adapters.kubernetes.futile_paths import why_futile  # noqa: PLC0415 - few stacks have the option
+
+    for index, path in enumerate(paths):
+        if all(why_futile(path, live) for live in objects):
+            why = why_futile(path, objects[0])
+            yield f"{OPTION}[{number}].paths[{index}] matches nothing in {objects[0].address}: {why}"
+
+
 def _matches(entry: Mapping[str, Any], live: LiveObject) -> bool:
     return (
         entry["kind"] == live.kind
         and entry.get("group", live.group) == live.group
         and entry.get("namespace", live.namespace) == live.namespace
-        and _name_matches(entry.get("name", "*"), live.name)
+        and name_matches(entry.get("name", "*"), live.name)
     )
 
 
 def keep_ignored(code: Tree, live: Tree, fields: IgnoredPaths, at_risk: AtRisk = lambda _path: True) -> dict[str, Any]:
     """Return ``code`` with ``fields`` as ``live`` has them where they are at risk, and else without them.
 
-    An item that the code adds to a list is the code's as a whole, like an object that is created.
+    An item that the code adds to a list is the code's as a whole, like an object that is created, unless a path ends
+    with its name.
     """
-    if fields.secret:
+    if fields.live.is_secret:
         code, live = _as_data(code, fields), _as_data(live, fields)
     return dict(_Keeper(fields, at_risk).node(code, live, (), ()))
 
@@ -179,7 +105,7 @@ def at_risk_in_apply(live: LiveObject, manager: str) -> AtRisk:
 
 def at_risk_in_patch(before: Tree, code: Tree, fields: IgnoredPaths) -> AtRisk:
     """Return what a client-side patch puts at risk: what was stated ``before``, all in a map that goes, and lists."""
-    if fields.secret:
+    if fields.live.is_secret:
         before, code = _as_data(before, fields), _as_data(code, fields)
 
     def goes(path: Path) -> bool:
@@ -223,9 +149,13 @@ class _Keeper:
         given = [side for side in (code, live) if side is not MISSING and side is not None]
         if given and all(isinstance(side, dict) for side in given):
             return self._map(code, live, at, there)
-        if self.fields.cover(at):
+        if self.fields.cover_named(at):
             return live if self.at_risk(there) else MISSING
-        return list(self._items(code, live, at, there)) if isinstance(code, list) and isinstance(live, list) else code
+        if isinstance(code, list) and isinstance(live, list):
+            return self._items(code, live, at, there)
+        if self.fields.item_names and given and all(isinstance(side, list) for side in given):
+            return self._items(items(code), items(live), at, there, only_named=True) or (MISSING if code else code)
+        return code
 
     def _map(self, code: Any, live: Any, at: Path, there: Path) -> Any:
         ours, theirs = mapping(code), mapping(live)
@@ -235,37 +165,56 @@ class _Keeper:
         }
         if stated := {key: node for key, node in below.items() if node is not MISSING}:
             return stated
-        if not ours and not self.fields.cover(at):
+        if not ours and not self.fields.cover_named(at):
             return code
         return {} if isinstance(live, dict) and self.at_risk(there) else MISSING
 
-    def _items(self, code: list[Any], live: list[Any], at: Path, there: Path) -> Iterator[Any]:
-        places = self._places(code, live, at)
-        for index, (item, place) in enumerate(zip(code, places, strict=True)):
+    def _items(self, code: list[Any], live: list[Any], at: Path, there: Path, *, only_named: bool = False) -> list[Any]:
+        places, stated = self._places(code, live, at), []
+        for index, item, place in zip(self.fields.indexes(code, at), code, places, strict=True):
             if place is None:
-                yield item
-            elif self.fields.cover((*at, index)):
-                yield live[place]
+                stated += [] if self._is_named(at, index) else [item]
+            elif self.fields.cover_named((*at, index)):
+                stated.append(live[place])
             else:
-                stated = self.node(item, live[place], (*at, index), (*there, place))
-                yield live[place] if stated is MISSING else stated
-        for place in sorted(set(range(len(code), len(live))).difference(places)):
-            if self.fields.cover((*at, place)) and self.at_risk((*there, place)):
-                yield live[place]
+                node = self.node(item, live[place], (*at, index), (*there, place))
+                stated.append(live[place] if node is MISSING else node)
+        paired = set(places)
+        for place, index in enumerate(self.fields.indexes(live, at)):
+            if place not in paired and self.at_risk((*there, place)):
+                if self._is_named(at, index):
+                    stated.insert(place, live[place])
+                elif place >= len(code) and not only_named and self.fields.cover_named((*at, place)):
+                    stated.append(live[place])
+        return stated
+
+    def _is_named(self, at: Path, index: int) -> bool:
+        """Tell whether a path ends with the name of an item: like a key, it then stays present or absent."""
+        return self.fields.cover_named((*at, index)) and not self.fields.cover_named((*at, int(index)))
 
     def _places(self, code: list[Any], live: list[Any], at: Path) -> list[int | None]:
         """Return where each item of the code stands in the live list: found by its name or the like, else by index."""
         keys = {key: found for key in ITEM_KEYS if _numbered(code, key) and (found := _numbered(live, key))}
+        selected = {name: int(index) for index in self.fields.indexes(live, at) for name in _exact_names(index)}
+        reserved = {selected.get(name) for index in self.fields.indexes(code, at) for name in _exact_names(index)}
+        reserved |= {int(index) for index in self.fields.indexes(live, at) if self._is_named(at, index)}
 
         def place(index: int, item: Any) -> int | None:
+            if names := _exact_names(index):
+                return next((selected[name] for name in names if name in selected), None)
             named = next((found[item[key]] for key, found in keys.items() if item[key] in found), None)
-            by_index = index < len(live) and all(self.fields.cover((*at, index, key)) for key in keys)
-            return index if named is None and by_index else named
+            by_index = index < len(live) and all(self.fields.cover_named((*at, int(index), key)) for key in keys)
+            position = int(index) if named is None and by_index else named
+            return None if position in reserved else position
 
-        return [place(index, item) for index, item in enumerate(code)]
+        return [place(index, item) for index, item in zip(self.fields.indexes(code, at), code, strict=True)]
 
 
-def _numbered(items: list[Any], key: str) -> dict[str | int, int]:
+def _exact_names(index: int) -> list[str]:
+    return sorted(name for name in index.names if "*" not in name) if isinstance(index, NamedIndex) else []
+
+
+def _numbered(listed: list[Any], key: str) -> dict[str | int, int]:
     """Return the index of each item by its ``key``; nothing unless each has one of its own."""
-    found = {name: index for index, item in enumerate(items) if isinstance(name := mapping(item).get(key), str | int)}
-    return found if len(found) == len(items) else {}
+    found = {name: index for index, item in enumerate(listed) if isinstance(name := mapping(item).get(key), str | int)}
+    return found if len(found) == len(listed) else {}

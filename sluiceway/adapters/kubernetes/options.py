@@ -9,15 +9,17 @@ from typing import Annotated, Any, ClassVar
 
 from pydantic import AfterValidator, Field
 
-from sluiceway.adapters.kubernetes.ignore_differences import PathGlob
+from sluiceway.adapters.kubernetes.ignored_paths import covers, patterns_of
 from sluiceway.adapters.kubernetes.object_changes import SERVER_FIELDS
 from sluiceway.adapters.options import Maybe, Misfits, Namespace, Options, Text, text_of
+from sluiceway.model.path_patterns import Key
 from sluiceway.model.paths import write_path
 
 _IDENTITY = (("apiVersion",), ("kind",), ("metadata", "name"), ("metadata", "namespace"))
 _INDEX = re.compile("[0-9]{1,9}")
-_FLAT = re.compile(r"(?:^(?:data|stringData|binaryData)|\bmetadata\.(?:labels|annotations))\.(?=[^.]*+\.)")
-"""Maps of texts, before more than one name."""
+_FLAT = re.compile(r"(?:^[\w.*-]*|\][\w.*-]*)\bmetadata\.(?:labels|annotations)\.(?=[^.\[]++\.|[^.\[/]++/)(?!.*\])")
+_FLAT_DATA = re.compile(r"^(?:data|stringData|binaryData)\.(?=[^.\[]++\.)")
+"""Maps of strings, before more than one name. Other kinds than ConfigMap and Secret may have a nested ``data``."""
 _OF_ARGO = {
     "jsonPointers": "`/spec/replicas` is `paths: [spec.replicas]` here",
     "jqPathExpressions": '`.webhooks[]?.clientConfig` is `paths: ["webhooks[*].clientConfig"]` here',
@@ -33,16 +35,21 @@ def _path(value: str) -> str:
         raise ValueError(f"is a JSON pointer: write `{_from_pointer(value)}`, as a row prints it")
     if "**" in value:
         raise ValueError("holds `**`: `*` stands for one name or index, and a path takes along all that is below it")
-    if flat := _FLAT.search(value):
-        raise ValueError(f"has a key with a dot: write `{value[: flat.end() - 1]}{write_path([value[flat.end() :]])}`")
-    glob = PathGlob.read(value)
-    if re.search(r"\.[0-9]++(?:[.\[]|$)", value.partition('["')[0]):
+    if problem := _dotted_key(_FLAT, value):
+        raise ValueError(problem)
+    glob = patterns_of(value)[0]
+    if any(isinstance(step, Key) and not step.is_quoted and step.glob.isdigit() for step in glob.steps[1:]):
         raise ValueError('has a number behind a dot: write `[0]` for an item of a list, `["0"]` for a key')
-    if found := next(filter(glob.covers, _IDENTITY), None):
+    if found := next((path for path in _IDENTITY if covers(glob, path)), None):
         raise ValueError(f"covers `{write_path(found)}`, which says what object this is: name a field of its content")
-    if any(glob.covers(("metadata", key)) for key in SERVER_FIELDS):
+    if any(covers(glob, ("metadata", key)) for key in SERVER_FIELDS):
         raise ValueError("names a field that the API server keeps for itself, and that is never compared: take it out")
     return value
+
+
+def _dotted_key(flat_map: re.Pattern[str], path: str) -> str:
+    flat = flat_map.search(path)
+    return f"has a key with a dot: write `{path[: flat.end() - 1]}{write_path([path[flat.end() :]])}`" if flat else ""
 
 
 def _paths(value: list[str]) -> list[str]:
@@ -53,8 +60,10 @@ def _paths(value: list[str]) -> list[str]:
 
 
 def _misfits(entry: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    """Yield the keys of Argo CD's option of the same name, with what stands for each."""
-    return ((key, f"is a key of Argo CD: {instead}") for key, instead in _OF_ARGO.items() if key in entry)
+    """Yield the keys of Argo CD's option of the same name, with what stands for each, and dotted keys of data."""
+    yield from ((key, f"is a key of Argo CD: {instead}") for key, instead in _OF_ARGO.items() if key in entry)
+    if entry.get("kind") in ("ConfigMap", "Secret") and isinstance(entry.get("paths"), list):
+        yield from (("paths", problem) for path in entry["paths"] if (problem := _dotted_key(_FLAT_DATA, str(path))))
 
 
 def _from_pointer(pointer: str) -> str:
@@ -81,8 +90,8 @@ class IgnoredFields(Options):
     )
     namespace: Maybe[Namespace] = Field(default=None, description="Their namespace. Defaults to any.")
     paths: Annotated[list[FieldPath], AfterValidator(_paths)] = Field(
-        description="The fields, as a row prints them. `*` matches any index, or part of one key.",
-        examples=[["spec.replicas"], ["webhooks[*].clientConfig.caBundle"]],
+        description="The fields, as a row prints them. `*` matches any item, or part of one name.",
+        examples=[["spec.replicas"], ["containers[web].image"], ["webhooks[*].clientConfig.caBundle"]],
         json_schema_extra={"minItems": 1},
     )
 

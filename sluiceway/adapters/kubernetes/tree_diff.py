@@ -5,6 +5,7 @@ import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
+from itertools import combinations
 from typing import Any
 
 from sluiceway.adapters.kubernetes.managed_fields import KEY_DEFAULTS, UnreadableFields, entries_of, read_element
@@ -16,6 +17,7 @@ from sluiceway.model.trees import MISSING, aligned, at_path, same
 ITEM_KEYS = ("name", "mountPath", "containerPort", "port")
 """What tells the items of a list apart, where the managed fields don't say it."""
 
+_MOST_KEYS = 8
 _PLAIN = re.compile(r"(?![0-9]+\Z)[A-Za-z0-9_./:@-]+")
 """A name that needs no quotes, and can't be taken for an index."""
 
@@ -147,6 +149,24 @@ def _merge_keys(live: LiveObject, at: Path) -> list[str]:
         return sorted({key for node in nodes for name in node if name[:2] == "k:" for key in read_element(name).value})
     except UnreadableFields:
         return []
+
+
+def usual_names(listed: Sequence[Any], at: Path) -> list[set[str]]:
+    """Return the names that a row may give each item if the managed fields don't tell the list's keys."""
+    names = [set[str]() for _ in listed]
+    for keys in _usual_keys(at):
+        plain = [_name(mapping(item), keys) for item in listed]
+        for own, name, numbered in zip(names, plain, _numbered(plain), strict=True):
+            own.update([numbered] if name else [])
+    return names
+
+
+def has_merge_name(item: Any, name: str) -> bool:
+    """Tell whether a row would call ``item`` by ``name`` if some of its fields were the list's merge keys."""
+    scalars = {key: part for key, part in {**KEY_DEFAULTS, **mapping(item)}.items() if isinstance(part, str | int)}
+    in_name = (key for key, part in scalars.items() if str(part) in name or f"{key}=" in name)
+    keys = sorted(key for key in in_name if key != "value")[:_MOST_KEYS]
+    return any(_name(mapping(item), some) == name for size in range(len(keys)) for some in combinations(keys, size + 1))
 
 
 def _names_of(listed: Sequence[Any], at: Path, keys: Sequence[str]) -> list[str]:

@@ -6,13 +6,12 @@ from yaml import safe_load as tree
 
 from sluiceway.adapters.kubectl.options import KubectlOptions
 from sluiceway.adapters.kubernetes.ignore_differences import (
-    IgnoredPaths,
     IgnoreRules,
-    PathGlob,
     at_risk_in_apply,
     at_risk_in_patch,
     keep_ignored,
 )
+from sluiceway.adapters.kubernetes.ignored_paths import IgnoredPaths, covers, patterns_of
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import Path, write_path
@@ -25,10 +24,10 @@ KEYS = text_of('ab0.-/[]"? é', 6)
 @for_all(KEYS, some(one_of(KEYS, between(0, 99)), 4), examples=60)
 def test_a_path_can_be_copied_from_a_row(first: str, rest: list[str | int]) -> None:
     path = (first, *rest)
-    glob = PathGlob.read(write_path(path))
-    assert glob.steps == path
-    assert glob.covers((*path, "below"))
-    assert not glob.covers(path[:-1])
+    (pattern,) = patterns_of(write_path(path))
+    assert [step.glob for step in pattern.steps] == list(map(str, path))
+    assert covers(pattern, (*path, "below"))
+    assert not covers(pattern, path[:-1])
 
 
 @pytest.mark.parametrize(
@@ -63,7 +62,10 @@ def test_an_entry_about_other_objects_leaves_nothing_and_is_noted(other: dict[st
         ({"paths": [".webhooks[]?.a"]}, "as a row prints it"),
         ({"paths": [""]}, "as a row prints it"),
         ({"paths": ["webhooks.0.a"]}, "`[0]`"),
-        ({"paths": ["data.ca.crt"]}, 'write `data["ca.crt"]`'),
+        ({"paths": ["metadata.labels.a.io/b"]}, 'write `metadata.labels["a.io/b"]`'),
+        ({"paths": ["spec..a..b"]}, "twice"),
+        ({"paths": ["metadata..name"]}, "covers `metadata.name`"),
+        ({"kind": "Secret", "paths": ["data.ca.crt"]}, 'write `data["ca.crt"]`'),
         ({"paths": ["spec.**"]}, "holds `**`"),
         ({"paths": ["metadata"]}, "covers `metadata.name`"),
         ({"paths": ["*"]}, "covers `apiVersion`"),
@@ -84,7 +86,7 @@ HOLDS: dict[str, Any] = {"f:s": {"f:r": {}}}
 
 
 def fields(path: str, *, secret: bool = False) -> IgnoredPaths:
-    return IgnoredPaths((PathGlob.read(path),), secret)
+    return IgnoredPaths(tuple(patterns_of(path)), LiveObject({"apiVersion": "v1", "kind": "Secret"}) if secret else WEB)
 
 
 @pytest.mark.parametrize(
@@ -100,6 +102,25 @@ def fields(path: str, *, secret: bool = False) -> IgnoredPaths:
         ("s[*].r", "s: [{r: 1}, {r: 2}]", "s: [{r: 9}]", "s: [{r: 9}, {r: 2}]"),
         ("s[*].name", "s: [{name: a}]", "s: [{name: b}]", "s: [{name: b}]"),
         ("s[0].r", "s: [{name: a, r: 1}]", "s: [{name: z, r: 8}, {name: a, r: 9}]", "s: [{name: a, r: 9}]"),
+        (
+            "s[a].r",
+            "s: [{name: z, r: 1}, {name: a, r: 1}]",
+            "s: [{name: a, r: 9}]",
+            "s: [{name: z, r: 1}, {name: a, r: 9}]",
+        ),
+        ("s[a].r", "s: [{name: a, r: 1}]", "s: [{name: z, r: 9}]", "s: [{name: a, r: 1}]"),
+        (
+            "s[a*].r",
+            "s: [{name: ab, r: 1}, {name: b}]",
+            "s: [{name: b, r: 8}, {name: ab, r: 9}]",
+            "s: [{name: ab, r: 9}, {name: b}]",
+        ),
+        ("s[z]", "s: [{name: a}]", "s: [{name: z}, {name: a}]", "s: [{name: z}, {name: a}]"),
+        ("s[z]", "x: 1", "s: [{name: z}, {name: a}]", "{x: 1, s: [{name: z}]}"),
+        ("s[z]", "s: [{name: z}, {name: a}]", "s: [{name: a}]", "s: [{name: a}]"),
+        ("s[z]", "{x: 1, s: [{name: z}]}", "x: 1", "x: 1"),
+        ("s[1.2].r", "s: [{ip: '1.2', r: 1}]", "s: [{ip: '3', r: 8}, {ip: '1.2', r: 9}]", "s: [{ip: '1.2', r: 9}]"),
+        ("s..r", "s: {a: [{r: 1, x: 1}], b: []}", "s: {a: [{r: 9, x: 2}], c: {d: 1}}", "s: {a: [{r: 9, x: 1}], b: []}"),
         ("s[*].r", "s: [{name: new, r: 1}]", "s: [{name: old, r: 9}]", "s: [{name: new, r: 1}]"),
     ],
 )

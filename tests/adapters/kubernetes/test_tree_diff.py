@@ -121,7 +121,8 @@ def test_the_copy_of_an_object_is_no_second_line_and_never_shown() -> None:
         (f"{POD}.containers[1].image", False, False),
         (f"{POD}.containers[web].image", False, True),
         ("containers[web].image", False, True),
-        ("containers[*].image", False, False),
+        ("containers[*].image", True, True),
+        ("containers[0].image", True, False),
     ],
 )
 def test_a_glob_lets_out_no_neighbour(glob: str, proxy: bool, web: bool) -> None:

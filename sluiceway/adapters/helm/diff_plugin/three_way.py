@@ -104,7 +104,7 @@ def _drifted(diffs: Diffs, address: str, shown: _Shown) -> Change | None:
     paths = [
         path
         for path in _paths(live, sides, tree)
-        if not ignored.cover(path)
+        if not any(ignored.cover(path, side) for side in ((sides.before, sides.after) if sides else (tree,)))
         and not _follows(path, sides, tree)
         and not _explained(path, seen.object, plain, sides, of_the_code)
     ]

@@ -45,14 +45,14 @@ class ObjectApply:
     """One object of the render that is in the cluster. ``before`` is None where the release takes it over.
 
     ``server_side`` tells how helm applies the release. It costs a command, so it is asked last. ``leaves`` tells the
-    paths that the stack ignores.
+    paths that the stack ignores, as :meth:`IgnoredPaths.cover` does.
     """
 
     before: Manifest | None
     after: Manifest
     live: LiveObject
     server_side: Callable[[], bool] = field(repr=False)
-    leaves: Callable[[Path], bool] = field(repr=False)
+    leaves: Callable[..., bool] = field(repr=False)
 
     @cached_property
     def unequal(self) -> list[Field]:
@@ -266,7 +266,9 @@ class ObjectApply:
         if live.is_secret:
             stated = {**({"data": stated["data"]} if "data" in stated else {}), **decoded_secret(stated)}
             live = LiveObject(decoded_secret(dict(live.tree)))
-        return [it for it in stated_fields(stated, live) if it.path not in _HELMS_OWN and not self.leaves(it.path)]
+        return [
+            it for it in stated_fields(stated, live) if it.path not in _HELMS_OWN and not self.leaves(it.path, stated)
+        ]
 
     def _as_string_data(self, item: Manifest | None, one: Field) -> bool:
         """Tell whether a Secret's key is written so: the server copies it into ``data``, and never takes it out."""

@@ -15,7 +15,8 @@ from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.field_managers import LIKE_A_CONTROLLER, deploys, is_client_side, is_taken_over
 from sluiceway.adapters.kubernetes.field_sets import compare
 from sluiceway.adapters.kubernetes.helm_ownership import MARKS
-from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoredPaths, IgnoreRules
+from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoreRules
+from sluiceway.adapters.kubernetes.ignored_paths import IgnoredPaths
 from sluiceway.adapters.kubernetes.managed_fields import (
     MADE_UP,
     Entry,

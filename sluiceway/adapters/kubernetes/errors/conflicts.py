@@ -6,12 +6,15 @@ from itertools import takewhile
 
 from sluiceway.adapters.kubernetes.errors.table import KEYS, NAME
 from sluiceway.adapters.kubernetes.wording import listed
+from sluiceway.model.paths import write_path
 
 _LINE = (
     rf'conflicts? with "(?:(?P<manager>{NAME})|[^"\n]{{0,300}})"(?: with subresource "[^"\n]{{1,300}}")?'
     r"(?: using [^\s:]{1,300})?:(?: (?P<field>\.\S{1,300}))?|- (?P<item>\.[^\n]{1,300})"
 )
 """A manager, with its field where it has only one; or one field of a list below a manager."""
+
+_FLAT_MAP = r"\.(?:labels|annotations|matchLabels|nodeSelector|limits|requests)"
 
 
 def conflict_line(line: str) -> re.Match[str] | None:
@@ -34,6 +37,12 @@ def managers_and_fields(objects: Iterable[tuple[str, Iterable[str]]]) -> dict[st
             if kind == "Secret" and field.startswith((".data.", ".stringData.")):
                 field = "." + field.split(".")[1]
             if re.fullmatch(r"\.[A-Za-z0-9_.\[\]/=-]{1,200}", field):
-                fields[field[1:]] = None
+                fields[_as_on_a_row(field, kind)] = None
     names = {"manager": ", ".join(managers), "field": listed(list(fields))}
     return {key: name for key, name in names.items() if name}
+
+
+def _as_on_a_row(field: str, kind: str) -> str:
+    """Quote a key with a dot or a slash, which the API server writes like several names."""
+    maps = rf"{_FLAT_MAP}|^\.(?:data|binaryData)" if kind == "ConfigMap" else _FLAT_MAP
+    return re.sub(rf"({maps})\.([^\[]*[./][^\[]*)\Z", lambda key: key[1] + write_path([key[2]]), field, count=1)[1:]
