@@ -35,6 +35,8 @@ class Destination:
 
     kind: Literal["context", "workspace"]
     name: str
+    is_explicit: bool = False
+    """Whether the stack names this context, which therefore may not be a reader's current one."""
 
 
 @dataclass(frozen=True, slots=True)

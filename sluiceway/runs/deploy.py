@@ -6,6 +6,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from sluiceway.adapters.base import LooksAgain, Plan, Waits
+from sluiceway.model.advice import with_context_in_commands
 from sluiceway.model.changes import Diff
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.reasons import Reason
@@ -97,6 +98,7 @@ def deploy_stack(  # noqa: PLR0913 - all but two are options
     if job.wait is not None and not isinstance(job.find_adapter(stack.tool), Waits):
         note = NO_WAIT_HERE.format(flag="--wait" if job.wait else "--no-wait", tool=stack.tool)
         row = replace(row, notes=(*row.notes, note))
+    row = with_context_in_commands(row)
     return replace(without_secrets(row, job.holds_secret, job.mask_secrets), seconds=job.clock() - started)
 
 
@@ -217,7 +219,7 @@ def _in_sync(job: Job, stack: Stack, private: Path, previewed: Previewed, option
 
 
 def _approve_and_apply(job: Job, stack: Stack, private: Path, previewed: Previewed, options: DeployOptions) -> Row:
-    decision = options.approve(previewed.row) if previewed.row.hash else Declined(IN_VAIN)
+    decision = options.approve(with_context_in_commands(previewed.row)) if previewed.row.hash else Declined(IN_VAIN)
     if isinstance(decision, Declined):
         return _refused(previewed.row, decision.why)
     if decision.hash != previewed.row.hash and decision.hash not in _other_hashes(job, stack, private, previewed):

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from sluiceway.adapters.base import Preview
+from sluiceway.model.advice import with_context_in_commands
 from sluiceway.model.changes import Change, Diff, repeated_address, sort_changes
 from sluiceway.model.globs import glob_of
 from sluiceway.model.order import by_code_unit
@@ -51,7 +52,7 @@ def preview_stack(job: Job, stack: Stack, *, drift: bool = False) -> Row:
             row = preview_row(job, stack, private, drift=drift).row
     except Exception as error:  # noqa: BLE001 - one stack's bug is one failed row, whatever it is
         row = failed_row(stack, job.failure_of(stack, error), drift=drift)
-    return replace(_excused(stack, row), seconds=job.clock() - started)
+    return replace(with_context_in_commands(_excused(stack, row)), seconds=job.clock() - started)
 
 
 def _excused(stack: Stack, row: Row) -> Row:

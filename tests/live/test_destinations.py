@@ -1,6 +1,7 @@
 """A row says where it goes, and its hash deploys there and nowhere else."""
 
 import json
+import re
 import shlex
 from collections.abc import Iterator
 
@@ -146,3 +147,14 @@ def test_the_context_of_an_env_file_is_named_and_a_slip_in_it_is_noted(shop: Hel
     for line in ("HELM_KUBECONTEXT=", "HELM_KUBE_CONTEXT=production"):
         seen = preview_with(line)
         assert (seen.row["context"], "so the current context is used" in seen.notes) == ("staging", True)
+
+
+def test_advised_commands_go_to_the_context_of_the_stack(shop: HelmRepo) -> None:
+    shop.by_hand("create", "configmap", "c", "--context=production")
+    shop.configure(shop.stack(context="production"))
+    shop.chart(config_map("c"))
+
+    for command in re.findall(r"`kubectl ([^`]+)`", shop.preview().row["reason"]["text"]):
+        shop.by_hand(*shlex.split(command))
+
+    assert shop.put_out().row["context"] == "production"

@@ -19,7 +19,7 @@ _PLAIN_LINE = re.compile(rf"^{_KEY}: ([A-Za-z0-9][A-Za-z0-9_./@:-]*)\r?\n(?=[A-Z
 def destination(context: str | None, environment: Mapping[str, str], directory: Path) -> Destination | None:
     """Return ``context``, else the current one of tools that run in ``directory``; None if there is none."""
     name = context or current_context(environment, directory)
-    return Destination("context", name) if name else None
+    return Destination("context", name, is_explicit=bool(context)) if name else None
 
 
 def files(environment: Mapping[str, str], directory: Path) -> list[Path]:

@@ -65,7 +65,7 @@ def test_the_option_goes_first_and_the_home_directory_last(tmp_path: Path) -> No
     (tmp_path / ".kube").mkdir()
     (tmp_path / ".kube" / "config").write_text("current-context: home\n")
     environment = {"HOME": str(tmp_path), "KUBECONFIG": ""}
-    assert destination("named", environment, tmp_path) == Destination("context", "named")
+    assert destination("named", environment, tmp_path) == Destination("context", "named", is_explicit=True)
     assert destination(None, environment, tmp_path) == Destination("context", "home")
     assert destination(None, {}, tmp_path) is None
 

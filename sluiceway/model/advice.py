@@ -1,0 +1,44 @@
+"""Adds a stack's context to the commands that its row advises. Without it they would run on the current one."""
+
+import re
+import shlex
+from dataclasses import replace
+
+from sluiceway.model.reasons import Reason
+from sluiceway.model.rows import Row
+
+_FLAG_BY_PROGRAM = {"kubectl": "--context", "helm": "--kube-context"}
+_CLUSTER_COMMAND = re.compile(
+    r"(?:kubectl (?:annotate|apply|delete|label|patch)|helm (?:get|history|mapkubeapis|rollback)) \S+ \S"
+)
+"""The start of a command that reaches a cluster. With fewer arguments it is only a mention."""
+_CODE_SPAN = re.compile(r"`([^`]+)`")
+_PIPE = " | "
+
+
+def with_context_in_commands(row: Row) -> Row:
+    """Return ``row`` with the context in each advised command, if the stack names its context."""
+    if row.destination is None or not row.destination.is_explicit:
+        return row
+    context = row.destination.name
+
+    def in_reason(reason: Reason | None) -> Reason | None:
+        return reason and replace(reason, next_step=_in_text(reason.next_step, context))
+
+    notes = tuple(_in_text(note, context) for note in row.notes)
+    return replace(row, notes=notes, reason=in_reason(row.reason), drift_reason=in_reason(row.drift_reason))
+
+
+def _in_text(text: str, context: str) -> str:
+    def in_pipeline(span: re.Match[str]) -> str:
+        commands = [_in_command(command, context) for command in span[1].split(_PIPE)]
+        return f"`{_PIPE.join(commands)}`"
+
+    return _CODE_SPAN.sub(in_pipeline, text)
+
+
+def _in_command(command: str, context: str) -> str:
+    if not _CLUSTER_COMMAND.match(command):
+        return command
+    flag = _FLAG_BY_PROGRAM[command.partition(" ")[0]]
+    return f"{command} {flag}={shlex.quote(context)}"

@@ -1,0 +1,28 @@
+from sluiceway.model.advice import with_context_in_commands
+from sluiceway.model.reasons import Reason
+from sluiceway.model.rows import Destination, Row
+from tests.strategies import for_each
+
+
+def advised(text: str, *, is_explicit: bool = True) -> str:
+    reason, destination = Reason("tool-error", "it failed", text), Destination("context", "my prod", is_explicit)
+    row = Row("web", "helm", "pending", notes=(text,), reason=reason, drift_reason=reason, destination=destination)
+    row = with_context_in_commands(row)
+    assert row.notes[0] == row.reason.next_step == row.drift_reason.next_step
+    return row.notes[0]
+
+
+def test_each_command_of_a_pipeline_gets_its_own_flag() -> None:
+    assert advised("Run `helm get manifest web | kubectl apply -f -` or `helm rollback web 2`.") == (
+        "Run `helm get manifest web --kube-context='my prod' | kubectl apply -f - --context='my prod'` "
+        "or `helm rollback web 2 --kube-context='my prod'`."
+    )
+
+
+@for_each(["`helm repo add a b`", "`kubectl config get-contexts`", "`helm get values`", "kubectl delete pod a"])
+def test_other_text_stays(text: str) -> None:
+    assert advised(text) == text
+
+
+def test_the_current_context_is_not_added() -> None:
+    assert advised("`kubectl delete pod a`", is_explicit=False) == "`kubectl delete pod a`"
