@@ -26,6 +26,7 @@ from sluiceway.adapters.helm.release import Release
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.helm_ownership import annotations, by_hand, release_of
+from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping, text
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change, sort_changes
@@ -148,7 +149,7 @@ class HookRun:
         return f"{when}-{self.event}" in self.hook.events
 
     def _applying(self, there: LiveObject) -> ObjectApply:
-        return ObjectApply(None, self.hook, there, server_side=lambda: True, leaves=lambda _path: False)
+        return ObjectApply(None, self.hook, there, server_side=lambda: True, ignored=NO_IGNORE_RULES.of(there))
 
 
 def _has_failed(work: LiveObject) -> bool:

@@ -16,6 +16,7 @@ from sluiceway.adapters.kubernetes import field_sets, object_changes
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.field_managers import deploys
 from sluiceway.adapters.kubernetes.helm_ownership import MANAGER, MARKS
+from sluiceway.adapters.kubernetes.ignored_paths import IgnoredPaths
 from sluiceway.adapters.kubernetes.managed_fields import Entry, Held, entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, is_built_in, items, mapping
 from sluiceway.adapters.kubernetes.stated_fields import Field, stated_fields
@@ -44,15 +45,14 @@ _HELMS_OWN = frozenset({*MARKS, *(path[:-1] for path in MARKS)})
 class ObjectApply:
     """One object of the render that is in the cluster. ``before`` is None where the release takes it over.
 
-    ``server_side`` tells how helm applies the release. It costs a command, so it is asked last. ``leaves`` tells the
-    paths that the stack ignores, as :meth:`IgnoredPaths.cover` does.
+    ``server_side`` tells how helm applies the release. It costs a command, so it is asked last.
     """
 
     before: Manifest | None
     after: Manifest
     live: LiveObject
     server_side: Callable[[], bool] = field(repr=False)
-    leaves: Callable[..., bool] = field(repr=False)
+    ignored: IgnoredPaths = field(repr=False)
 
     @cached_property
     def unequal(self) -> list[Field]:
@@ -184,7 +184,9 @@ class ObjectApply:
             had = self.before is not None and "data" in self.before.tree
             going = going | {_DATA} if self.after.tree.get("data", None if had else {}) is None else going - {_DATA}
         held = (path for entry in self._others if going for path in Held.of(entry, self.live).leaves)
-        theirs = (path for path in held if path not in before and path not in self.stated and not self.leaves(path))
+        theirs = (
+            path for path in held if path not in before and path not in self.stated and not self.ignored.cover(path)
+        )
         found = [path for path in theirs if covers(going, path)]
         return [] if found and self.server_side() else found
 
@@ -216,7 +218,7 @@ class ObjectApply:
             return False
         stated = at_path(self.after.tree, REPLICAS)
         if stated is not MISSING:
-            return stated is None and not self.leaves(REPLICAS)
+            return stated is None and not self.ignored.cover(REPLICAS)
         dropped = {it.path for it in self._stored} - {it.path for it in self.staying}
         return REPLICAS in dropped or REPLICAS in self.removed
 
@@ -267,7 +269,9 @@ class ObjectApply:
             stated = {**({"data": stated["data"]} if "data" in stated else {}), **decoded_secret(stated)}
             live = LiveObject(decoded_secret(dict(live.tree)))
         return [
-            it for it in stated_fields(stated, live) if it.path not in _HELMS_OWN and not self.leaves(it.path, stated)
+            it
+            for it in stated_fields(stated, live)
+            if it.path not in _HELMS_OWN and not self.ignored.cover(it.path, stated)
         ]
 
     def _as_string_data(self, item: Manifest | None, one: Field) -> bool:
@@ -284,7 +288,7 @@ class ObjectApply:
                 self.after.tree, entry.fields, self.live.tree, built_in=self.built_in
             ).unstated
             for path in (leaf for top in unstated for leaf in leaves(at_path(self.live.tree, top), top)):
-                stays = path in MARKS or self.leaves(path) or any(held.holds(path) for held in theirs)
+                stays = path in MARKS or self.ignored.cover(path) or any(held.holds(path) for held in theirs)
                 if not stays and not (self.built_in and is_filled_in(self.live.tree, path)) and self.server_side():
                     yield path
 
@@ -395,7 +399,7 @@ def stand_ins(one: ObjectApply) -> list[Field]:
     for path in places:
         node = at_path(tree, path)
         holders = tuple(entry for entry, its in held if any(map(its.holds, leaves(node, path))))
-        if holders and not one.leaves(path):
+        if holders and not one.ignored.cover(path):
             found.append(Field(path, path, MISSING, node, holders, alike=False, has_parts=False, in_whole_list=False))
     return found
 

@@ -147,7 +147,7 @@ def _objects(
 
     for one in compared:
         if one.after and (there := live.get(one.after.ref)):
-            yield ObjectApply(one.before, one.after, there, server_side, client.target.ignored.of(there).cover)
+            yield ObjectApply(one.before, one.after, there, server_side, client.target.ignored.of(there))
 
 
 def _change(one: ObjectApply, shows: Callable[[str], bool]) -> Change | None:
