@@ -285,6 +285,7 @@ def _spellings(piece: str) -> Iterator[str]:
         yield json.dumps(go_json, ensure_ascii=False)[1:-1]
         yield _yaml_quoted(piece)
         yield _yaml_quoted(go_json)
+        yield "".join(_YAML_ESCAPES.get(character) or _yaml_ascii(character) for character in piece)
 
 
 def _go_quoted(text: str) -> str:
@@ -315,6 +316,14 @@ def _yaml_character(character: str) -> str:
     if code in {0xFEFF, 0xFFFE, 0xFFFF}:
         return f"\\u{code:04X}"
     return f"\\x{code:02X}" if code < ord(" ") or 0x7F <= code < 0xA0 else character  # noqa: PLR2004  # DEL, C1
+
+
+def _yaml_ascii(character: str) -> str:
+    """Escape all but ASCII, as some YAML writers do with a string that has an unprintable character."""
+    if character.isascii():
+        return _yaml_character(character)
+    escape = character.encode("ascii", "backslashreplace").decode()
+    return r"\_" if character == "\xa0" else escape[:2] + escape[2:].upper()
 
 
 def without_logins(text: str) -> str:

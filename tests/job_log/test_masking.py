@@ -35,6 +35,10 @@ def test_a_word_of_a_values_file_is_not_masked_within_another(line: str, shown: 
     assert knowing(*map(MaybeSecret, ("text", "info", "form", "hunter2")), "admin").clean(line) == shown
 
 
+def test_a_secret_is_masked_where_yaml_escapes_all_but_ascii() -> None:
+    assert knowing("p\xe4ss\U0001f511\u202e\xa0w").clean(r'a: "p\xE4ss\U0001F511\u202E\_w"') == 'a: "***"'
+
+
 @for_all(text_of("aB3 /+@%é:&", 12), text_of("xyz", 5), text_of("xyz", 5), examples=60)
 def test_a_secret_is_masked_in_a_url_and_within_base64(middle: str, before: str, after: str) -> None:
     secret = f"S3{middle}cr"
