@@ -15,7 +15,7 @@ from tests.live.together import Meeting, deployed, first, handed_over, stated_ag
 
 pytestmark = pytest.mark.live
 
-HOLDERS, LAST_LOOK, LOOK_AFTER = ("get 3", 1), ("get 6", 1), ("get 8", 1)
+HOLDERS, LAST_LOOK, LOOK_AFTER = ("get 3", 1), ("get 7", 1), ("get 9", 1)
 FIRST_WRITE, INVENTORY, DELETE = ("apply 1", 1), ("apply 1", 5), ("delete 1", 1)
 FIRST_OF_HELM, OWN_SECRET = ("upgrade write 1", 2), ("upgrade write 1", 4)
 DELETE_OF_HELM, LAST_OF_HELM = ("upgrade write 1", 7), ("upgrade write 1", 10)
