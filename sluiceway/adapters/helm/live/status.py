@@ -14,8 +14,9 @@ from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.processes import Running
 
-# A hook, as the chart in lookup.py. `lookup` fails for a kind that is not served; without a name it lists the kind.
-_TEMPLATE = """apiVersion: v1
+# A hook, and JSON that YAML can hold, as the chart in lookup.py. `lookup` fails for a kind that is not served;
+# without a name it lists the kind. What differs from take to take is left out, for recordings.
+_TEMPLATE = r"""apiVersion: v1
 kind: ConfigMap
 metadata: {name: status, annotations: {helm.sh/hook: test}}
 data:
@@ -25,10 +26,17 @@ data:
 {{- if or (eq (first .) "v1") ($.Capabilities.APIVersions.Has (slice . 0 2 | join "/")) }}
 {{- $found = lookup (index . 0) (index . 1) (index . 2) (index . 3) }}
 {{- end }}
-    list {{ $found | toJson | b64enc }}
+{{- range $found.items | default (list $found) }}{{ with .metadata }}
+{{- $_ := unset (unset . "managedFields") "resourceVersion" }}
+{{- end }}{{ end }}
+{{- $text := toJson (ternary (pick $found "items") $found (eq (last .) "")) }}
+{{- range $code := concat (untilStep 127 160 1) (list 65279 65534 65535) }}
+{{- $text = replace (printf "%c" $code) (printf "\\u%04x" $code) $text }}
+{{- end }}
+    list {{ $text }}
 {{- end }}
 """
-_ANSWER = re.compile(rb"^    list ((?:[A-Za-z0-9+/]{4})*+[A-Za-z0-9+/=]{0,4})$", re.MULTILINE)
+_ANSWER = re.compile(rb"^    list (.*)$", re.MULTILINE)
 _FORBIDDEN = re.compile(r'error calling lookup: (?P<resource>[a-z0-9.-]{1,320})(?P<name> "[^\n]{1,253}")? is forbidden')
 _DOING = "helm's dry run of the chart that reads the status"
 
@@ -64,7 +72,7 @@ class StatusRead:
         if outcome.replayed and not outcome.stdout:
             return StatusAnswer([], replayed=True, is_unrecorded=True)
         try:
-            answers = (JSON.decode(b64decode(line).decode()) for line in _ANSWER.findall(outcome.stdout))
+            answers = map(_decoded, _ANSWER.findall(outcome.stdout))
             pairs = zip(self.wanted, answers, strict=True)
             return StatusAnswer([live for ref, answer in pairs for live in _objects(ref, answer)], outcome.replayed)
         except (ValueError, RecursionError):
@@ -78,6 +86,11 @@ class StatusAnswer:
     objects: list[LiveObject] | Reason
     replayed: bool
     is_unrecorded: bool = False
+
+
+def _decoded(line: bytes) -> object:
+    """Read one answer. Older recordings have it in base64, in which the recorder could not replace ids and times."""
+    return JSON.decode((line if line.startswith(b"{") else b64decode(line, validate=True)).decode())
 
 
 def _objects(ref: ObjectRef, answer: object) -> Iterator[LiveObject]:
