@@ -24,6 +24,13 @@ pytestmark = pytest.mark.live
 
 READY = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
 
+_SHORT_PAUSES = (
+    "import runpy; from sluiceway.adapters.kubernetes.waiting import patience; patience._LONGEST_PAUSE = 0.4;"
+    "runpy.run_module('sluiceway', run_name='__main__', alter_sys=True)"
+)
+EAGER = ("-c", _SHORT_PAUSES)
+"""The same program, whose pauses between two looks do not grow to seconds."""
+
 
 def stuck(reason: str) -> Any:
     waiting = {"reason": reason, "message": f"it quotes {SECRET}"}
@@ -80,7 +87,9 @@ class Deploy:
 @contextmanager
 def deploying(repo: Repo, *more: str, digest: str = "", **environment: str) -> Iterator[Deploy]:
     digest = digest or repo.preview("app", **environment).row["hash"]
-    with repo.start("deploy", "app", f"--hash={digest}", "--format=json", *more, **environment) as process:
+    with repo.start(
+        "deploy", "app", f"--hash={digest}", "--format=json", *more, python=EAGER, **environment
+    ) as process:
         try:
             yield Deploy(repo, process)
         finally:
@@ -408,11 +417,11 @@ def test_time_runs_out_on_many_objects_with_few_requests(repo: Repo) -> None:
     repo.put_out()
     pods(repo, 1)
 
-    answer = repo.run("deploy", "app", "--wait", "--timeout=2", "--format=json", python=HURRIED)
+    answer = repo.run("deploy", "app", "--wait", "--timeout=1", "--format=json", python=HURRIED)
 
     reason, at = answer.row["reason"], repo.namespace
     assert (answer.code, reason["kind"], reason["detail"]) == (1, "timed-out", "not-ready")
-    assert reason["text"].startswith(f"Not ready after 2 minutes: Service/{at}/web: its load balancer has no address; ")
+    assert reason["text"].startswith(f"Not ready after 1 minute: Service/{at}/web: its load balancer has no address; ")
     assert reason["names"]["objects"] == f"Service/{at}/web, Deployment.apps/{at}/web, PersistentVolumeClaim/{at}/used"
     kinds = "Service.v1.,Deployment.v1.apps,PersistentVolumeClaim.v1.,Job.v1.batch"
     assert {argv[1] for argv in answer.argv("get") if "--show-managed-fields" not in argv} == {kinds, "Pod.v1."}
