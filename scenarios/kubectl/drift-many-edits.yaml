@@ -1,0 +1,186 @@
+description: >-
+  Forty edits by hand, one to an object, which is named after it. What the code does not state, such as an added key, a
+  restart or another spelling of a quantity, is no drift.
+example: kubernetes-basic
+repository: octo-org/shop
+stacks:
+  - path: edits
+    tool: kubectl
+    options: {namespace: shop, forceConflicts: true}
+steps:
+  - write: edits/all.yaml
+    text: |
+      apiVersion: v1
+      kind: List
+      items:
+        - &deployment
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: {name: env-reordered}
+          spec:
+            replicas: 0
+            selector: {matchLabels: {app: web}}
+            template:
+              metadata: {labels: {app: web}}
+              spec:
+                nodeSelector: {pool: web}
+                tolerations: [{key: spot, operator: Exists}, {key: arm, operator: Exists}]
+                volumes: [{name: cache, emptyDir: {}}, {name: tmp, emptyDir: {}}]
+                containers:
+                  - name: web
+                    image: web:1
+                    args: [--first, --second]
+                    env: [{name: A, value: CANARY-a}, {name: B, value: CANARY-b}, {name: C, value: CANARY-c}]
+                    ports: [{name: http, containerPort: 80}, {name: metrics, containerPort: 9090}]
+                    readinessProbe: {httpGet: {path: /ready, port: 80}}
+                    resources: {limits: {memory: 1Gi}}
+                    volumeMounts: [{name: cache, mountPath: /cache}, {name: tmp, mountPath: /tmp}]
+                  - {name: proxy, image: "proxy:1"}
+        - {<<: *deployment, metadata: {name: env-first-removed}}
+        - {<<: *deployment, metadata: {name: env-last-removed}}
+        - {<<: *deployment, metadata: {name: env-all-removed}}
+        - {<<: *deployment, metadata: {name: env-changed}}
+        - {<<: *deployment, metadata: {name: env-put-first}}
+        - {<<: *deployment, metadata: {name: env-renamed}}
+        - {<<: *deployment, metadata: {name: containers-swapped}}
+        - {<<: *deployment, metadata: {name: container-removed}}
+        - {<<: *deployment, metadata: {name: container-put-first}}
+        - {<<: *deployment, metadata: {name: second-image-changed}}
+        - {<<: *deployment, metadata: {name: arg-removed}}
+        - {<<: *deployment, metadata: {name: args-reordered}}
+        - {<<: *deployment, metadata: {name: probe-removed}}
+        - {<<: *deployment, metadata: {name: probe-changed}}
+        - {<<: *deployment, metadata: {name: port-removed}}
+        - {<<: *deployment, metadata: {name: limit-changed}}
+        - {<<: *deployment, metadata: {name: limit-respelled}}
+        - {<<: *deployment, metadata: {name: mount-removed}}
+        - {<<: *deployment, metadata: {name: toleration-removed}}
+        - {<<: *deployment, metadata: {name: node-selector-removed}}
+        - {<<: *deployment, metadata: {name: restarted}}
+        - &service
+          apiVersion: v1
+          kind: Service
+          metadata: {name: first-port-removed}
+          spec:
+            clusterIP: None
+            selector: {app: web}
+            ports: [{name: http, port: 80, targetPort: 8080}, {name: metrics, port: 9090, targetPort: 9091}]
+        - {<<: *service, metadata: {name: ports-swapped}}
+        - {<<: *service, metadata: {name: port-added}}
+        - {<<: *service, metadata: {name: target-port-changed}}
+        - {<<: *service, metadata: {name: selector-changed}}
+        - &configmap
+          apiVersion: v1
+          kind: ConfigMap
+          metadata: &marks {name: key-changed, labels: {tier: web, part: shop}, annotations: {example.com/team: CANARY-team}}
+          data: {a: CANARY-a, b: CANARY-b}
+        - {<<: *configmap, metadata: {<<: *marks, name: key-removed}}
+        - {<<: *configmap, metadata: {<<: *marks, name: key-added}}
+        - {<<: *configmap, metadata: {<<: *marks, name: emptied}}
+        - {<<: *configmap, metadata: {<<: *marks, name: label-removed}}
+        - {<<: *configmap, metadata: {<<: *marks, name: annotation-changed}}
+        - {<<: *configmap, metadata: {<<: *marks, name: deleted}}
+        - {<<: *configmap, metadata: {<<: *marks, name: untouched}}
+        - &secret
+          apiVersion: v1
+          kind: Secret
+          metadata: {name: string-key-removed}
+          stringData: {a: CANARY-first, b: CANARY-second}
+        - {<<: *secret, metadata: {name: string-key-changed}}
+        - {<<: *secret, metadata: {name: string-key-added}}
+        - &role
+          apiVersion: rbac.authorization.k8s.io/v1
+          kind: Role
+          metadata: {name: verb-added}
+          rules:
+            - {apiGroups: [""], resources: [pods], verbs: [get]}
+            - {apiGroups: [apps], resources: [deployments], verbs: [list]}
+        - {<<: *role, metadata: {name: rule-removed}}
+        - &networkpolicy
+          apiVersion: networking.k8s.io/v1
+          kind: NetworkPolicy
+          metadata: {name: peer-removed}
+          spec:
+            podSelector: {}
+            ingress: [{from: [{podSelector: {matchLabels: {app: a}}}, {podSelector: {matchLabels: {app: b}}}]}]
+  - deploy: arranged
+  - outside: [kubectl, patch, deployment/env-reordered, -nshop, --type=json,
+      '-p=[{"op": "move", "from": "/spec/template/spec/containers/0/env/0", "path": "/spec/template/spec/containers/0/env/2"}]']
+  - outside: [kubectl, patch, deployment/env-first-removed, -nshop, --type=json,
+      '-p=[{"op": "remove", "path": "/spec/template/spec/containers/0/env/0"}]']
+  - outside: [kubectl, patch, deployment/env-last-removed, -nshop, --type=json,
+      '-p=[{"op": "remove", "path": "/spec/template/spec/containers/0/env/2"}]']
+  - outside: [kubectl, patch, deployment/env-all-removed, -nshop, --type=json,
+      '-p=[{"op": "remove", "path": "/spec/template/spec/containers/0/env"}]']
+  - outside: [kubectl, patch, deployment/env-changed, -nshop, --type=json,
+      '-p=[{"op": "replace", "path": "/spec/template/spec/containers/0/env/1/value", "value": "CANARY-by-hand"}]']
+  - outside: [kubectl, patch, deployment/env-put-first, -nshop, --type=json,
+      '-p=[{"op": "add", "path": "/spec/template/spec/containers/0/env/0", "value": {"name": "DEBUG", "value": "CANARY-by-hand"}}]']
+  - outside: [kubectl, patch, deployment/env-renamed, -nshop, --type=json,
+      '-p=[{"op": "replace", "path": "/spec/template/spec/containers/0/env/0/name", "value": "OTHER"}]']
+  - outside: [kubectl, patch, deployment/containers-swapped, -nshop, --type=json,
+      '-p=[{"op": "move", "from": "/spec/template/spec/containers/0", "path": "/spec/template/spec/containers/1"}]']
+  - outside: [kubectl, patch, deployment/container-removed, -nshop, --type=json,
+      '-p=[{"op": "remove", "path": "/spec/template/spec/containers/0"}]']
+  - outside: [kubectl, patch, deployment/container-put-first, -nshop, --type=json,
+      '-p=[{"op": "add", "path": "/spec/template/spec/containers/0", "value": {"name": "debug", "image": "busybox:1"}}]']
+  - outside: [kubectl, patch, deployment/second-image-changed, -nshop, --type=json,
+      '-p=[{"op": "replace", "path": "/spec/template/spec/containers/1/image", "value": "proxy:2"}]']
+  - outside: [kubectl, patch, deployment/arg-removed, -nshop, --type=json,
+      '-p=[{"op": "remove", "path": "/spec/template/spec/containers/0/args/0"}]']
+  - outside: [kubectl, patch, deployment/args-reordered, -nshop, --type=json,
+      '-p=[{"op": "move", "from": "/spec/template/spec/containers/0/args/0", "path": "/spec/template/spec/containers/0/args/1"}]']
+  - outside: [kubectl, patch, deployment/probe-removed, -nshop, --type=json,
+      '-p=[{"op": "remove", "path": "/spec/template/spec/containers/0/readinessProbe"}]']
+  - outside: [kubectl, patch, deployment/probe-changed, -nshop, --type=json,
+      '-p=[{"op": "replace", "path": "/spec/template/spec/containers/0/readinessProbe/httpGet/path", "value": "/by-hand"}]']
+  - outside: [kubectl, patch, deployment/port-removed, -nshop, --type=json,
+      '-p=[{"op": "remove", "path": "/spec/template/spec/containers/0/ports/0"}]']
+  - outside: [kubectl, patch, deployment/limit-changed, -nshop, --type=json,
+      '-p=[{"op": "replace", "path": "/spec/template/spec/containers/0/resources/limits/memory", "value": "2Gi"}]']
+  - outside: [kubectl, patch, deployment/limit-respelled, -nshop, --type=json,
+      '-p=[{"op": "replace", "path": "/spec/template/spec/containers/0/resources/limits/memory", "value": "1024Mi"}]']
+  - outside: [kubectl, patch, deployment/mount-removed, -nshop, --type=json,
+      '-p=[{"op": "remove", "path": "/spec/template/spec/containers/0/volumeMounts/0"}]']
+  - outside: [kubectl, patch, deployment/toleration-removed, -nshop, --type=json,
+      '-p=[{"op": "remove", "path": "/spec/template/spec/tolerations/0"}]']
+  - outside: [kubectl, patch, deployment/node-selector-removed, -nshop, --type=json,
+      '-p=[{"op": "remove", "path": "/spec/template/spec/nodeSelector"}]']
+  - outside: [kubectl, patch, deployment/restarted, -nshop, --type=json,
+      '-p=[{"op": "add", "path": "/spec/template/metadata/annotations", "value": {"kubectl.kubernetes.io/restartedAt": "2026-01-01T00:00:00Z"}}]']
+  - outside: [kubectl, patch, service/first-port-removed, -nshop, --type=json,
+      '-p=[{"op": "remove", "path": "/spec/ports/0"}]']
+  - outside: [kubectl, patch, service/ports-swapped, -nshop, --type=json,
+      '-p=[{"op": "move", "from": "/spec/ports/0", "path": "/spec/ports/1"}]']
+  - outside: [kubectl, patch, service/port-added, -nshop, --type=json,
+      '-p=[{"op": "add", "path": "/spec/ports/0", "value": {"name": "debug", "port": 6060}}]']
+  - outside: [kubectl, patch, service/target-port-changed, -nshop, --type=json,
+      '-p=[{"op": "replace", "path": "/spec/ports/1/targetPort", "value": 9999}]']
+  - outside: [kubectl, patch, service/selector-changed, -nshop, --type=json,
+      '-p=[{"op": "replace", "path": "/spec/selector/app", "value": "other"}]']
+  - outside: [kubectl, patch, configmap/key-changed, -nshop, --type=json,
+      '-p=[{"op": "replace", "path": "/data/a", "value": "CANARY-by-hand"}]']
+  - outside: [kubectl, patch, configmap/key-removed, -nshop, --type=json,
+      '-p=[{"op": "remove", "path": "/data/a"}]']
+  - outside: [kubectl, patch, configmap/key-added, -nshop, --type=json,
+      '-p=[{"op": "add", "path": "/data/c", "value": "CANARY-by-hand"}]']
+  - outside: [kubectl, patch, configmap/emptied, -nshop, --type=json,
+      '-p=[{"op": "remove", "path": "/data"}]']
+  - outside: [kubectl, patch, configmap/label-removed, -nshop, --type=json,
+      '-p=[{"op": "remove", "path": "/metadata/labels/tier"}]']
+  - outside: [kubectl, patch, configmap/annotation-changed, -nshop, --type=json,
+      '-p=[{"op": "replace", "path": "/metadata/annotations/example.com~1team", "value": "CANARY-by-hand"}]']
+  - outside: [kubectl, delete, configmap/deleted, -nshop]
+  - outside: [kubectl, patch, secret/string-key-removed, -nshop, --type=json,
+      '-p=[{"op": "remove", "path": "/data/a"}]']
+  - outside: [kubectl, patch, secret/string-key-changed, -nshop, --type=json,
+      '-p=[{"op": "replace", "path": "/data/a", "value": "Q0FOQVJZLWJ5LWhhbmQ="}]']
+  - outside: [kubectl, patch, secret/string-key-added, -nshop, --type=json,
+      '-p=[{"op": "add", "path": "/data/c", "value": "Q0FOQVJZLWJ5LWhhbmQ="}]']
+  - outside: [kubectl, patch, role/verb-added, -nshop, --type=json,
+      '-p=[{"op": "add", "path": "/rules/0/verbs/-", "value": "delete"}]']
+  - outside: [kubectl, patch, role/rule-removed, -nshop, --type=json,
+      '-p=[{"op": "remove", "path": "/rules/0"}]']
+  - outside: [kubectl, patch, networkpolicy/peer-removed, -nshop, --type=json,
+      '-p=[{"op": "remove", "path": "/spec/ingress/0/from/0"}]']
+  - drift: recorded
