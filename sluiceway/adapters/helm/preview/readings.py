@@ -35,6 +35,7 @@ from sluiceway.adapters.helm.release import (
 )
 from sluiceway.adapters.helm.render import template
 from sluiceway.adapters.helm.render.random_values import DrawnValues
+from sluiceway.adapters.helm.render.revisions import may_hide_revision
 from sluiceway.adapters.helm.render.template import SecondRender
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome, Running
@@ -197,9 +198,11 @@ def _with_render(client: HelmClient, readings: Readings, version: Outcome, chart
 def _with_drawn_and_live(client: HelmClient, readings: Readings) -> Readings | Reason:
     """Where a deploy has something to do: read the cluster, and side by side with that find what the chart draws."""
     ignored, pending = client.target.ignored, readings.is_pending
+    start, release = readings.start, client.target.release
+    suspect = pending and start is not None and may_hide_revision(readings.compared, start.revision, release)
     # A drawn value in an ignored field is no change, but a repair renders it.
     second = SecondRender.start(
-        client, readings.items, readings.mode, pending=pending or bool(ignored), suspect=_may_hide_revision(readings)
+        client, readings.items, readings.mode, pending=pending or bool(ignored), suspect=suspect
     )
     found = with_live(client, readings) if pending and not second.numbered else readings
     drawn = second.finish()
@@ -217,17 +220,6 @@ def _with_drawn_and_live(client: HelmClient, readings: Readings) -> Readings | R
     if found.is_pending and (second.numbered or new_names):  # only now are the names known
         return with_live(client, replace(found, live=ClusterState()))
     return found
-
-
-def _may_hide_revision(readings: Readings) -> bool:
-    """Tell whether a pending row may miss what the revision does, since ``helm template`` renders revision 1.
-
-    Against revision 1 nothing of it differs. Against a later one a field shows as changed, but a name as the wrong one.
-    """
-    if readings.start is None or not readings.is_pending:
-        return False
-    plain = (diff for diff in readings.compared if not diff.either.hook)
-    return readings.start.revision == 1 or any(diff.op not in ("same", "update") for diff in plain)
 
 
 def _wanted(client: HelmClient, readings: Readings) -> Iterator[ObjectRef]:

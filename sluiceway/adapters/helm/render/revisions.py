@@ -5,6 +5,7 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 
+from sluiceway.adapters.helm.comparison import ObjectDiff
 from sluiceway.adapters.helm.manifests import Manifest, decoded_secret
 from sluiceway.adapters.helm.render.random_values import is_renumbered
 from sluiceway.model.order import sorted_unique
@@ -21,10 +22,30 @@ class Render:
     revision: int
 
 
-def has_numbered_name(first: Iterable[Manifest], release: str) -> bool:
-    """Tell whether the name of an object of an upgrade looks as if it held revision 1."""
-    names = (manifest.object.name for manifest in first if manifest.made_by("upgrade"))
-    return any(_FIRST_REVISION.search(name.replace(release, "", 1)) for name in names)
+def has_numbered_run(first: Iterable[Manifest], release: str) -> bool:
+    """Tell whether a hook or Job of an upgrade has a name that looks as if it held revision 1."""
+    runs = (manifest for manifest in first if manifest.made_by("upgrade") and (manifest.hook or _is_job(manifest)))
+    return any(_is_numbered(manifest, release) for manifest in runs)
+
+
+def may_hide_revision(compared: Iterable[ObjectDiff], stored_revision: int, release: str) -> bool:
+    """Tell whether a pending row of a chart that can't be searched is worth a dry run, which costs two renders.
+
+    Against a later revision, an object that is named after it shows as a delete. Against revision 1 nothing shows, so
+    the signs are a numbered name, and a Job, which needs a new name to run again.
+    """
+    plain = [diff for diff in compared if not diff.either.hook]
+    if any(diff.after is None for diff in plain):
+        return True
+    return stored_revision == 1 and any(_is_job(diff.either) or _is_numbered(diff.either, release) for diff in plain)
+
+
+def _is_job(manifest: Manifest) -> bool:
+    return manifest.group_kind == ("batch", "Job")
+
+
+def _is_numbered(manifest: Manifest, release: str) -> bool:
+    return _FIRST_REVISION.search(manifest.object.name.replace(release, "", 1)) is not None
 
 
 def changes_objects(first: Iterable[Manifest], upgrade: Render, *, may_draw: bool) -> bool:

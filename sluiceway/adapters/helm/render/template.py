@@ -111,11 +111,11 @@ class SecondRender:
     ) -> "SecondRender":
         """Begin to render, if the chart may give something else than ``first``.
 
-        ``suspect`` says that the row would be wrong without a sign of it, if the chart depended on the revision.
+        ``suspect`` says that the row has signs of a chart that depends on the revision.
         """
         names_revision = inputs.names_revision(client) if mode.upgrade else False
         numbered = (
-            revisions.has_numbered_name(first, client.target.release) if names_revision is None else names_revision
+            revisions.has_numbered_run(first, client.target.release) if names_revision is None else names_revision
         )
         if not numbered and not pending:
             return cls(client, first, mode)

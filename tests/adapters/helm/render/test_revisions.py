@@ -8,13 +8,15 @@ import pytest
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import RenderMode
+from sluiceway.adapters.helm.comparison import compare
 from sluiceway.adapters.helm.manifests import MARK
 from sluiceway.adapters.helm.render import inputs
 from sluiceway.adapters.helm.render.random_values import DrawnValues
+from sluiceway.adapters.helm.render.revisions import may_hide_revision
 from sluiceway.adapters.helm.render.template import SecondRender
 from sluiceway.processes import Outcome
 from tests.adapters.helm.answering import exited, printed, world
-from tests.adapters.helm.made import Tree, config, manifest
+from tests.adapters.helm.made import Tree, config, made, manifest
 
 
 def dry_run(*trees: Tree) -> Outcome:
@@ -71,3 +73,20 @@ def test_a_local_chart_is_searched(tmp_path: Path, template: str, names: bool) -
     (place.directory / "web" / "templates").mkdir()
     (place.directory / "web" / "templates" / "a.yaml").write_text(template)
     assert inputs.names_revision(HelmClient.at(place)) is names
+
+
+@pytest.mark.parametrize(
+    ("stored", "rendered", "revision", "suspect"),
+    [
+        (config(k="a"), config(k="b"), 1, False),
+        (config("run-ab"), config("run-cd"), 7, True),
+        (config("run-1"), config("run-1"), 1, True),
+        (config("shard-1"), config("shard-1"), 7, False),
+        (made("Job", "run-ab", "batch/v1"), made("Job", "run-ab", "batch/v1"), 1, True),
+    ],
+)
+def test_only_a_row_with_signs_of_the_revision_costs_a_dry_run(
+    stored: Tree, rendered: Tree, revision: int, suspect: bool
+) -> None:
+    compared = compare(*(manifests.read(manifest(tree), "shop") for tree in (stored, rendered)))
+    assert may_hide_revision(compared, revision, "web") == suspect
