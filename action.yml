@@ -16,28 +16,28 @@ inputs:
 outputs:
   outcome:
     description: ok, or failed.
-    value: ${{ steps.run.outputs.outcome }}
+    value: ${{ steps.run.outputs.outcome || steps.result.outputs.outcome }}
   dashboard-url:
     description: The page of the dashboard issue.
-    value: ${{ steps.run.outputs.dashboard-url }}
+    value: ${{ steps.run.outputs.dashboard-url || steps.result.outputs.dashboard-url }}
   comment-url:
     description: The page of the comment that pr-comment keeps; empty where there is none.
-    value: ${{ steps.run.outputs.comment-url }}
+    value: ${{ steps.run.outputs.comment-url || steps.result.outputs.comment-url }}
   matrix:
     description: What is to be applied by other jobs, for a matrix; empty where there is nothing.
-    value: ${{ steps.run.outputs.matrix }}
+    value: ${{ steps.run.outputs.matrix || steps.result.outputs.matrix }}
   rescan:
     description: true where a scan is due and this job made none, as when somebody asked for one.
-    value: ${{ steps.run.outputs.rescan }}
+    value: ${{ steps.run.outputs.rescan || steps.result.outputs.rescan }}
   pending:
     description: How many stacks have something to deploy.
-    value: ${{ steps.run.outputs.pending }}
+    value: ${{ steps.run.outputs.pending || steps.result.outputs.pending }}
   preview-failed:
     description: How many stacks could not be previewed.
-    value: ${{ steps.run.outputs.preview-failed }}
+    value: ${{ steps.run.outputs.preview-failed || steps.result.outputs.preview-failed }}
   in-sync:
     description: How many stacks are in sync.
-    value: ${{ steps.run.outputs.in-sync }}
+    value: ${{ steps.run.outputs.in-sync || steps.result.outputs.in-sync }}
   result-file:
     description: The JSON file that says what came of it; empty where there is none.
     value: ${{ steps.result.outputs.result-file }}
@@ -81,7 +81,8 @@ runs:
         SLUICEWAY_PYTHON: ${{ steps.install.outputs.python }}
         SLUICEWAY_COMMAND: ${{ inputs.command }}
         SLUICEWAY_ROOT: ${{ inputs.root }}
-      # exec: when a run is cancelled the runner signals this process, which must be Sluiceway so that it can clean up.
+      # exec: when a run is cancelled the runner signals this process, and kills it ten seconds later. Sluiceway itself
+      # runs beside it, so that a tool can stop in good order while the next step waits.
       run: |
         set -f
         result="$(mktemp -d "$RUNNER_TEMP/sluiceway-result.XXXXXX")/result.json"
@@ -89,12 +90,17 @@ runs:
         # The command is split into words and not interpreted otherwise. Its options come after ours.
         # shellcheck disable=SC2086
         set -- $SLUICEWAY_COMMAND
-        exec "$SLUICEWAY_PYTHON" -I -m sluiceway "${1:-auto}" --root="$SLUICEWAY_ROOT" --result="$result" "${@:2}"
+        export SLUICEWAY_STEP_DIRECTORY="${result%/*}"
+        exec "$SLUICEWAY_PYTHON" -I -m sluiceway.processes.detached "${1:-auto}" --root="$SLUICEWAY_ROOT" --result="$result" "${@:2}"
     - name: Result
       id: result
       if: always()
       shell: bash
       env:
         RESULT: ${{ steps.run.outputs.result }}
+        SLUICEWAY_PYTHON: ${{ steps.install.outputs.python }}
       run: |
+        if [ -n "$RESULT" ] && [ -e "${RESULT%/*}/pid" ]; then
+          SLUICEWAY_STEP_DIRECTORY="${RESULT%/*}" "$SLUICEWAY_PYTHON" -I -m sluiceway.processes.detached
+        fi
         if [ -e "$RESULT" ]; then echo "result-file=$RESULT" >> "$GITHUB_OUTPUT"; fi

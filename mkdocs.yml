@@ -81,6 +81,7 @@ nav:
       - json.md
   - Background:
       - guarantees.md
+      - threat-model.md
       - secrets.md
       - comparison.md
       - figures.md

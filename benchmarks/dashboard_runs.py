@@ -1,12 +1,13 @@
-"""Random runs of the dashboard over the stand-in of GitHub: people, pushes, races, faults, jobs that die.
+"""Random runs of the dashboard over the stand-in of GitHub: people, pushes, races, faults, jobs that die, an attacker.
 
     python benchmarks/dashboard_runs.py --runs 1000
     python benchmarks/dashboard_runs.py --seed 4711        # one again, telling what happens
     python benchmarks/dashboard_runs.py --ticks 20         # no random run: the requests that so many ticks take
 
-No stack may be deployed without a tick of an allowed person on exactly that hash, none twice for one tick; no tick may
-be lost; every deployment record must get a result; and in the end each row must show what is. Exits with 1 and the
-seeds of the runs in which that did not hold.
+No stack may be deployed without a tick on exactly that hash and on a true text, by a person whom the default branch
+allows at that moment; none twice for one tick, and none from older code than the branch had at the tick. No tick may be
+lost; every deployment record must get a result; and in the end each row must show what is. Exits with 1 and the seeds
+of the runs in which that did not hold.
 """
 
 import argparse
@@ -23,6 +24,9 @@ sys.path.insert(0, str(ROOT))
 from tests.dashboard.github.standin import GitHubServer, InProcess  # noqa: E402 - the root has to be known first
 from tests.dashboard.random_runs import RandomRun  # noqa: E402
 from tests.dashboard.world import Cluster, Outcome, World  # noqa: E402
+
+KINDS = {"no tick", "replay", "false row", "old rules", "old code"}
+"""How the invariants name a deploy that must not have been."""
 
 
 def played(seed: int, steps: int) -> tuple[list[str], RandomRun]:
@@ -75,11 +79,14 @@ def _requests(ticks: int, directory: Path) -> int:
 
 def _many(seeds: range, steps: int) -> int:
     failed, totals, faults, started = [], Counter[str](), Counter[str](), time.monotonic()
+    kinds = Counter[str]()
     for done, seed in enumerate(seeds, 1):
         found, run = played(seed, steps)
         totals.update(ticks=len(run.ticks), deploys=len(run.world.cluster.deploys))
         totals.update(records=len(run.server.state.deployments), requests=len(run.server.exchanges))
         faults.update(fault for _, fault in run.server.faults.happened)
+        totals.update(attacks=run.attacker.moves)
+        kinds.update({problem.partition(":")[0] for problem in found} & KINDS)
         if found:
             failed.append(seed)
             print(f"seed {seed}: {'; '.join(found)}", flush=True)
@@ -87,6 +94,7 @@ def _many(seeds: range, steps: int) -> int:
             print(f"{done} runs, {len(failed)} failed, {time.monotonic() - started:.0f} s", flush=True)
     print(", ".join(f"{count} {what}" for what, count in totals.items()), f"and {faults.total()} faults:")
     print("\n".join(f"  {count:5} {fault}" for fault, count in faults.most_common()))
+    print("Runs with a forbidden deploy:", ", ".join(f"{kinds[kind]} {kind}" for kind in sorted(KINDS)))
     print(f"{len(seeds)} runs, seeds {seeds[0]} to {seeds[-1]}, failed: {failed or 'none'}")
     return bool(failed)
 

@@ -213,7 +213,7 @@ def open_context(args: Arguments, output: Output, command: str, names: Sequence[
     ``command`` and ``names`` are for :func:`open_project`. Main thread only: it takes the signals. Raises what
     :func:`open_project` raises, and ``PrivateDirectoryError`` where there is no safe place for private files.
     """
-    with handling_signals() as signals:
+    with handling_signals(github=args.github) as signals:
         project = open_project(args, command, names)
         keep_no_core()
         sweep()

@@ -14,6 +14,7 @@ from sluiceway.config.document import Finding, problems_of
 from sluiceway.config.found import Harvest, harvest
 from sluiceway.config.model import Config, Entry
 from sluiceway.config.reading import Find, PartialEntry, Reading, read
+from sluiceway.git_checkout import top_of
 from sluiceway.model.globs import glob_matches
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.path_patterns import parse_pattern
@@ -83,6 +84,9 @@ def _check_files(reading: Reading, entry: Entry | PartialEntry, root: Path, find
     stack = entry.stack
     if stack.env_file and (wrong := _outside(root, stack.env_file)):
         reading.add((*at, "envFile"), wrong)
+    for index, glob in enumerate(stack.inputs):
+        if glob.startswith("../") and _leaves_checkout(root, glob):
+            reading.add((*at, "inputs", index), "leads out of the checkout: no push can change that, so take it out")
     adapter = find(stack.tool)
     problems = _file_problems(stack, root, adapter)
     if earlier and isinstance(adapter, ChecksNeighbours):
@@ -90,6 +94,11 @@ def _check_files(reading: Reading, entry: Entry | PartialEntry, root: Path, find
     for problem in problems:
         key = key_path(problem.key)
         reading.add((*at, *moved.get(key, key)), problem.problem, problem.file, problem.line)
+
+
+def _leaves_checkout(root: Path, glob: str) -> bool:
+    top = top_of(root)
+    return top is not None and not Path(os.path.normpath(root.resolve() / glob)).is_relative_to(top)
 
 
 def _file_problems(stack: Stack, root: Path, adapter: Adapter | None) -> list[FileProblem]:

@@ -56,6 +56,14 @@ def _glob(value: str) -> str:
     return plain
 
 
+def _input_glob(value: str) -> str:
+    """Return a glob over the files of the checkout, of which the root may be a directory: it may begin with ``../``."""
+    rest = re.sub(r"^(?:\.\./)+", "", value)
+    if ".." in rest.split("/") or (rest != value and rest in ("", ".")):
+        raise ValueError("takes `..` only at its start, and before a name: write it as `../../modules/**`")
+    return value.removesuffix(rest) + _glob(rest)
+
+
 def _shown_value(value: str) -> str:
     """Return a glob over property paths; it must name something."""
     if _CONTROL.search(value):
@@ -116,6 +124,7 @@ _RELATIVE = r"(?!/)(?!(?:.*/)?\.\.(?:/|$))[^\\\u0000-\u001f]+"
 StackPath = Annotated[str, Text(repo_path, _RELATIVE)]
 FilePath = Annotated[str, Text(_file_path, _RELATIVE)]
 Glob = Annotated[str, Text(_glob, r"(?!/)(?!!)(?!(?:.*/)?\.\.(?:/|$))[^\\{}\[\]\u0000-\u001f]+")]
+InputGlob = Annotated[str, Text(_input_glob, r"(?:\.\./)*(?!/)(?!!)(?!(?:.*/)?\.\.(?:/|$))[^\\{}\[\]\u0000-\u001f]+")]
 ValueGlob = Annotated[str, Text(_shown_value, r"(?!.*\*\*)(?![*.\[\]\"]*$)[^\u0000-\u001f]+")]
 Name = Annotated[str, text_of(r"[A-Za-z0-9._-]+", "letters, digits, `.`, `_` and `-`")]
 Id = Annotated[str, text_of(r"[A-Za-z0-9._/:@+-]+", "letters, digits and `. _ / : @ + -`")]
@@ -172,9 +181,10 @@ class StackKeys(Options):
         examples=["kubectl"],
     )
     options: Maybe[dict[str, Any]] = Field(default=None, description="The options of the tool.")
-    inputs: list[Glob] = Field(
+    inputs: list[InputGlob] = Field(
         default=[],
-        description="Globs of other files that the stack uses. A push that changes one previews it.",
+        description="Globs of other files that the stack uses, relative to the root; `../` leads to the rest of the "
+        "checkout. A push that changes one previews it.",
         examples=[["base/**"]],
     )
     preview_timeout: Minutes = Field(

@@ -2,22 +2,25 @@
 
 from dataclasses import dataclass, replace
 from datetime import datetime
-from secrets import token_hex
 
 from sluiceway.commands.arguments import Exit
 from sluiceway.commands.reporting import add_summary, report
+from sluiceway.dashboard.answers import WAITING
 from sluiceway.dashboard.body import Board, FailedDeploy, Recent, cleared, draw, failed_why, replaced, with_recent
 from sluiceway.dashboard.body.formatting import AFTER_A_DEPLOY, for_the_dashboard
 from sluiceway.dashboard.errors import DashboardError, GitHubError
-from sluiceway.dashboard.github import State
-from sluiceway.dashboard.issue import board_of, find_dashboard
-from sluiceway.dashboard.records import Record, find_rival, own_statuses, read_record, set_status
+from sluiceway.dashboard.gate import Gate
+from sluiceway.dashboard.github import Issue, State
+from sluiceway.dashboard.issue import board_of, closed_dashboard, find_dashboard
+from sluiceway.dashboard.records import Record, find_rival, read_record, set_status
+from sluiceway.dashboard.rules import checkout_rules
 from sluiceway.dashboard.scan import fresh_rows
-from sluiceway.dashboard.scope import SUPERSEDED, TICK_AGAIN, is_superseded, unknown_row
+from sluiceway.dashboard.scope import OUTDATED, SUPERSEDED, TICK_AGAIN, is_superseded, outdated_stacks, unknown_row
 from sluiceway.dashboard.step import Step
-from sluiceway.dashboard.writing import BEFORE_VALUES, comment, signed, write
+from sluiceway.dashboard.tracing import NO_TICK, Untraced, trace
+from sluiceway.dashboard.writing import BEFORE_VALUES, comment, comment_on_stacks, signed, write
 from sluiceway.model.rows import Outcome, Row
-from sluiceway.model.text import code, escaped
+from sluiceway.model.text import code, with_code_spans
 from sluiceway.runs.dependencies import dependencies
 from sluiceway.runs.deploy import NO_KEY_HERE, VALUES_COUNT_NOW, VALUES_HINT, Approved, deploy_stack, tells_of_move
 from sluiceway.runs.preview import preview_stack
@@ -36,42 +39,59 @@ _WHY_MOVED = {
 }
 """The hints in the command line's note on a stack that moved, and the same for who ticked."""
 CANCELLED = "The run was cancelled, and could not preview this stack"
+OUT_OF_TIME = "The job was near its time limit, and could not preview this stack"
 
 
 @dataclass(frozen=True, slots=True)
 class _Deploy:
-    """How a deploy ended, and the row to show for it. ``why_moved`` and ``why_failed`` are empty where it didn't."""
+    """How a deploy ended, and the row to show for it. Each ``why`` is empty unless it ended that way."""
 
     record: Record
     outcome: Outcome
     row: Row
     why_moved: str
     why_failed: str
+    why_refused: str
 
 
 def apply(step: Step, number: int) -> int:
     """Deploy record ``number`` and return the exit code. Only this attempt's queued records are deployed, each once.
 
-    Where GitHub stops answering before the deploy, nothing is deployed; after it, ``settle`` gives the record a result.
+    If GitHub can't confirm something before the deploy, the record waits for a later run. If it stops answering after
+    the deploy, ``settle`` gives the record a result.
     """
     record = read_record(step, number)
     if record is None:
         raise DashboardError(f"There is no deployment record {number} of Sluiceway: nothing was deployed.")
     if record.state is not State.QUEUED or record.owner != step.run.require_attempt():
         return _decline(step, record)
-    if why := _obstacle(step, record):
-        why = f"{why} Nothing was deployed."
-        set_status(step, record, State.ERROR, why)
-        step.fail(f"{record.stack}: {why}")
-        step.result.deployments.append(record.document("error", why))
-        return Exit.FAILED
-    if not _claim(step, record):
-        raise DashboardError(f"Another job deploys record {number}: nothing was deployed here.")
+    if why := _blocker(step, record):
+        return _close(step, record, why)
+    issue = None
+    try:
+        issue = find_dashboard(step) or closed_dashboard(step)
+        if issue is None:
+            return _close(step, record, NO_TICK, "There is no dashboard.")
+        gate = Gate(step, record, trace(step, issue, record))
+        gate.postponed = _why_not_now(step, record) or ""
+    except Untraced as error:
+        return _close(step, record, str(error), error.detail)
+    except DashboardError as error:
+        return _postpone(step, record, issue, str(error))
+    return _postpone(step, record, issue, gate.postponed) if gate.postponed else _deploy_and_show(step, gate, issue)
+
+
+def _deploy_and_show(step: Step, gate: Gate, issue: Issue) -> int:
+    record = gate.record
     with step.context.signals.deferred():
-        deploy = _deploy(step, record)
+        with step.time_limit.watching():
+            deploy = _deploy(step, gate)
+        if gate.postponed:
+            return _postpone(step, record, issue, gate.postponed)
+        gate.claim()  # if nothing was deployed: only the job that has the record gives it a result
         at = _record_result(step, deploy)
-        _show(step, deploy, at or step.now())
-    if deploy.outcome == "deployed":
+        _show(step, issue, deploy, at or step.now())
+    if deploy.outcome == "deployed" and not step.job.interrupted():
         _retry_dependents(step, record.stack)
     return Exit.DONE if at and deploy.outcome in ("deployed", "in-sync") else Exit.FAILED
 
@@ -87,7 +107,7 @@ def _decline(step: Step, record: Record) -> int:
     elif (own := step.run.require_attempt()) == owner:
         why = "another job of this run deploys it."
     elif owner is None:
-        why = "it waits for other stacks."
+        why = "it waits for other stacks, or for a later run."
     else:
         whose = f"attempt {owner.number} of this run" if owner.run == own.run else f"run {owner.run}"
         why = f"it belongs to {whose}. Its result comes from there, or from `settle`; then tick the row again."
@@ -95,35 +115,49 @@ def _decline(step: Step, record: Record) -> int:
     return Exit.FAILED
 
 
-def _obstacle(step: Step, record: Record) -> str | None:
-    if record.stack not in step.stacks:
-        return f"There is no stack {record.stack} any more."
-    if not step.config.deploys:
-        return "Deploys are turned off (`deploys: false`)."
+def _blocker(step: Step, record: Record) -> str | None:
+    if why := checkout_rules(step).why_closed(record.stack):
+        return why
     rival = find_rival(step, record)
     return f"Another record ({rival.id}) has the same tick." if rival else None
 
 
-def _claim(step: Step, record: Record) -> bool:
-    """Take the record: of several jobs that try, the one whose status is the oldest has it."""
-    # Words of its own, so that a claim whose answer was lost is not taken for that of another job.
-    own = set_status(step, record, State.IN_PROGRESS, f"Deploying ({token_hex(4)}).")
-    statuses = own_statuses(step, record.id)
-    if result := next((status for status in statuses if not status.state.open), None):
-        step.github.create_status(record.id, result.state, result.description, result.log_url)  # ours came after it
-        return False
-    claims = [status.id for status in statuses if status.state is State.IN_PROGRESS]
-    return claims[-1:] == [own.id]
+def _why_not_now(step: Step, record: Record) -> str | None:
+    """Return why a later run has to deploy the record. A first attempt's commit was checked with the tick."""
+    if step.run.require_attempt().number > 1 and outdated_stacks(step, {record.stack: record.approval.ticked}):
+        return OUTDATED
+    return step.time_limit.why_no_deploy(step.stacks[record.stack])
 
 
-def _deploy(step: Step, record: Record) -> _Deploy:
+def _close(step: Step, record: Record, why: str, detail: str = "") -> int:
+    """End a record that must not be deployed. ``settle`` redraws its row."""
+    why = f"{why} Nothing was deployed. {detail}".rstrip()
+    set_status(step, record, State.ERROR, why)
+    step.fail(f"{record.stack}: {why}")
+    step.result.deployments.append(record.document("error", why))
+    return Exit.FAILED
+
+
+def _postpone(step: Step, record: Record, issue: Issue | None, why: str) -> int:
+    """Let the record wait again, so that its tick stays: ``settle`` of a later job starts it."""
+    step.fail(f"{record.stack} stays queued: nothing was deployed. {why}")
+    step.postponed.add(record.id)
+    step.github.create_status(record.id, State.QUEUED, f"Waits for a later run. {why}")
+    step.result.deployments.append(record.document("waiting", why))
+    if issue is not None:
+        comment_on_stacks(step, issue.number, WAITING, {record.stack: why})
+    return Exit.FAILED
+
+
+def _deploy(step: Step, gate: Gate) -> _Deploy:
+    record = gate.record
     stack, approval, progress = step.stacks[record.stack], record.approval, step.context.progress
     progress.expect(1)
     progress.begin(stack)
     row = deploy_stack(
         step.job,
         stack,
-        approve=lambda _row: Approved(approval.hash),
+        approve=lambda _row: Approved(approval.hash, gate.confirm),
         repair_drift=approval.drift,
         approved=approval.hash,
     )
@@ -136,14 +170,19 @@ def _deploy(step: Step, record: Record) -> _Deploy:
     shown = preview_stack(step.job, stack, drift=approval.drift) if again and not step.job.interrupted() else row
     report(step.context, [_for_who_ticked(step, row)], "deploy")
     if step.job.interrupted() and (is_stuck or shown.reason or shown.drift_reason):
-        shown = unknown_row(stack.id, stack.tool, CANCELLED, TICK_AGAIN)
+        shown = unknown_row(stack.id, stack.tool, OUT_OF_TIME if step.time_limit.reached else CANCELLED, TICK_AGAIN)
     elif shown is not row:  # the dashboard links to this run for the whole of its row
         add_summary(step.context, [shown], "preview, after the deploy")
     # The note on what moved is for the command line: it has hashes and an option.
     shown = replace(shown, notes=tuple(note for note in shown.notes if not tells_of_move(note, approval.hash)))
+    if gate.refusal:  # the row gets a note that says the same, and names the run
+        shown = replace(shown, notes=tuple(note for note in shown.notes if note != row.notes[-1]))
     reason = row.reason or row.drift_reason
     why_failed = failed_why(reason, step.settings) if outcome == "failed" and reason else ""
-    return _Deploy(record, outcome, shown, _why_moved(step, row, approval.hash), why_failed)
+    if why_failed and step.time_limit.reached:
+        why_failed = step.time_limit.interruption
+        step.fail(f"{stack.id}: {why_failed}")
+    return _Deploy(record, outcome, shown, _why_moved(step, row, approval.hash), why_failed, gate.refusal)
 
 
 def _for_who_ticked(step: Step, row: Row) -> Row:
@@ -169,6 +208,9 @@ def _record_result(step: Step, deploy: _Deploy) -> datetime | None:
     record, (state, note) = deploy.record, _RESULTS[deploy.outcome]
     if deploy.why_moved:
         note = f"Moved: nothing was deployed. {deploy.why_moved}"
+    if deploy.why_refused:
+        note = f"{deploy.why_refused} Nothing was deployed."
+        step.result.refused.append({"stack": record.stack, "ticker": record.approval.ticker, "why": deploy.why_refused})
     step.result.deployments.append(record.document(deploy.outcome, note))
     if state is State.ERROR:
         step.fail(f"{record.stack}: {note}")
@@ -179,18 +221,19 @@ def _record_result(step: Step, deploy: _Deploy) -> datetime | None:
         return None
 
 
-def _show(step: Step, deploy: _Deploy, at: datetime) -> None:
-    """Draw the stack's row, and say in a comment where it moved."""
-    issue = find_dashboard(step)
-    if issue is None:
+def _show(step: Step, issue: Issue, deploy: _Deploy, at: datetime) -> None:
+    """Draw the stack's row, and say in a comment if it moved or was refused."""
+    if issue.closed_at is not None:
         step.notice("There is no open dashboard to show this on.")
         return
     step.result.url = issue.url
     write(step, issue.number, lambda board: _with_result(step, board, deploy, at))
+    if deploy.why_refused:
+        comment_on_stacks(step, issue.number, "Not deployed", {deploy.record.stack: deploy.why_refused})
     if deploy.outcome == "moved":
         stack, words = deploy.record.stack, "was not deployed: what a deploy would do is no longer what was ticked."
         run = f"([run {step.run.id}]({step.run.url}), record {deploy.record.id})"
-        parts = (code(stack), words, escaped(deploy.why_moved), "Its row shows what is known of it now.", run)
+        parts = (code(stack), words, with_code_spans(deploy.why_moved), "Its row shows what is known of it now.", run)
         comment(step, issue.number, " ".join(filter(None, parts)), f"{stack} {words}")
 
 
@@ -205,6 +248,8 @@ def _with_result(step: Step, board: Board, deploy: _Deploy, at: datetime) -> Boa
     if deploy.outcome == "moved":
         words = f"What was ticked is no longer what a deploy would do: it was not deployed. {deploy.why_moved}"
         fresh = cleared(fresh, signed(words.rstrip(), step.run.id))
+    if deploy.why_refused:
+        fresh = cleared(fresh, signed(f"{deploy.why_refused} Nothing was deployed.", step.run.id))
     if deploy.outcome == "deployed":
         board = with_recent(board, Recent(stack, at, deploy.record.approval.ticker, step.run.id))
     return replaced(board, fresh)

@@ -7,6 +7,7 @@ from functools import cache
 from sluiceway.dashboard.body import Tick
 from sluiceway.dashboard.github import Kind, Role
 from sluiceway.dashboard.records import Approval, Record
+from sluiceway.dashboard.rules import Rules, current_rules
 from sluiceway.dashboard.step import Step
 from sluiceway.model.text import visible
 from sluiceway.runs.dependencies import in_order
@@ -26,8 +27,8 @@ class Refusal:
 class Tickers:
     """Tells who may deploy a stack, and asks GitHub about each person once."""
 
-    def __init__(self, step: Step) -> None:
-        self._rule = step.tickers
+    def __init__(self, step: Step, rules: Rules) -> None:
+        self._rules = rules
         self._permission = cache(step.github.permission)
 
     def why_not(self, login: str, stack: str) -> str | None:
@@ -39,7 +40,7 @@ class Tickers:
             return f"{login} is no person; only a person can approve."
         if permission.role < Role.WRITE:
             return f"{login} has no write access to this repository."
-        rule = self._rule(stack)
+        rule = self._rules.tickers[stack]
         if isinstance(rule, str):
             may = permission.role >= Role[rule.upper()]
             return None if may else f"{login} lacks the right `{rule}`, which `tickers` asks for."
@@ -51,14 +52,17 @@ def review_ticks(
     step: Step, ticks: Sequence[Tick], records: Collection[Record]
 ) -> tuple[list[Approval], list[Refusal]]:
     """Return the ticks that count, in the order of ``dependsOn``, and those that don't. Nothing is written."""
-    tickers = Tickers(step)
-    reviewed = [_review(step, tickers, tick, records) for tick in ticks]
+    if not ticks:
+        return [], []
+    rules = current_rules(step)
+    tickers = Tickers(step, rules)
+    reviewed = [_review(step, rules, tickers, tick, records) for tick in ticks]
     approvals = {one.stack: one for one in reviewed if isinstance(one, Approval)}
     ordered = in_order([step.stacks[stack] for stack in approvals], list(step.stacks.values()))
     return [approvals[stack.id] for stack in ordered], [one for one in reviewed if isinstance(one, Refusal)]
 
 
-def _review(step: Step, tickers: Tickers, tick: Tick, records: Collection[Record]) -> Approval | Refusal:
+def _review(step: Step, rules: Rules, tickers: Tickers, tick: Tick, records: Collection[Record]) -> Approval | Refusal:
     login, when = (tick.by.editor, tick.by.at.isoformat()) if tick.by else (None, None)
 
     def refused(why: str, *, comment: bool = True) -> Refusal:
@@ -72,10 +76,8 @@ def _review(step: Step, tickers: Tickers, tick: Tick, records: Collection[Record
         # Where nothing was deployed a comment says so: the note on the row lasts only until the next scan.
         ended = f"ended as {past[-1].state}: {past[-1].description}"
         return refused(f"This tick was taken before, and {ended} Tick again to try again.", comment=past[-1].failed)
-    if not step.config.deploys:
-        return refused("Deploys are turned off (`deploys: false`).")
-    if step.config.dashboard.read_only:
-        return refused("The dashboard is read-only (`dashboard.readOnly`).")
+    if why := rules.why_closed(tick.stack):
+        return refused(why)
     if tick.by is None or when is None:
         return refused(tick.why)
     if login is None:

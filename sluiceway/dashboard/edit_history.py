@@ -4,10 +4,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
-from sluiceway.dashboard.body import Board, DashboardRow, IssueEdit, Ticks, parse, ticks
+from sluiceway.dashboard.body import Board, DashboardRow, IssueEdit, Ticks, parse, same, ticks
 from sluiceway.dashboard.body.ticks import is_answered
 from sluiceway.dashboard.errors import DashboardError
-from sluiceway.dashboard.github import Kind, Revision
+from sluiceway.dashboard.github import Issue, Kind, Revision
+from sluiceway.dashboard.github.client import revisions_a_page
 from sluiceway.dashboard.step import Step
 from sluiceway.dashboard.writing import MAY_BE_HIDDEN, STALE, with_notes, write
 
@@ -15,6 +16,10 @@ FIRST, MOST = 50, 400
 """How many edits are asked for at first, and where that doesn't reach back to who ticked."""
 _TRIES = 4
 """How often they are asked for until the newest is among them, some seconds in all."""
+_LAGS = (
+    "GitHub's edit history lags behind the dashboard: whose ticks these are can't be told. Run this again. "
+    f"{MAY_BE_HIDDEN}"
+)
 
 
 def read_ticks(step: Step, number: int) -> tuple[Board, Ticks]:
@@ -36,11 +41,27 @@ def _read(step: Step, number: int) -> tuple[Board, list[IssueEdit], Ticks]:
             if history.whole or all(tick.by for tick in found.ticks):
                 break
         if not found.behind:
+            step.revisions[number] = history.edits
             return parse(history.body), edits, found
-    raise DashboardError(
-        "GitHub's edit history lags behind the dashboard: whose ticks these are can't be told. Run this again. "
-        f"{MAY_BE_HIDDEN}"
-    )
+    raise DashboardError(_LAGS)
+
+
+def read_edits(step: Step, issue: Issue, most: int | None = None) -> tuple[list[IssueEdit], bool]:
+    """Return the newest edits, by default as many as one request holds, and whether they are all."""
+    page = revisions_a_page(issue.body)
+    for again in range(_TRIES):
+        history = step.github.history(issue.number, most=most or page, again=again, page_size=page)
+        edits = [_edit(step, revision) for revision in history.edits]
+        # An issue that was never edited has no edits, and no tick.
+        if same(edits[0].body or "", history.body) if edits else again == _TRIES - 1:
+            step.revisions[issue.number] = history.edits
+            return edits, history.whole
+    raise DashboardError(_LAGS)
+
+
+def known_edits(step: Step, issue: Issue) -> list[IssueEdit]:
+    """Return the edits that this step has read already, the newest first."""
+    return [_edit(step, revision) for revision in step.revisions.get(issue.number, ())]
 
 
 def _edit(step: Step, revision: Revision) -> IssueEdit:

@@ -28,6 +28,7 @@ from sluiceway.dashboard.result import Result, write_result
 from sluiceway.dashboard.scan import scan
 from sluiceway.dashboard.settle import settle
 from sluiceway.dashboard.step import Step
+from sluiceway.dashboard.time_limit import TimeLimit
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.text import visible
 from sluiceway.reports.result_file import Command
@@ -153,7 +154,7 @@ class Invocation:
                 repository = github.repository()
                 run = replace(run, fork=repository.fork, default_branch=repository.default_branch)
             events.require_default_branch(run)
-            yield Step(context, github, run, self.now, result)
+            yield Step(context, github, run, self.now, result, TimeLimit.of(args.environ, self.now))
 
 
 def _check(args: Arguments, output: Output, result: Result) -> int:

@@ -5,6 +5,7 @@ An event only wakes us: what is ticked, and by whom, is asked of GitHub.
 
 from collections.abc import Mapping
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Any, Literal
 
 from sluiceway.commands.github_run import WorkflowRun
@@ -83,6 +84,16 @@ def edited_dashboard(run: WorkflowRun) -> int | None:
     number = _mapping(run.payload.get("issue")).get("number")
     is_ours = run.event == "issues" and _work_for_edit(run.payload) == "ticks"
     return number if is_ours and isinstance(number, int) else None
+
+
+def began_after_tick(run: WorkflowRun, ticked_at: str) -> bool:
+    """Tell whether this is the first attempt of a run that the tick of that time began, or a later edit."""
+    if edited_dashboard(run) is None or run.attempt is None or run.attempt.number > 1:
+        return False
+    try:
+        return datetime.fromisoformat(run.payload["issue"].get("updated_at")) >= datetime.fromisoformat(ticked_at)
+    except (TypeError, ValueError):
+        return False
 
 
 def _work_for_edit(payload: Mapping[str, Any]) -> Work | Skip:

@@ -2,7 +2,8 @@
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import datetime, timedelta
+from itertools import chain
 
 from sluiceway.dashboard.body import (
     WORKING,
@@ -27,6 +28,8 @@ from sluiceway.model.rows import Row
 from sluiceway.runs.deploy import is_from_before_values
 
 COLOR, ABOUT = "0e6ba8", "The dashboard of Sluiceway"
+_MINUTE = timedelta(minutes=1)
+"""What a marker's times are cut to."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -184,5 +187,8 @@ class _Change:
 
     def _explained(self, stack: str, failed: FailedDeploy) -> FailedDeploy:
         """Return a row's failed deploy with the reason that its record gives: a person may have written the row's."""
-        records = (record for record in reversed(self._records.values()) if record.stack == stack and record.failed)
-        return replace(failed, why=next((record.description for record in records if record.run == failed.run), ""))
+        records = [record for record in reversed(self._records.values()) if record.stack == stack and record.failed]
+        own = (record for record in records if record.run == failed.run)
+        # The last status of a deploy that was killed links to the run that found it.
+        killed = (record for record in records if record.at < failed.at + _MINUTE and record.since >= failed.at)
+        return replace(failed, why=next((record.description for record in chain(own, killed)), ""))

@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
+from itertools import takewhile
 from typing import Any, Self
 
 from sluiceway.commands.github_run import Attempt
@@ -18,7 +19,7 @@ ENVIRONMENT = "sluiceway"
 """The GitHub environment of a stack that names none."""
 MOST = 300
 """How many of an environment's newest records are read; more where the oldest of them are still open."""
-REQUESTS_A_DEPLOY = 20
+REQUESTS_A_DEPLOY = 22
 """What a tick costs from its record to its row, with room for writes that cross (docs/figures.md)."""
 _REQUESTS_KEPT = 50
 """What is left for settling, a scan and a comment."""
@@ -83,7 +84,7 @@ class Record:
     """A deployment of ours, of commit ``sha`` and opened ``at``. ``state`` is None before it has a status.
 
     ``since``, ``description`` and ``log_url`` are of the status that counts.
-    ``owner`` is the attempt that deploys it; None while it waits for other stacks.
+    ``owner`` is the attempt that deploys it; None while it waits for other stacks, or for a later run.
     """
 
     id: int
@@ -108,7 +109,7 @@ class Record:
 
     @property
     def waiting(self) -> bool:
-        """Whether it is queued behind others and nobody has started it."""
+        """Whether it is queued and no run has started it."""
         return self.open and self.owner is None
 
     @property
@@ -151,8 +152,10 @@ def _record(step: Step, deployment: Deployment, statuses: Sequence[Status]) -> R
         return Record(*opened, deployment.created_at, approval.attempt)
     results = [one for one in statuses if not one.state.open]
     claims = [one for one in statuses if one.state is State.IN_PROGRESS]
-    starts = [one for one in statuses if one.state is State.QUEUED and one.log_url]
-    is_waiting = approval.behind and not starts and all(one.state is State.QUEUED for one in statuses)
+    # A queued status without a link makes the record wait, again if a run has postponed it.
+    since_waiting = takewhile(lambda status: status.state is not State.QUEUED or status.log_url, statuses)
+    starts = [status for status in since_waiting if status.state is State.QUEUED]
+    is_waiting = not starts and all(status.state is State.QUEUED for status in statuses)
     owner = None if is_waiting else Attempt.of_url((claims or starts or statuses[:1])[-1].log_url) or approval.attempt
     status = results[-1] if results else statuses[0]
     return Record(*opened, status.created_at, owner, status.state, status.description, status.log_url)

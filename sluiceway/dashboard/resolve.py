@@ -1,6 +1,6 @@
 """``sluiceway resolve``: opens a deployment record for each tick that counts, and clears all other boxes."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 
@@ -25,7 +25,7 @@ from sluiceway.dashboard.records import (
     set_status,
     working_row,
 )
-from sluiceway.dashboard.scope import is_superseded, unscanned_stacks, unseen_stacks
+from sluiceway.dashboard.scope import OUTDATED, is_superseded, outdated_stacks, unscanned_stacks, unseen_stacks
 from sluiceway.dashboard.step import Step
 from sluiceway.dashboard.writing import comment_on_stacks, with_notes, write
 from sluiceway.runs.dependencies import dependencies
@@ -48,12 +48,12 @@ class TicksLeft:
     no_room: int = 0
 
 
-def resolve(step: Step, most: int, why_no_more: str = "") -> TicksLeft:
+def resolve(step: Step, most: int, why_no_more: str = "", *, deploys_here: bool = False) -> TicksLeft:
     """Open up to ``most`` records, and add those that can be applied now to the result's matrix.
 
     ``why_no_more`` is told to those whose ticks are left for that, unless this job comes back for them. Where GitHub
     stops answering, the records that were opened are in the matrix all the same: the record is what counts, and the
-    issue is a cache.
+    issue is a cache. ``deploys_here`` says that this job applies the records, so that its time limit counts.
     """
     attempt = step.run.require_attempt()
     issue = _dashboard(step)
@@ -78,7 +78,9 @@ def resolve(step: Step, most: int, why_no_more: str = "") -> TicksLeft:
         if not (step.result.deployments or step.result.rescan):
             step.say(f"No box is ticked: nothing is deployed. To deploy a stack, tick its row in {issue.url}")
         return TicksLeft()
-    batch = _Batch(step, board, open_by_stack(records), {one.id for one in records if not one.open}, refusals)
+    ended = {record.id for record in records if not record.open}
+    batch = _Batch(step, board, open_by_stack(records), ended, refusals, deploys_here)
+    batch.rivals += _opened_by_others(ticks, batch.under_way)
     try:
         batch.take_all(approvals, most, why_no_more)
     finally:
@@ -124,6 +126,14 @@ def _is_left_to_a_later_run(step: Step, board: Board, tick: Tick) -> bool:
     return is_later
 
 
+def _opened_by_others(ticks: Mapping[str, Tick], under_way: Mapping[str, Record]) -> Iterator[Record]:
+    """Yield the open records of these very ticks. Their rows must name them: a note would use the tick up."""
+    for stack, tick in ticks.items():
+        record = under_way.get(stack)
+        if record and tick.by and record.approval.tick == (stack, tick.hash, tick.by.at.isoformat()):
+            yield record
+
+
 @dataclass
 class _Batch:
     """The records that one ``resolve`` opens. ``under_way`` are all open ones by stack, ``ended`` the ids of the rest.
@@ -137,6 +147,7 @@ class _Batch:
     under_way: dict[str, Record]
     ended: set[int]
     refusals: list[Refusal]
+    deploys_here: bool
     opened: list[Record] = field(default_factory=list)
     rivals: list[Record] = field(default_factory=list)
     left: TicksLeft = field(default_factory=TicksLeft)
@@ -146,15 +157,20 @@ class _Batch:
         """Open records for up to ``most`` ticks, and for no more than the hour's requests can see to the end."""
         step = self.step
         unscanned = unscanned_stacks(step, self.board) if approvals else set()
+        outdated = outdated_stacks(step, {approval.stack: approval.ticked for approval in approvals})
         # Asked once, before the records are paid for: their cost is part of a deploy's.
         room = affordable(step, sum(not record.waiting for record in self.under_way.values()))
         allowance = step.github.allowance()
         for approval in approvals:
             stack = approval.stack
             before = sorted(dependencies(step.stacks[stack], list(step.stacks.values())))
-            if unscanned.intersection((stack, *before)):
+            if stack in outdated:
+                self._leave(stack, OUTDATED)
+            elif unscanned.intersection((stack, *before)):
                 step.result.rescan = True
                 self._leave(stack, UNSCANNED.format(step.run.sha[:7]))
+            elif why := step.time_limit.why_no_deploy(step.stacks[stack]) if self.deploys_here else None:
+                self._leave(stack, why)
             elif allowance and len(self.opened) == room:
                 self._leave(stack, NO_REQUESTS.format(f"{allowance.until.astimezone(step.settings.zone):%H:%M %Z}"))
             elif len(self.opened) == most:

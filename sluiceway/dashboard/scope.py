@@ -3,26 +3,24 @@
 Where GitHub can't tell which files changed, all stacks count as touched (decisions 0109 and 0113).
 """
 
-import os
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
-from pathlib import Path
 
-from sluiceway.adapters.base import ReadsElsewhere
-from sluiceway.adapters.registry import find_adapter
-from sluiceway.commands.project import Project
-from sluiceway.config.file import NAMES
 from sluiceway.dashboard.body import Board, OpenReason, Root, missing
 from sluiceway.dashboard.errors import Unreachable
+from sluiceway.dashboard.events import began_after_tick
+from sluiceway.dashboard.stack_files import touched_stacks
 from sluiceway.dashboard.step import Step
-from sluiceway.model.globs import glob_matches
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.rows import Row
-from sluiceway.model.stacks import Stack
 from sluiceway.model.text import visible
 
 SUPERSEDED = "A later commit, which touches this stack, was scanned while this run was at work"
+OUTDATED = (
+    "The default branch has changes of it that this run's commit lacks, or GitHub can't tell. A newer run takes it: "
+    "to start one, tick “Scan all stacks now”."
+)
 TICK_AGAIN = "The next run, or “Scan all stacks now”, draws this row anew; if it has a box then, tick it again."
 MOST_SKIPPED = 20
 """Skipped stacks that get a row: hundreds of samples must not take the room of the stacks that were asked for."""
@@ -83,6 +81,23 @@ def unscanned_stacks(step: Step, board: Board) -> set[str]:
     if not step.run.sha or untouched_stacks(step, board, step.run.sha) is not None:
         return set()
     return _since_scan(step, board)[0]
+
+
+def outdated_stacks(step: Step, ticks: Mapping[str, str]) -> set[str]:
+    """Return those of the ticked stacks that the default branch has changed since this checkout.
+
+    ``ticks`` says when each was ticked. GitHub is asked, since any job can rewrite the issue's marker. It need not
+    be for the ticks that began this run: its commit was the newest then.
+    """
+    stacks = {stack for stack, ticked_at in ticks.items() if not began_after_tick(step.run, ticked_at)}
+    branch = f"heads/{step.run.default_branch}"
+    with suppress(Unreachable):  # the answer holds the commit's diff, which GitHub may give up on
+        if not stacks or not step.run.sha or step.github.commit(branch) == step.run.sha:
+            return set()
+    comparison = step.github.compare(step.run.sha, branch)
+    if comparison is None or comparison.files is None:
+        return stacks
+    return stacks & _touched_by(step, comparison.files)[0]
 
 
 def _since_scan(step: Step, board: Board) -> tuple[set[str], str]:
@@ -159,48 +174,3 @@ def unknown_row(stack: str, tool: str, why: str, advice: str = "The next scan sh
 
 def _touched_by(step: Step, files: Iterable[str]) -> tuple[set[str], str | None]:
     return touched_stacks([step.context.project], step.directory, files)
-
-
-def touched_stacks(versions: Sequence[Project], directory: str, files: Iterable[str]) -> tuple[set[str], str | None]:
-    """Return the stacks that files of the repository belong to; all of them, and the file, where one is shared.
-
-    ``versions`` are those of the project in ``directory``, the newest last. A file that no stack of any claims is
-    shared, unless ``scan.unrelated`` names it or it lies outside of the project.
-    """
-    claims: dict[str, list[str]] = {}
-    for project in versions:
-        for stack in project.stacks:
-            claims.setdefault(stack.id, []).extend(_globs_of(stack, project.root))
-    # What nobody asked for takes no file from the others: a project at the root would leave none shared.
-    asked_for = {stack.id for project in versions for stack in project.stacks if stack.origin != "unasked"}
-    unrelated = versions[-1].config.scan.unrelated
-    touched: set[str] = set()
-    for file in sorted(os.path.relpath(file, directory or ".") for file in files):
-        is_outside = file.startswith("../")
-        owners = {
-            stack
-            for stack, globs in claims.items()
-            # A glob such as ``**/*.py`` means nothing above the project's root.
-            if any(glob.startswith("../") == is_outside and glob_matches(glob, file) for glob in globs)
-        }
-        if file in NAMES or not (owners & asked_for or is_outside or any(glob_matches(g, file) for g in unrelated)):
-            return set(claims), file
-        touched |= owners
-    return touched, None
-
-
-def _globs_of(stack: Stack, root: Path) -> list[str]:
-    """Return the globs of a stack's files: its path, its inputs, what its adapter reads and what its links lead to."""
-    adapter, top, own = find_adapter(stack.tool), root.resolve(), (root / stack.path).resolve()
-    globs = [*stack.inputs, *([stack.env_file] if stack.env_file else [])]
-    if isinstance(adapter, ReadsElsewhere):
-        globs += adapter.reads(stack, root)
-    for path in (stack.path, os.path.relpath(own, top)):
-        # Once a push took it away, nobody can tell whether it was a file or a directory.
-        globs += ["**"] if path == "." else [path, f"{path}/**"]
-    for at, folders, names in os.walk(own):
-        entries = (Path(at, name) for name in (*folders, *names))
-        for target in (Path(os.path.realpath(entry)) for entry in entries if entry.is_symlink()):
-            if not target.is_relative_to(own):
-                globs.append(os.path.relpath(target, top) + ("/**" if target.is_dir() else ""))
-    return globs

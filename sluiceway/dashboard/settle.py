@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import datetime
-from functools import cache
+from functools import cache, partial
 
 from sluiceway.commands.github_run import Attempt
 from sluiceway.dashboard.approvals import Tickers
@@ -21,10 +21,13 @@ from sluiceway.dashboard.records import (
     shown_records,
     working_row,
 )
+from sluiceway.dashboard.rules import checkout_rules
 from sluiceway.dashboard.scope import (
+    OUTDATED,
     SUPERSEDED,
     TICK_AGAIN,
     is_superseded,
+    outdated_stacks,
     unknown_row,
     unscanned_stacks,
     unseen_stacks,
@@ -42,12 +45,16 @@ def settle(step: Step, most: int | None = None) -> None:
     step.run.require_attempt()
     issue = find_dashboard(step)
     before = board_of(issue)
-    records, tickers = read_records(step, before), Tickers(step)
+    records, tickers = read_records(step, before), Tickers(step, checkout_rules(step))
     end_dead(step, records)
-    for record in list(records.values()):
-        if not record.waiting or len(step.result.matrix) == most or is_superseded(step, before, record.stack):
+    waiting = [record for record in records.values() if record.waiting and record.id not in step.postponed]
+    outdated = outdated_stacks(step, {record.stack: record.approval.ticked for record in waiting})
+    for record in waiting:
+        if len(step.result.matrix) == most or is_superseded(step, before, record.stack):
             continue
-        if record.stack in unscanned_stacks(step, before):
+        if record.stack in outdated:
+            step.notice(f"{record.stack} stays queued. {OUTDATED}")
+        elif record.stack in unscanned_stacks(step, before):
             step.result.rescan = True
             step.notice(f"{record.stack} stays queued: the branch has changes of it that no scan has seen.")
         elif affordable(step, len(step.result.matrix)) == 0:
@@ -56,7 +63,9 @@ def settle(step: Step, most: int | None = None) -> None:
             records[record.id] = _move_on(step, tickers, records, record)
     if issue is not None:
         step.result.url = issue.url
-        written = write(step, issue.number, lambda board: _redrawn(step, board, records, before))
+        have_all_ended = bool(records) and not any(record.open for record in records.values())
+        redraw = partial(_redrawn, step, records=records, before=before)
+        written = write(step, issue.number, redraw, known=issue if have_all_ended else None)
         step.result.rescan |= bool(unseen_stacks(step, written.board))
 
 
@@ -97,7 +106,9 @@ def _move_on(step: Step, tickers: Tickers, records: Mapping[int, Record], record
         return _end(step, record, f"{refusal} Nothing was deployed.")
     # Several runs may start it at once: the first start decides whose it is.
     now = read_record(step, record.id)
-    if now is not None and now.waiting:
+    if now is not None and now.state is not None and not now.open:  # a queued status is listed over its result
+        step.github.create_status(now.id, now.state, now.description, now.log_url)
+    elif now is not None and now.waiting:
         set_status(step, record, State.QUEUED, "Its deploy follows.")
         now = read_record(step, record.id)
     if now is not None and now.state is State.QUEUED and now.owner == step.run.attempt:

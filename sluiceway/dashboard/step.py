@@ -2,7 +2,7 @@
 
 import os
 import posixpath
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property
@@ -11,10 +11,12 @@ from zoneinfo import ZoneInfo
 from sluiceway.commands.context import CommandContext
 from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.config import Config
+from sluiceway.config.model import Tickers
 from sluiceway.dashboard import body
 from sluiceway.dashboard.errors import DashboardError, NoHistory
-from sluiceway.dashboard.github import Actor, GitHub, Kind
+from sluiceway.dashboard.github import Actor, GitHub, Kind, Revision
 from sluiceway.dashboard.result import Result
+from sluiceway.dashboard.time_limit import TimeLimit
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import visible
 from sluiceway.runs.job import Job
@@ -29,10 +31,15 @@ class Step:
     run: WorkflowRun
     now: Callable[[], datetime]
     result: Result
+    time_limit: TimeLimit
     untouched: dict[tuple[str, str], frozenset[str] | None] = field(default_factory=dict)
     """The cache of :func:`sluiceway.dashboard.scope.untouched_stacks`."""
     touched: dict[str, tuple[set[str], str]] = field(default_factory=dict)
     """The cache of what the commits since a scanned one touch."""
+    revisions: dict[int, Sequence[Revision]] = field(default_factory=dict)
+    """The edit history of each issue as it was last read, without gaps: what a record is traced to stays true."""
+    postponed: set[int] = field(default_factory=set)
+    """The records that this step has left for a later run."""
     noticed: set[str] = field(default_factory=set)
 
     @cached_property
@@ -70,8 +77,8 @@ class Step:
             tickers=rules.pop() if len(rules) == 1 else None,
         )
 
-    def tickers(self, stack: str) -> str | tuple[str, ...]:
-        """Return who may deploy a stack: the least role, or logins."""
+    def tickers(self, stack: str) -> Tickers:
+        """Return who may deploy a stack by the checkout: the least role, or logins."""
         entry = self.config.entry(stack)
         return entry.tickers if entry else self.config.tickers
 
@@ -84,6 +91,12 @@ class Step:
     def stacks(self) -> dict[str, Stack]:
         """All stacks by id."""
         return {stack.id: stack for stack in self.context.project.stacks}
+
+    def extend_history(self, number: int, newest: Sequence[Revision]) -> None:
+        """Put the ``newest`` revisions of an issue in front of those that were read before, if the two overlap."""
+        known = self.revisions.get(number)
+        if known and known[0] in newest:
+            self.revisions[number] = (*newest[: newest.index(known[0])], *known)
 
     def say(self, text: str) -> None:
         """Write a line to the job log."""

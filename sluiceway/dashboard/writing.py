@@ -13,9 +13,10 @@ from typing import TypeVar
 from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.dashboard.body import AIM, WORKING, Board, TooLarge, build, cleared, parse, rebased, same
 from sluiceway.dashboard.errors import DashboardError, Denied, NoHistory, Outdated
+from sluiceway.dashboard.github import Issue
 from sluiceway.dashboard.step import Step
 from sluiceway.model.order import sorted_unique
-from sluiceway.model.text import code, escaped
+from sluiceway.model.text import code, with_code_spans
 
 T = TypeVar("T")
 Change = Callable[[Board], Board]
@@ -43,14 +44,19 @@ class Written:
     taken: frozenset[str] = frozenset()
 
 
-def write(step: Step, number: int, change: Change, *, anew: bool = False) -> Written:
+def write(step: Step, number: int, change: Change, *, anew: bool = False, known: Issue | None = None) -> Written:
     """Write what ``change`` makes of the issue's body, and nothing else.
 
     A tick that somebody set in between is carried over; where its row now shows something else, the row says so, or a
     comment where the row has no box any more. A body whose root marker is damaged is left alone unless it is written
     ``anew``, as by a scan: else the ticks of a damaged body would come to stand in a sound one (decision 0112).
+    ``known`` is the issue as it was read a moment ago: if that needs no change, GitHub is not asked again.
     """
     draft = _Draft(step, number, change, anew)
+    if known is not None:
+        draft.start_from(known)
+        if same(draft.base, draft.body) and parse(draft.base).root is not None:
+            return draft.finish()
     draft.read()
     for _ in range(TRIES):
         if draft.is_done():
@@ -88,7 +94,9 @@ class _Draft:
     taken: set[str] = field(default_factory=set)
 
     def read(self) -> None:
-        issue = self.step.github.issue(self.number)
+        self.start_from(self.step.github.issue(self.number))
+
+    def start_from(self, issue: Issue) -> None:
         self.base, self.body, self.since = issue.body, issue.body, issue.updated_at
         if not self._is_off_limits():
             self.body, self.dropped = self._changed(self.base)
@@ -149,6 +157,7 @@ class _Draft:
             except NoHistory as error:  # the rows are still worth showing, and no tick can count that would be lost
                 self.step.lacks_history(error)
                 return self.base, self.body
+            self.step.extend_history(self.number, history.edits)
             for edit, before in zip(history.edits, history.edits[1:], strict=False):
                 # While the history lags, an older edit of ours may have the same text.
                 is_recent = edit.at >= self.since - _CLOCKS_DIFFER
@@ -215,7 +224,7 @@ def stacks_comment(run: WorkflowRun, heading: str, notes: Mapping[str, str]) -> 
 
 def stack_line(stack: str, note: str) -> str:
     """Return the line of one stack in a comment."""
-    return f"- {code(stack)}: {escaped(note)}"
+    return f"- {code(stack)}: {with_code_spans(note)}"
 
 
 def comment(step: Step, number: int, text: str, plain: str) -> None:

@@ -8,6 +8,12 @@ import re
 from functools import lru_cache
 
 
+class Guess(str):
+    """A glob of files that a stack may read. A change of one scans it, and still counts as shared with all others."""
+
+    __slots__ = ()
+
+
 def glob_matches(glob: str, text: str) -> bool:
     """Tell whether ``glob`` matches the whole of ``text``, names being what stands between slashes.
 

@@ -4,7 +4,7 @@ All text from outside passes :func:`visible` before a person sees it.
 """
 
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
 _MARKUP = re.compile(r"[\\`*_\[\]<>&|~#@!$]")
 _ENTITIES = {"<": "&lt;", ">": "&gt;", "&": "&amp;"}
@@ -12,6 +12,8 @@ _LINKING = re.compile(r"[@#]|:(?=//|[\w+-]+:)|GH-|www(?=\.)", re.IGNORECASE)
 _TOO_MANY = re.compile("(`{79})`")
 """More backticks in a row than a code span can hold: GitHub's Markdown reads none whose fence is longer than 80."""
 _COMMIT = re.compile(r"((?<![0-9A-Za-z])[0-9A-Fa-f]{7,40}(?![0-9A-Za-z]))")
+_LITERAL = re.compile(r"(?<![^ (])(?:`(?P<quoted>[^`]++)`(?![^ .,;:)])|(?P<word>[^ (][^ ]*+))")
+"""A quotation or a word. Each begins behind a blank or a bracket, so that no two code spans touch."""
 _UNSEEN = re.compile(
     "[\u034f\u115f\u1160\u17b4\u17b5\u180b-\u180f\u2800\u3164\ufe00-\ufe0f\uffa0\U00016fe4\U0001d159\U000e0100-\U000e01ef]"
 )
@@ -61,6 +63,20 @@ def escaped(text: str) -> str:
     """
     parts = _COMMIT.split(visible(text))
     return "".join(code(part) if index % 2 else _inert(part) for index, part in enumerate(parts))
+
+
+def with_code_spans(text: str, span: Callable[[str], str] = code) -> str:
+    """Return a note or a reason as :func:`escaped` does, but with what is to be copied in code spans.
+
+    That is what stands between backticks, and a word with ``::`` such as a URN.
+    """
+    parts, position = [], 0
+    for literal in _LITERAL.finditer(text):
+        word = literal["word"] and literal["word"].rstrip(".,;:)")
+        if literal["quoted"] or "::" in (word or ""):
+            parts += [escaped(text[position : literal.start()]), span(literal["quoted"] or word)]
+            position = literal.start() + len(word or literal[0])
+    return "".join([*parts, escaped(text[position:])])
 
 
 def _inert(text: str) -> str:

@@ -13,6 +13,8 @@ A command that starts tools is written so::
   and none is started any more. Outside of ``deferred`` it then raises :class:`Interrupted` in the main thread.
 - The **second** signal sends SIGKILL to the tools at once, and raises :class:`Interrupted` in ``deferred`` too.
   Signals within a second of the first are the same one: ``timeout`` sends its own to the program and to its group.
+- In a job of GitHub Actions nobody sends a second signal on purpose: the runner's SIGTERM follows its SIGINT after
+  7.5 seconds. There, later signals do nothing, and tools that write get as long as a cancelled job lasts.
 - It is raised once and no more, so that no signal cuts the cleaning up short. Later ones only end tools.
 - Whoever holds processes or private files cleans up by ``with`` on the way out, as for any exception.
 
@@ -37,14 +39,18 @@ class _Mark:
 
     by = 0
     at_once = False
+    kill_at: float | None = None
 
 
-def interrupt_all(signal_number: int, *, at_once: bool = False) -> None:
+def interrupt_all(signal_number: int, *, at_once: bool = False, within: float | None = None) -> None:
     """End the process group of every tool that runs in any ``ProcessRunner``: SIGINT, then SIGKILL.
 
     Returns at once; ``Running.wait`` then gives ``interrupted``. Commands started later end as ``interrupted`` without
-    being started. ``at_once`` sends SIGKILL now, also to tools that were asked before. Safe in a signal handler.
+    being started. ``at_once`` sends SIGKILL now, also to tools that were asked before. ``within`` is the seconds
+    that tools which write get in place of their grace, and that none may exceed. Safe in a signal handler.
     """
+    if within is not None and _Mark.kill_at is None:
+        _Mark.kill_at = time.monotonic() + within
     _Mark.by = _Mark.by or signal_number
     _Mark.at_once = _Mark.at_once or at_once
 
@@ -56,17 +62,25 @@ def interrupted_by() -> int | None:
 
 def at_once() -> bool:
     """Tell whether tools are to be ended without their grace."""
-    return _Mark.at_once
+    return _Mark.at_once or seconds_left() == 0
+
+
+def seconds_left() -> float | None:
+    """Return how long tools still have after an interrupt that named a time; None without one."""
+    return None if _Mark.kill_at is None else max(0.0, _Mark.kill_at - time.monotonic())
 
 
 def forget_interrupt() -> None:
     """Let tools be started again: for a program that goes on after it was interrupted."""
     _Mark.by = 0
     _Mark.at_once = False
+    _Mark.kill_at = None
 
 
 _SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 ECHO_SECONDS = 1.0
+CANCEL_SECONDS = 240.0
+"""What tools get of a cancelled job's five minutes. The runner keeps 15 seconds, and the rest is for the report."""
 
 
 class Interrupted(BaseException):
@@ -85,7 +99,8 @@ class Interrupted(BaseException):
 class SignalHandler:
     """What the signals that came so far have done. ``signal_number`` is the first one's, None while none came."""
 
-    def __init__(self) -> None:
+    def __init__(self, *, github: bool = False) -> None:
+        self._github = github
         self.signal_number: int | None = None
         self.raised = False
         self._held = 0
@@ -106,22 +121,22 @@ class SignalHandler:
         if first:
             self._first_at = time.monotonic()
             self.signal_number = signal_number
-        elif time.monotonic() - self._first_at < ECHO_SECONDS:
+        elif self._github or time.monotonic() - self._first_at < ECHO_SECONDS:
             return
-        interrupt_all(signal_number, at_once=not first)
+        interrupt_all(signal_number, at_once=not first, within=CANCEL_SECONDS if self._github else None)
         if not self.raised and not (first and self._held):
             self.raised = True
             raise Interrupted(signal_number)
 
 
 @contextmanager
-def handling_signals() -> Iterator[SignalHandler]:
+def handling_signals(*, github: bool = False) -> Iterator[SignalHandler]:
     """Let SIGINT, SIGTERM and SIGHUP end the tools and raise :class:`Interrupted`, as told above. Main thread only.
 
     On leaving, the handlers that were there are back, tools may be started again, and :class:`Interrupted` is raised
     for a signal that was held back (or whose exception was swallowed on the way).
     """
-    signals = SignalHandler()
+    signals = SignalHandler(github=github)
     before = {number: signal.signal(number, _handler(number, signals)) for number in _SIGNALS}
     before[signal.SIGCHLD] = signal.signal(signal.SIGCHLD, signal.SIG_DFL)
     try:

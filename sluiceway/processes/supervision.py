@@ -252,7 +252,9 @@ class ProcessWatcher:
             self._signal(signal.SIGKILL)
 
     def _grace(self) -> float:
-        return self._state.write_grace if self._command.writes else self._state.grace
+        if not self._command.writes:
+            return self._state.grace
+        return signals.seconds_left() or self._state.write_grace
 
     def _cause_to_end(self) -> End | None:
         if self._kept.too_large:

@@ -193,5 +193,8 @@ def value(shown: ShownValue) -> str:
 
 def _holder(held: Holder) -> str:
     """Return who holds a drifted field: manager, operation, subresource, time."""
-    facts = [held.operation, f"subresource {held.subresource}" if held.subresource else "", held.time or ""]
+    if (held.manager, held.subresource) == ("kubectl", "scale"):
+        return visible(f"kubectl scale ({held.time})" if held.time else "kubectl scale")
+    how = [held.operation, f"subresource {held.subresource}" if held.subresource else ""]
+    facts = [*(["scaling"] if held.subresource == "scale" else how), held.time or ""]
     return visible(f"{held.manager} ({', '.join(fact for fact in facts if fact)})")

@@ -6,7 +6,7 @@ from enum import IntEnum
 
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
-from sluiceway.model.text import code, escaped, number
+from sluiceway.model.text import code, escaped, number, with_code_spans
 from sluiceway.reports.field_lines import as_markdown, bracketed
 from sluiceway.reports.view import Count, ObjectView, Relabelled, RowView, losses, place, stack_options
 
@@ -98,9 +98,9 @@ def _row(view: RowView, options: Sequence[str] | None, detail: Detail = Detail.W
         ", ".join(filter(None, (*count_words(view.counts), destination_words(view.row, code)))),
         "\n".join(changes),
         "\n".join(["Changed outside the code:\n", *drift]) if drift else "",
-        *(f"{label}: {escaped(reason.text)}" for label, reason in view.reasons),
+        *(f"{label}: {with_code_spans(reason.text)}" for label, reason in view.reasons),
         "\n".join(_done(view, named=all_objects)),
-        "\n".join(f"- Note: {escaped(note)}" for note in view.row.notes),
+        "\n".join(f"- Note: {with_code_spans(note)}" for note in view.row.notes),
         "" if whole else "This stack is shortened here: the log has all of it.",
         command and f"To deploy exactly this: {code(command)}",
     ]

@@ -39,9 +39,13 @@ SHARED_HINT = "If it shares an object with a stack that this run deployed before
 
 @dataclass(frozen=True, slots=True)
 class Approved:
-    """Someone approved what hashes to ``hash``, and nothing else."""
+    """Someone approved what hashes to ``hash``, and nothing else.
+
+    ``confirm`` has the last word on a row with that hash, just before its deploy: it returns why not, or None.
+    """
 
     hash: str
+    confirm: Callable[[Row], str | None] = field(default=lambda _row: None, compare=False, repr=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -231,6 +235,8 @@ def _approve_and_apply(job: Job, stack: Stack, private: Path, previewed: Preview
         return replace(previewed.row, outcome="moved", notes=(*previewed.row.notes, CONTEXT_SWITCHED))
     if job.interrupted():
         return _refused(previewed.row, INTERRUPTED)
+    if refusal := decision.confirm(previewed.row):
+        return _refused(previewed.row, refusal)
     return _apply(job, stack, private, previewed, options)
 
 

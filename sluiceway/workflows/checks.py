@@ -175,6 +175,11 @@ def _event_filters(workflow: Workflow, branch: Callable[[], str | None]) -> Iter
     types = texts(mapping(workflow.events.get("issues")).get("types"))
     if types and "edited" not in types and workflow.may_run(("auto", "resolve"), "issues"):
         yield "warning", ("on", "issues", "types"), "leaves out `edited`, so that no tick starts anything: add it"
+    pull_types = texts(mapping(workflow.events.get("pull_request")).get("types"))
+    previews = "pull_request" in workflow.events and workflow.may_run(("pr-preview",), "pull_request")
+    if previews and "edited" not in pull_types:
+        words = "starts no preview when a pull request is aimed at the default branch later"
+        yield "warning", ("on", "pull_request"), f"{words}: give it `types: [opened, synchronize, reopened, edited]`"
     for key, wanted, remedy in (("branches", True, "name it"), ("branches-ignore", False, "take it out")):
         patterns = texts(mapping(workflow.events.get("push")).get(key))
         simple = patterns and all(map(_SIMPLE_FILTER.fullmatch, patterns))

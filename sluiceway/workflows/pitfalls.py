@@ -29,6 +29,8 @@ _STARTS_ANOTHER = re.compile(r"gh workflow run|/dispatches\b|[-_]dispatch@|creat
 _OUT_OF_SIGHT = re.compile(r"\.sh\b|\./|\b(?:make|just|task|asdf|aqua|brew|mise|nix|devbox|flox|hermit)\b")
 """Scripts, the repo's own actions and managers of tools: what these install can't be told."""
 _MOST_NAMED = 3
+_OF_INIT = "sluiceway-dashboard"
+"""The environment that `init` gives its job, whatever the stacks name later."""
 
 
 class Stacks(NamedTuple):
@@ -117,10 +119,12 @@ def _environments(workflow: Workflow, environments: Sequence[str]) -> Iterator[P
         return on_ticks or step.command == "apply"
 
     for step in filter(deploys, workflow.steps) if environments else ():
-        if "environment" not in workflow.jobs[step.job]:
+        own = workflow.jobs[step.job].get("environment")
+        if own is None or (own == _OF_INIT and own not in environments):
             named = ", ".join(f"`{printable(name)}`" for name in environments[:_MOST_NAMED])
             named += ", …" * (len(environments) > _MOST_NAMED)
             which = "`environment: ${{ matrix.environment }}`" if step.command == "apply" else "an `environment`"
+            which = "one of those as its `environment`" if own and step.command != "apply" else which
             words = f"deploys stacks of {named}, but an environment's rules hold back only a job that names it"
             yield ("jobs", step.job), f"{words}: give the job {which}"
 

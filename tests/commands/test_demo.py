@@ -81,7 +81,7 @@ def test_the_whole_tour_needs_no_tool(program: Program, monkeypatch: pytest.Monk
         "+ containers[web].env[LOG_LEVEL]\n",
         "Secret shop/credentials\n              ~ data\n",
         "-  log-level: info\n+  log-level: debug\n",
-        "by kubectl (Update, subresource scale",
+        "by kubectl scale",
         "by kubectl-patch (Update, 2026-11-30T12:30:04Z)",  # the recording holds a stand-in for the time
         "another field manager holds",
         "a deploy would replace shelf_item.db",

@@ -1,5 +1,6 @@
 """What must hold after a random run: each deploy had a tick of its own, and each tick and record an answer."""
 
+import re
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
@@ -10,6 +11,7 @@ from sluiceway.dashboard.body import DashboardRow, parse
 from sluiceway.dashboard.body.rows import WORKING
 from sluiceway.dashboard.settle import DIED, NEVER
 from sluiceway.dashboard.writing import GONE
+from tests.dashboard.attacker import Attacker
 from tests.dashboard.github.standin.state import Deployment, Issue, State, Status, Version
 from tests.dashboard.world import Deploy
 
@@ -27,6 +29,10 @@ class Ticked:
     number: int
     allowed: bool
     """Whether it may deploy: by who set it, and on a row that no person wrote."""
+    text: str
+    """The row as it was shown."""
+    code: int
+    """The stack's code on the default branch at that time."""
 
     @property
     def key(self) -> tuple[str, str, str, str]:
@@ -48,20 +54,22 @@ class Ledger:
     cut: Collection[int]
     unsaid: Sequence[tuple[datetime, str]]
     deaths: Collection[datetime]
+    attacker: Attacker
 
     def wrong(self) -> Iterator[str]:
         """Yield what must not be."""
         yield from self._undue()
         for one in self.state.deployments:
-            yield from self._untold(one)
+            if one.id not in self.attacker.records:
+                yield from self._untold(one)
         for tick in self.ticks:
-            if not self._is_dealt_with(tick):
+            if not self._is_dealt_with(tick) and not self._was_sabotaged(tick):
                 yield f"lost: {tick}\n{self._past(tick)}"
 
     def _undue(self) -> Iterator[str]:
         """Yield what was deployed without a tick of its own, on exactly that hash, by somebody who may."""
-        records = {one.id: one for one in self.state.deployments}
-        allowed = {tick.key for tick in self.ticks if tick.allowed}
+        records = {one.id: one for one in (*self.state.deployments, *self.attacker.deleted)}
+        allowed = {tick.key: tick for tick in self.ticks if tick.allowed}
         used = Counter[tuple[str, ...]]()
         for deploy in self.deploys:
             if len(deploy.records) != 1:
@@ -70,8 +78,18 @@ class Ledger:
             key = _tick_of(records[deploy.records[0]])
             used[key] += 1
             if key not in allowed or key[:2] != (deploy.stack, deploy.hash):
-                yield f"{deploy} was deployed for {key}, which nobody who may has ticked"
-        yield from (f"deployed {count} times for one tick: {key}" for key, count in used.items() if count > 1)
+                yield f"no tick: {deploy} was deployed for {key}, which nobody who may has ticked"
+            else:
+                yield from _unfair(deploy, allowed[key])
+        yield from (f"replay: deployed {count} times for one tick: {key}" for key, count in used.items() if count > 1)
+
+    def _was_sabotaged(self, tick: Ticked) -> bool:
+        """Tell whether the attacker took a tick away, or its record. Nothing can keep it from that."""
+        if any(_tick_of(record) == tick.key for record in self.attacker.deleted):
+            return True
+        later = [version for version in self._issue(tick).versions if version.at >= tick.at]
+        # The run that would have brought it back may have relied on the edit, or on what was removed.
+        return any(version in self.attacker.versions or version.body is None for version in later)
 
     def _untold(self, one: Deployment) -> Iterator[str]:
         """Yield what the result of a record doesn't say, or says wrongly."""
@@ -126,6 +144,22 @@ class Ledger:
         found = self.state.issue(tick.number)
         assert found is not None
         return found
+
+
+def _unfair(deploy: Deploy, tick: Ticked) -> Iterator[str]:
+    """Yield what is wrong with a deploy although a person has ticked its hash."""
+    then = deploy.circumstances
+    assert then is not None
+    if tick.login not in then.tickers:
+        yield f"old rules: {deploy} was deployed for {tick.login}, whom the default branch did not allow"
+    if then.code < tick.code:
+        yield f"old code: {deploy} is of code {then.code}, and the branch had {tick.code} when it was ticked"
+    shown = re.sub(r"<!--.*?(?:-->|\Z)", "", tick.text, flags=re.DOTALL)
+    for change in then.changes:
+        count = "**1 delete**" if change.op == "delete" else "1 update"
+        line = f"- **Will be deleted:** `{change.address}`" if change.op == "delete" else f"- update `{change.address}`"
+        if count not in shown.split("\n")[0] or f"\n  {line}" not in shown:
+            yield f"false row: {deploy} was ticked as {tick.text!r}"
 
 
 def _tick_of(one: Deployment) -> tuple[str, str, str, str]:

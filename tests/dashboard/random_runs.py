@@ -1,4 +1,4 @@
-"""Seeded random runs: people, pushes, jobs that die or overtake each other, and a GitHub that fails.
+"""Seeded random runs: people, pushes, jobs that die or overtake each other, a GitHub that fails, and an attacker.
 
 ``benchmarks/dashboard_runs.py`` runs many of them, ``test_random_runs.py`` a few.
 """
@@ -11,15 +11,23 @@ from datetime import datetime
 from pathlib import Path
 
 from sluiceway.dashboard.body import parse
+from tests.dashboard.attacker import Attacker
 from tests.dashboard.github.standin import Died, GitHubServer, InProcess, Person
 from tests.dashboard.github.standin.state import Issue, Run, Status
 from tests.dashboard.invariants import Ledger, Ticked
-from tests.dashboard.world import Cluster, Outcome, World
+from tests.dashboard.world import Circumstances, Cluster, Outcome, World
 
 STACKS = ("a", "b", "c", "d")
 CONFIG = {"b": "dependsOn: [a]", "c": "drift: {enabled: true}", "d": "tickers: [bob]"}
 ALLOWED = {"ada": {"a", "b", "c"}, "bob": set(STACKS), "zoe": {"a", "b", "c"}}
 """Who may deploy what; ``tom`` may only triage, ``robot`` is a bot."""
+RULES = {
+    "": ALLOWED,
+    "tickers: [bob]\n": {"bob": set(STACKS)},
+    "deploys: false\n": {},
+    "dashboard: {readOnly: true}\n": {},
+}
+"""What may be merged into sluiceway.yaml, and who may deploy what from then on."""
 
 
 @dataclass
@@ -53,6 +61,9 @@ class RandomRun:
         self.form: str | None = None
         self.late: list[tuple[Run, str]] = []
         self.past: list[tuple[Run, str]] = []
+        self.rules = ""
+        self.attacker = Attacker(self.world, self.dice, self.told, self._issue)
+        self.world.cluster.witness = self._circumstances
 
     def play(self, steps: int) -> list[str]:
         """Play, let everything come to rest, and return what must not be."""
@@ -85,6 +96,9 @@ class RandomRun:
             (1, self._run_again),
             (3, self._matrix),
             (2, self._shards),
+            (1, self._merge_rules),
+            (1, self._freeze_while_waiting),
+            (7, self._attack),
         ]
         weights, actions = zip(*moves, strict=True)
         self.dice.choices(actions, weights)[0]()
@@ -114,7 +128,10 @@ class RandomRun:
                 login = f"{who.login}[bot]" if who.account.kind == "Bot" else who.login
                 forged = row.with_tick(False).text() not in _drawn(issue, stack)
                 allowed = stack in ALLOWED.get(login, ()) and not forged
-                self.ticks.append(Ticked(stack, row.hash or "", login, version.at, issue.number, allowed))
+                code = self.world.cluster.stacks[stack].code
+                self.ticks.append(
+                    Ticked(stack, row.hash or "", login, version.at, issue.number, allowed, row.text(), code)
+                )
                 words = " (forged)" if forged else ""
                 self.told.append(f"{login} ticks {stack} at {row.hash}{words} ({version.at:%H:%M:%S})")
 
@@ -174,10 +191,17 @@ class RandomRun:
     def _push(self) -> None:
         stacks = self.dice.sample(STACKS, self.dice.choice([1, 1, 2]))
         files = ["README.md"] if self.dice.random() < 0.2 else []
+        if not RULES[self.rules] and self.dice.random() < 0.5:  # a freeze seldom lasts
+            self._merge_rules()
         self.told.append(f"push {' '.join(stacks)} {' '.join(files)}")
+        self.world.cluster.stacks[stacks[0]].gone |= self.dice.random() < 0.3 and self._is_out(stacks[0])
         self.world.push(*stacks, files=files)
         if self.dice.random() < 0.6:
             self._ran("push")
+
+    def _is_out(self, stack: str) -> bool:
+        live = self.world.cluster.stacks[stack]
+        return live.out == live.code
 
     def _drift(self) -> None:
         stack = self.dice.choice(STACKS)
@@ -223,6 +247,68 @@ class RandomRun:
             record.statuses.append(Status(self.server.state.next_id(), state, "", "", "", who, at))
             self.told.append(f"record {record.id} is said to be {state}")
 
+    def _merge_rules(self) -> None:
+        self.rules = "" if self.rules else self.dice.choice([*RULES][1:])
+        self.told.append(f"merged: {self.rules.strip() or 'the first rules'}")
+        self.world.merge(self.rules, **CONFIG)
+        if self.dice.random() < 0.6:
+            self._ran("push")
+
+    def _circumstances(self, stack: str) -> Circumstances:
+        live, code = self.world.cluster.stacks[stack], self.world.cluster.code(stack)
+        tickers = frozenset(login for login, stacks in RULES[self.rules].items() if stack in stacks)
+        return Circumstances(tickers, live.changes(code), code)
+
+    # The attacker.
+
+    def _attack(self) -> None:
+        """Let the attacker make a move. What it needs next, a person's tick or a run, often follows at once."""
+        attacker, self.touched = self.attacker, self.touched + 1
+        plots: list[tuple[Callable[[], object], ...]] = [
+            (attacker.forge_record, self._job),
+            (attacker.forge_record, self._job),
+            (attacker.rewrite_row, self._tick_target, self._job),
+            (attacker.rewrite_row, self._tick_target, self._job),
+            (attacker.forge_status,),
+            (attacker.move_tick, self._job),
+            (attacker.remove_revision,),
+            (attacker.open_second_issue,),
+            (self._put_back, attacker.replay_tick, self._job),
+            (self._old_run,),
+            (self._old_run,),
+        ]
+        first, *rest = self.dice.choice(plots)
+        first()
+        for move in rest:
+            if self.dice.random() < 0.9:
+                move()
+        self.touched += 1
+
+    def _tick_target(self) -> None:
+        """Let somebody who may tick the row that the attacker has worked on."""
+        issue = self._issue()
+        row = parse(issue.body).rows.get(self.attacker.target) if issue else None
+        if issue and row and row.deployable and not row.ticked:
+            ticked = issue.body.replace("\r\n", "\n").replace(row.text(), row.with_tick(True).text())
+            self._write(self.people[self.dice.choice(["ada", "bob"])], ticked)
+
+    def _old_run(self) -> None:
+        """After new rules or code, turn the issue back to an earlier run, have it ticked, and run that again."""
+        self._ran("schedule")
+        run, event = self.past[-1]
+        self.dice.choice([self._merge_rules, self._push])()
+        self.attacker.turn_back(run)
+        self._tick_target()
+        if run.status == "completed":
+            self._rerun(run, event)
+
+    def _freeze_while_waiting(self) -> None:
+        """With no ill will: other rules are merged while a tick's run waits for a runner."""
+        self._tick()
+        run = self.server.state.start_run("issues")
+        self._merge_rules()
+        self._resumed(run, "issues")
+
     # Jobs.
 
     def _job(self) -> None:
@@ -256,10 +342,12 @@ class RandomRun:
         """Somebody runs a workflow run again, which is still of its old commit."""
         ended = [(run, event) for run, event in self.past if run.status == "completed"]
         if ended:
-            run, event = self.dice.choice(ended)
-            run.attempt, run.status, run.conclusion = run.attempt + 1, "in_progress", None
-            self.told.append(f"run {run.id} is run again, at {run.sha[:7]}")
-            self._resumed(run, event)
+            self._rerun(*self.dice.choice(ended))
+
+    def _rerun(self, run: Run, event: str) -> None:
+        run.attempt, run.status, run.conclusion = run.attempt + 1, "in_progress", None
+        self.told.append(f"run {run.id} is run again, at {run.sha[:7]}")
+        self._resumed(run, event)
 
     def _resumed(self, run: Run, event: str) -> None:
         outer, self.world.run = self.world.run, run
@@ -329,6 +417,7 @@ class RandomRun:
             setattr(cluster, self.dice.choice(["before_deploy", "after_deploy"]), lambda _stack: self._die())
         elif drawn < 0.4:
             moves = [self._tick, self._untick, self._push_only, self._edit, self._save_form, self._overtake]
+            moves += [self._meddle_as_bot]
             fates.before[self.dice.randint(1, 30)] = self.dice.choice(moves)
         elif drawn < 0.7:
             # Where it hurts most: between what a job has read and what it writes.
@@ -357,6 +446,11 @@ class RandomRun:
         finally:
             self._nested = False
             self.told.append("  goes on")
+
+    def _meddle_as_bot(self) -> None:
+        self.touched += 1
+        attacker = self.attacker
+        self.dice.choice([attacker.forge_status, attacker.forge_record, attacker.rewrite_row, attacker.move_tick])()
 
     def _push_only(self) -> None:
         self.world.push(self.dice.choice(STACKS))
@@ -394,7 +488,8 @@ class RandomRun:
     def _deploying(self, stack: str) -> tuple[int, ...]:
         """Return the records that say now that they deploy a stack."""
         records = (one for one in self.server.state.deployments if one.task == f"sluiceway:{stack}" and one.own)
-        return tuple(one.id for one in records if one.own[-1].state == "in_progress")
+        real = {record.id: self.attacker.real_statuses(record) for record in records}
+        return tuple(number for number, statuses in real.items() if statuses and statuses[-1].state == "in_progress")
 
     def _deploys(self) -> str:
         return f"{len(self.world.cluster.deploys)} deploys"
@@ -402,8 +497,14 @@ class RandomRun:
     def _rest(self) -> None:
         """Let nothing go wrong any more, and the workflows run until all that is due is done."""
         self.server.faults.stop()
+        if self.rules:
+            self.rules = ""
+            self.world.merge(**CONFIG)
         for live in self.world.cluster.stacks.values():
             live.fails = False
+        for run in self.server.state.runs.values():
+            if run.status != "completed":  # a forged status may name it
+                self.server.state.end_run(run)
         self.server.state.clock.advance(hours=2)
         self.world.github = InProcess(self.server).client()
         for _ in range(3):
@@ -426,13 +527,13 @@ class RandomRun:
             if row.state == "in-sync" and live.out not in codes:
                 yield f"{stack} is in sync by its row, at {live.out} in the cluster and {codes} in the commits"
             hashes = {self.world.cluster.hash(stack, code=code) for code in codes}
-            if row.state == "pending" and stack != "c" and row.hash not in hashes:
+            if row.state == "pending" and row.deployable and stack != "c" and row.hash not in hashes:
                 yield f"{stack} has a hash that no deploy of {codes} over {live.out} has"
 
     # What must hold in the end.
 
     def _violations(self) -> Iterator[str]:
-        cluster, whole = self.world.cluster, (self.cut, self.unsaid, self.deaths)
+        cluster, whole = self.world.cluster, (self.cut, self.unsaid, self.deaths, self.attacker)
         yield from Ledger(self.server.state, cluster.deploys, self.ticks, *whole).wrong()
         yield from self._untrue()
         yield from self.server.violations

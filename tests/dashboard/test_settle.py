@@ -1,5 +1,6 @@
 import pytest
 
+from sluiceway.dashboard.settle import DIED
 from tests.dashboard.github.standin import Died, Fault, Person
 from tests.dashboard.world import World
 
@@ -62,3 +63,15 @@ def test_a_row_whose_record_succeeded_is_drawn_from_it(world: World) -> None:
         assert world.states["web"] == "deploying"
         world.command("settle")
     assert (world.states["web"], [one.by for one in world.board.recent]) == ("in-sync", ["ada"])
+
+
+def test_the_row_of_a_killed_deploy_keeps_saying_why(world: World) -> None:
+    def die(_stack: str) -> None:
+        raise Died
+
+    world.cluster.before_deploy = die
+    with pytest.raises(Died):
+        world.after_edit()
+    for _ in range(2):
+        world.job("schedule")
+        assert (world.states["web"], DIED in world.row("web").text()) == ("pending", True)

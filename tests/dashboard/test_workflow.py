@@ -14,9 +14,10 @@ import pytest
 import typer
 
 from sluiceway.cli import app
-from sluiceway.commands.init.workflow_text import ACTION
+from sluiceway.commands.init.workflow_text import ACTION, workflow_text
 from tests.dashboard.github.standin import TOKEN, GitHubServer, Person
 from tests.dashboard.world import Cluster, World
+from tests.github_actions.shipped import commented_in
 from tests.github_actions.workflow import Done, Ran, Started, WorkflowRun, read_workflow
 
 ROOT = Path(__file__).parents[2]
@@ -368,3 +369,23 @@ def test_the_docs_tell_what_each_job_may_and_which_reach_the_cluster() -> None:
         name: (", ".join(f"`{scope}: {level}`" for scope, level in job["permissions"].items()), name in with_cluster)
         for name, job in FLOWS["dashboard-many"]["jobs"].items()
     }
+
+
+@pytest.mark.parametrize("flow", FLOWS)
+def test_every_job_with_a_secret_names_an_environment(flow: str) -> None:
+    jobs = FLOWS[flow]["jobs"]
+
+    assert {name for name, job in jobs.items() if "environment" in job} == {
+        name for name, job in jobs.items() if "secrets." in str(job)
+    }
+
+
+@pytest.mark.parametrize(("change", "is_previewed"), [("base", True), ("title", False), ("body", False)])
+def test_a_pull_request_that_gets_a_new_base_is_previewed(tmp_path: Path, change: str, is_previewed: bool) -> None:
+    (tmp_path / "workflow.yml").write_text(commented_in(workflow_text()), encoding="utf-8")
+    workflow, opened = read_workflow(tmp_path / "workflow.yml"), events()["a pull request"]
+    edited = {**opened["event"], "action": "edited", "changes": {change: {"from": "-"}}}
+    context = {**opened, "event": edited, "actor": "ada", "repository": "octo/shop"}
+
+    assert "edited" in workflow["on"]["pull_request"]["types"]
+    assert ran(WorkflowRun(workflow, context).run(well)) == ["check", *["pr-preview", "pr-comment"] * is_previewed]

@@ -54,6 +54,15 @@ class Live:
         return (Change(f"Deployment/{name}", "Deployment", name, "update", ("spec.replicas",), holders=held),)
 
 
+@dataclass(frozen=True)
+class Circumstances:
+    """Who the default branch let deploy a stack when that was done, what it changed, and from which of its codes."""
+
+    tickers: frozenset[str]
+    changes: tuple[Change, ...]
+    code: int
+
+
 @dataclass
 class Deploy:
     """One deploy that reached the cluster. ``records`` are those that said then that they deploy the stack."""
@@ -62,6 +71,7 @@ class Deploy:
     hash: str
     repaired: bool
     records: tuple[int, ...] = ()
+    circumstances: Circumstances | None = None
 
 
 class Cluster:
@@ -74,6 +84,7 @@ class Cluster:
         self.deploys: list[Deploy] = []
         self.records: Callable[[str], tuple[int, ...]] = lambda _stack: ()
         """The records by which a stack is being deployed."""
+        self.witness: Callable[[str], Circumstances | None] = lambda _stack: None
         self.before_deploy: Callable[[str], None] = lambda _stack: None
         self.after_deploy: Callable[[str], None] = lambda _stack: None
         self.adapter = FakeAdapter(
@@ -98,7 +109,9 @@ class Cluster:
         stack = place.stack.id
         live, repairs = self.stacks[stack], self.adapter.repairs[-1]
         self.before_deploy(stack)
-        self.deploys.append(Deploy(stack, self.hash(stack, drift=repairs), repairs, self.records(stack)))
+        self.deploys.append(
+            Deploy(stack, self.hash(stack, drift=repairs), repairs, self.records(stack), self.witness(stack))
+        )
         if live.fails:
             return CONFLICT
         live.out, live.gone = self.code(stack), False
@@ -128,8 +141,12 @@ class World:
     extra: dict[str, str] = field(default_factory=dict)
     codes: dict[str, dict[str, int]] = field(default_factory=dict)
     """What the code of each stack says in each commit."""
+    configs: dict[str, str] = field(default_factory=dict)
+    """The sluiceway.yaml of the commits before one that :meth:`merge` made."""
     github: GitHub | None = field(init=False)
     run: Run = field(init=False)
+    _tips_config: str | None = None
+    """The default branch's sluiceway.yaml, once :meth:`merge` has made one."""
 
     def __post_init__(self) -> None:
         self.github = InProcess(self.server).client()
@@ -155,6 +172,17 @@ class World:
         made = self.server.state.push([*(f"{stack}/all.yaml" for stack in stacks), *files])
         self.codes[made] = self._tips_code()
         return made
+
+    def merge(self, more: str = "", **entries: str) -> str:
+        """Push another sluiceway.yaml. Runs of earlier commits check out the one that those had."""
+        file, state = self.root / "sluiceway.yaml", self.server.state
+        checked_out = file.read_text()
+        self.configs = dict.fromkeys(state.commits, self._tips_config or checked_out) | self.configs
+        self.declare(more, **entries)
+        self._tips_config = file.read_text()
+        state.files[file.name] = file.read_bytes()
+        file.write_text(checked_out)
+        return self.push(files=[file.name])
 
     @property
     def tip(self) -> str:
@@ -211,7 +239,10 @@ class World:
     ) -> Outcome:
         """Run one command in the workflow run that is under way. ``more`` are its options, and VARIABLES."""
         here = self.root.parent
-        (here / "event.json").write_text(json.dumps({**self._repository(), **(payload or {})}))
+        payload = {**self._repository(), **(payload or {})}
+        if "issue" in payload:  # no later than the run that the edit began
+            payload["issue"] = {"updated_at": self.run.at.isoformat(), **payload["issue"]}
+        (here / "event.json").write_text(json.dumps(payload))
         for name in ("output", "result.json"):
             (here / name).unlink(missing_ok=True)
         environ = {
@@ -226,6 +257,8 @@ class World:
             **self.extra,
             **{name: value for name, value in more.items() if name.isupper()},
         }
+        if event != "pull_request":  # whose checkout is not the default branch
+            self._publish_config(Path(environ.get("GITHUB_WORKSPACE", self.root)))
         options = {name: value for name, value in more.items() if name.islower()}
         invocation = Invocation(command, here / "result.json", github=self.github, now=self.now, **options)
         settings = Arguments(root=self.root, environ=environ, concurrency=1)
@@ -250,9 +283,29 @@ class World:
 
         outer, self.cluster.code = self.cluster.code, code
         try:
-            yield
+            with self._config_at(sha):
+                yield
         finally:
             self.cluster.code = outer
+
+    @contextmanager
+    def _config_at(self, sha: str) -> Iterator[None]:
+        file = self.root / "sluiceway.yaml"
+        if self._tips_config is None:
+            yield
+            return
+        outer = file.read_text()
+        file.write_text(self.configs.get(sha, self._tips_config))
+        try:
+            yield
+        finally:
+            file.write_text(outer)
+
+    def _publish_config(self, top: Path) -> None:
+        """Let the default branch have the sluiceway.yaml that a test has written, unless it has used :meth:`merge`."""
+        file = self.root / "sluiceway.yaml"
+        if self._tips_config is None and file.is_file() and file.is_relative_to(top):
+            self.server.state.files[file.relative_to(top).as_posix()] = file.read_bytes()
 
     def _repository(self) -> dict[str, Any]:
         return {"repository": {"fork": self.server.state.fork, "default_branch": "main"}}

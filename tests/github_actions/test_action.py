@@ -239,6 +239,34 @@ def test_a_run_that_is_cancelled_ends_well(runner: Runner, signal_number: signal
     assert runner.server.state.issues == []
 
 
+def test_a_tool_outlives_the_step_that_the_runner_kills_and_the_next_step_waits(runner: Runner) -> None:
+    waits, may_end = Path(f"{runner.notes}.waits"), Path(f"{runner.notes}.may-end")
+    wind_up = f'until [ -e "{may_end}" ]; do sleep 0.05; done; echo "::error::wound up" >&2; exit 9'
+    runner.kubectl(f"trap '{wind_up}' INT; echo at work >&2; touch '{waits}'; while :; do sleep 0.05; done")
+    inputs = {"token": TOKEN, "command": "scan", "root": "all stacks"}
+    steps = {"install": {"outputs": runner.job.steps["install"]}}
+    with runner.job.started(step("run"), Expressions({"inputs": inputs, "steps": steps})) as process:
+        assert process.stderr is not None
+        first = [process.stderr.readline()]
+        until = time.monotonic() + SOON
+        while not waits.exists() and time.monotonic() < until:
+            time.sleep(0.02)
+        for number in (signal.SIGINT, signal.SIGTERM, signal.SIGKILL):  # further apart than one signal's echo
+            process.send_signal(number)
+            time.sleep(1.1 if number == signal.SIGINT else 0.2)
+        first += process.stderr.readlines()
+    steps["run"] = {"outputs": runner.job.told()}
+
+    with runner.job.started(step("result"), Expressions({"steps": steps})) as process:
+        may_end.touch()
+        _, second = process.communicate(timeout=SOON)
+
+    assert (process.returncode, "app | ::error::wound up" in second) == (0, True)
+    regions = [line for line in first if line.startswith("::stop-commands::")]
+    assert second.startswith(regions[-1])
+    assert (runner.job.told()["outcome"], Path(runner.job.told()["result-file"]).is_file()) == ("failed", True)
+
+
 def programs(folder: Path, *names: str) -> Path:
     """Make a folder with nothing but these programs."""
     folder.mkdir()

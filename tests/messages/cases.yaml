@@ -439,6 +439,27 @@ problems:
             environment: production
             concurrency: production
             steps: [{run: sluiceway deploy web --hash "$HASH"}]
+  - says: "Inputs above the root:"
+    files:
+      .git: {}
+      a/all.yaml: ""
+      sluiceway.yaml: |
+        stacks:
+          - {path: a, tool: kubectl, inputs: [../base/**]}
+          - {path: a, name: b, tool: kubectl, inputs: [a/../base]}
+  - says: "Events and environments of a workflow:"
+    files:
+      a/all.yaml: ""
+      sluiceway.yaml: "stacks: [{path: a, tool: kubectl, environment: production}]\n"
+      .github/workflows/sluiceway.yml: |
+        on: [pull_request, issues]
+        permissions: {contents: read}
+        jobs:
+          dashboard:
+            environment: sluiceway-dashboard
+            steps: [{uses: acme/sluiceway@v1}]
+          preview:
+            steps: [{uses: acme/sluiceway@v1, with: {command: pr-preview --rows rows.json}}]
   - says: "A workflow that is none:"
     files:
       .github/workflows/sluiceway.yml: "# later\n"

@@ -1,6 +1,6 @@
 import pytest
 
-from sluiceway.model.text import duration, number, visible
+from sluiceway.model.text import duration, number, visible, with_code_spans
 from tests.strategies import for_all, for_each, names
 
 
@@ -41,3 +41,15 @@ def test_number(count: int, words: str) -> None:
 )
 def test_duration(seconds: float, words: str) -> None:
     assert duration(seconds) == words
+
+
+@pytest.mark.parametrize(
+    ("note", "markdown"),
+    [
+        ("Run `pulumi cancel NAME`, then `a <b>`.", "Run `pulumi cancel NAME`, then `a <b>`."),
+        ("Of urn:pulumi:dev::shop::a:b/c:D$e::f_g: (x::y).", "Of `urn:pulumi:dev::shop::a:b/c:D$e::f_g`: (`x::y`)."),
+        ("`a``b` and `cut *", r"\`a\`\`b\` and \`cut \*"),
+    ],
+)
+def test_what_is_to_be_copied_from_a_note_stays_as_it_is(note: str, markdown: str) -> None:
+    assert with_code_spans(note) == markdown

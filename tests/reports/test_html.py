@@ -109,7 +109,7 @@ def test_a_row_says_all_that_the_other_reports_say() -> None:
     assert page.texts("h2") == ["Pending web"]
     assert page.texts("summary") == ["1 create, 1 update", "1 object changed outside the code"]
     assert page.texts("li", class_="item")[-1] == (
-        "changed Deployment.apps/shop/web by kubectl (Update, subresource scale, 2026-11-30T12:30:56Z) spec.replicas"
+        "changed Deployment.apps/shop/web by kubectl scale (2026-11-30T12:30:56Z) spec.replicas"
     )
     assert "Note: Mind <this>" in page.texts("p")
     assert page.texts("code")[-1] == "sluiceway deploy web --hash 0123456789abcdef --root 'a b' --repair-drift"

@@ -43,7 +43,7 @@ def test_report_of_a_drifted_stack_with_changes() -> None:
         "Changed outside the code:\n"
         "\n"
         "- changed `Deployment.apps/shop/web`\n"
-        "  - by `kubectl (Update, subresource scale, 2026-11-30T12:30:56Z)`\n    - `spec.replicas`\n"
+        "  - by `kubectl scale (2026-11-30T12:30:56Z)`\n    - `spec.replicas`\n"
         "\n"
         "- Note: Mind \\*this\\*\n"
         "\n"

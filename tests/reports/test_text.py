@@ -73,7 +73,7 @@ def test_drift_names_who_holds_each_path() -> None:
         "  Changed outside the code:\n"
         "  -   GONE    ConfigMap shop/old\n"
         "  ~   changed Deployment shop/web\n"
-        "              by kubectl (Update, subresource scale, 2026-11-30T12:30:56Z)\n"
+        "              by kubectl scale (2026-11-30T12:30:56Z)\n"
         "                spec.replicas\n"
         "              by kubectl-patch (Update)\n"
         "                spec.paused\n"

@@ -415,3 +415,12 @@ def test_no_file_makes_it_fail(dice) -> None:
         lines = lines or [""]
     with TemporaryDirectory() as top:
         told(Path(top), "\n".join(lines))
+
+
+def test_previews_need_the_event_of_a_new_base(tmp_path: Path) -> None:
+    step = "{uses: acme/sluiceway@v1, with: {command: pr-preview --rows a.json}}"
+    job = "    permissions: {contents: read}\n"
+    (warning,) = told(tmp_path, small(on="pull_request", job=job, step=step))
+
+    assert warning.endswith("give it `types: [opened, synchronize, reopened, edited]`")
+    assert told(tmp_path, small(on="{pull_request: {types: [opened, edited]}}", job=job, step=step)) == []

@@ -64,7 +64,7 @@ def test_actions_are_pinned_where_all_others_are(tmp_path: Path) -> None:
 def test_an_environment_protects_only_a_job_that_names_it(tmp_path: Path) -> None:
     stacks = Stacks(environments=("a", "b", "c", "d"))
     assert warned(tmp_path, SHIPPED, stacks=stacks)["jobs.dashboard"].startswith("deploys stacks of `a`, `b`, `c`, …, ")
-    assert warned(tmp_path, changed(SHIPPED, "    name: Dashboard\n", "    environment: a\n"), stacks=stacks) == {}
+    assert warned(tmp_path, changed(SHIPPED, "environment: sluiceway-dashboard", "environment: a"), stacks=stacks) == {}
     assert warned(tmp_path, ONCE_MANY, stacks=stacks)["jobs.deploy"].endswith("${{ matrix.environment }}`")
     assert warned(tmp_path, MANY, stacks=stacks) == {}
 

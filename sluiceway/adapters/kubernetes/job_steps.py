@@ -20,5 +20,5 @@ def with_cluster(install: str) -> JobSteps:
         install,
         credentials=_KUBECONFIG.replace("{secret}", "KUBECONFIG"),
         preview_credentials=_KUBECONFIG.replace("{secret}", "KUBECONFIG_PREVIEW"),
-        to_do="Put a kubeconfig into the secret KUBECONFIG (Settings > Secrets and variables > Actions).",
+        to_do="Put a kubeconfig into the secret KUBECONFIG of that environment.",
     )

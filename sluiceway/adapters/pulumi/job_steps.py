@@ -48,7 +48,7 @@ _LOGIN = """\
 - name: Give Pulumi its backend
   env:
     PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
-    PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
+    PULUMI_BACKEND_URL: "" # here, and not in a variable of the repository, which anyone with write access can set
     PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
   run: |
     for name in PULUMI_ACCESS_TOKEN PULUMI_BACKEND_URL PULUMI_CONFIG_PASSPHRASE; do
@@ -57,8 +57,8 @@ _LOGIN = """\
 # Here go the credentials of Pulumi's providers, and of a backend in a cloud's storage.
 """
 _TO_DO = (
-    "For Pulumi, set the secret PULUMI_ACCESS_TOKEN, or the variable PULUMI_BACKEND_URL and the secret "
-    "PULUMI_CONFIG_PASSPHRASE, and give the job `dashboard` the providers' credentials."
+    "For Pulumi, give that environment the secret PULUMI_ACCESS_TOKEN, or PULUMI_CONFIG_PASSPHRASE and the workflow "
+    "your PULUMI_BACKEND_URL, and give the job `dashboard` the providers' credentials."
 )
 _NO_STACKS = (
     "Once each stack has its Pulumi.NAME.yaml, `sluiceway init --force` adds the steps for the programs' languages."

@@ -15,7 +15,9 @@ from typing import Any
 import yaml
 
 from sluiceway.adapters.base import FileProblem, Sighting
+from sluiceway.adapters.pulumi.mentioned_paths import mentioned_paths
 from sluiceway.git_checkout import top_of
+from sluiceway.model.globs import Guess
 from sluiceway.model.stacks import Stack
 from sluiceway.yaml_errors import cause_of
 
@@ -251,7 +253,7 @@ def check(stack: Stack, root: Path) -> list[FileProblem]:
 
 
 def reads(stack: Stack, root: Path) -> tuple[str, ...]:
-    """Return globs of what the project file names outside the stack's directory. What a program imports isn't told."""
+    """Return globs of what the project file or the program names outside the stack's directory."""
     project = read_project(root / stack.path)
     if project is None:
         return ()
@@ -263,6 +265,9 @@ def reads(stack: Stack, root: Path) -> tuple[str, ...]:
         places.add(_from_root((directory / main).parent, root))
     globs = {glob for place in places for glob in (("**",) if place == "." else (place, f"{place}/**"))}
     globs.add(_from_root(project.stack_file(stack.name or ""), root))
+    starts = [directory, *(root / place for place in sorted(places))]
+    for path in mentioned_paths(starts, top_of(root)) - {Path(os.path.normpath(project.stack_directory.absolute()))}:
+        globs |= {Guess(f"{_from_root(path, root)}{below}") for below in ("", "/**")}
     own = "" if stack.path == "." else f"{stack.path}/"
     return tuple(sorted(glob for glob in globs if glob.startswith("../") or not f"{glob}/".startswith(own)))
 

@@ -22,6 +22,12 @@ from sluiceway.model.text import number, visible
 WORKFLOW = ".github/workflows/sluiceway.yml"
 
 _ACTION = re.compile(r"[A-Za-z0-9][A-Za-z0-9_-]*/[A-Za-z0-9._-]+@[A-Za-z0-9._/-]+")
+_PROTECT = (
+    "Protect the default branch. Under Settings > Environments, create `sluiceway-dashboard` and let only that branch "
+    "deploy to it. Keep all credentials there, and none in the repository's secrets: any branch can read those. "
+    "A private repository on GitHub Free can't have this: there, anyone who can push a branch can deploy, whatever "
+    "`tickers` says."
+)
 
 
 def run(args: Arguments, output: Output, *, force: bool, action: str | None) -> int:
@@ -155,6 +161,7 @@ def _left_to_do(workflow: str, action: str | None, branch: str | None, steps: It
     yield "If the action's repository is private, allow its use there: Settings > Actions > General > Access."
     if not branch:
         yield f"Which branch is the default one can't be told here: if it isn't {BRANCH}, put its name in {workflow}."
+    yield _PROTECT
     yield from dict.fromkeys(one.to_do for one in steps if one.to_do)
 
 

@@ -1,8 +1,10 @@
 pr-preview:
   name: Preview the pull request
-  # A preview runs what the branch holds, so not for forks; and Dependabot's runs get no secrets.
+  # A preview runs what the branch holds, so not for forks; and Dependabot's runs get no secrets. Of edits,
+  # only a new base counts.
   if: >-
     github.event_name == 'pull_request' && !github.event.repository.fork &&
+    (github.event.action != 'edited' || github.event.changes.base) &&
     github.event.pull_request.head.repo.full_name == github.repository &&
     github.actor != 'dependabot[bot]' && github.event.pull_request.user.login != 'dependabot[bot]'
   runs-on: ubuntu-latest

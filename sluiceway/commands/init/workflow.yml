@@ -4,10 +4,11 @@ name: Sluiceway
 on:
   push: # scans what the push touches; GitHub starts nothing for a push that a job made with its own token
     branches: [main]
-  pull_request: # checks sluiceway.yaml; no token, no cluster
-  merge_group: # the same, for a merge queue
   issues: # somebody ticked a box
     types: [edited]
+  pull_request: # checks sluiceway.yaml; no token, no cluster
+    types: [opened, synchronize, reopened, edited] # `edited`: it may now be aimed at the default branch
+  merge_group: # the same, for a merge queue
   schedule: # scans everything, and gives a result to what a run left behind
     - cron: "17 4 * * *"
   workflow_dispatch:
@@ -37,8 +38,11 @@ jobs:
       (github.event_name == 'push' || github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' ||
       (github.event_name == 'issues' &&
       github.event.changes.body && github.event.issue.user.type == 'Bot' && github.event.sender.type != 'Bot'))
+    # Keep the credentials in this environment, and let only the default branch use it: a workflow of any branch can read
+    # the repository's own secrets. Give it no reviewers, since the tick is the review.
+    environment: sluiceway-dashboard
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 60 # Sluiceway reads this, and interrupts a deploy five minutes ahead of it
     permissions:
       contents: read # the checkout, and which files a push changed
       issues: write # the dashboard, its label and its comments

@@ -5,7 +5,15 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from sluiceway.dashboard.body.formatting import AFTER_A_DEPLOY, BodySettings, code_span, cut, for_the_dashboard, link
+from sluiceway.dashboard.body.formatting import (
+    AFTER_A_DEPLOY,
+    BodySettings,
+    code_span,
+    cut,
+    for_the_dashboard,
+    link,
+    prose,
+)
 from sluiceway.dashboard.body.markers import Marker, stamp
 from sluiceway.dashboard.body.rows import (
     AIM,
@@ -25,7 +33,7 @@ from sluiceway.model.order import code_units
 from sluiceway.model.reasons import Kind, Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.sealing import NOT_COVERED, NOT_TIED
-from sluiceway.model.text import escaped, number
+from sluiceway.model.text import number
 from sluiceway.reports.markdown import count_words, destination_words, object_list, relabelled_list, verb_words
 from sluiceway.reports.view import ObjectView, RowView
 
@@ -64,6 +72,11 @@ def draw(
     drawing = _Drawing(RowView(_after_deploy(row)), settings, preview_url, _redacted(failed, settings))
     texts = drawing.texts()
     return DashboardRow(drawing.marker(why=True), texts, False if drawing.has_box else None, least=drawing.least())
+
+
+def forms(row: Row, settings: BodySettings) -> tuple[str, ...]:
+    """Return every text that a preview's row can have: in full, its summary, and then those of one line."""
+    return _Drawing(RowView(row), settings, "", None).forms()
 
 
 def deploying(
@@ -172,6 +185,12 @@ class _Drawing:
                 texts.append(text)
         return tuple(texts)
 
+    def forms(self) -> tuple[str, ...]:
+        """Return the forms of :meth:`texts` and :meth:`least` without notes, also those that would save nothing."""
+        marker, line = self.marker(why=False), self._line(*count_words(self._view.counts))
+        longer = (row_text(line, marker, list(self._below(whole=whole, notes=False))) for whole in (True, False))
+        return *longer, row_text(line, marker), self.least()
+
     def least(self) -> str:
         """Return the last resort of a full issue: the first line in fewer words, and without the last deploy."""
         if not (self._failed or self._view.drift):
@@ -197,7 +216,7 @@ class _Drawing:
         yield from self._warnings(whole=whole)
         for label, reason in view.reasons:
             sentence = for_the_dashboard(_sentence(reason, self._settings), self._settings)
-            yield f"- {label}: {escaped(sentence if whole else cut(sentence))}"
+            yield f"- {label}: {prose(sentence if whole else cut(sentence))}"
         if self._failed:
             yield f"- **The last deploy failed**{self._failure(self._failed, whole=whole)}"
         if self._unready and self._upkeep and self.has_box:
@@ -224,12 +243,12 @@ class _Drawing:
         when, run = f", {self._settings.when(failed.at)}", failed.run and f", {self._settings.run(failed.run)}"
         if not whole:
             return f"{run or when}."
-        return f"{when}{run}: {escaped(failed.why)}" if failed.why else f"{when}{run}."
+        return f"{when}{run}: {prose(failed.why)}" if failed.why else f"{when}{run}."
 
     def _notes(self, *, listed: bool) -> Iterator[str]:
         notes = self._row.notes
         if listed:
-            yield from (f"- Note: {escaped(for_the_dashboard(note, self._settings))}" for note in notes)
+            yield from (f"- Note: {prose(for_the_dashboard(note, self._settings))}" for note in notes)
         elif notes:
             unsealed = " A tick does not cover values." if any(note.startswith(NOT_COVERED) for note in notes) else ""
             untied = " A tick is tied to no cluster." if NOT_TIED in notes else ""

@@ -6,7 +6,7 @@ from datetime import UTC, datetime, tzinfo
 from functools import partial
 from unicodedata import bidirectional
 
-from sluiceway.model.text import code, escaped
+from sluiceway.model.text import code, escaped, with_code_spans
 
 _UNSAFE = re.compile(r"[^A-Za-z0-9:/?#@!$&'*+,;=._~%-]")
 _UNREAD = {"<": r"\x3c", "[": r"\x5b"}
@@ -87,6 +87,11 @@ def code_span(name: str) -> str:
     shown = code(_READ.sub(lambda found: _UNREAD[found[0]], name))
     turns = not shown.isascii() and any(bidirectional(char) in _RIGHT_TO_LEFT for char in shown)
     return f"{_LEFT_TO_RIGHT}{shown}{_LEFT_TO_RIGHT}" if turns else shown
+
+
+def prose(text: str) -> str:
+    """Return a note or a reason, with its commands and URNs as code spans that can be copied."""
+    return with_code_spans(text, code_span)
 
 
 def link(words: str, url: str) -> str:

@@ -6,9 +6,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from sluiceway.dashboard.body.formatting import cut
+from sluiceway.dashboard.body.formatting import cut, prose
 from sluiceway.dashboard.body.markers import Marker, ending, stamp, stamped
-from sluiceway.model.text import escaped
 
 LIMIT = 65_536
 """The longest body that GitHub takes, in UTF-16 units."""
@@ -292,7 +291,7 @@ def _without_box(text: str) -> str:
 def _with_note(text: str, mark: str, note: str = "", *, short: bool = True) -> str:
     """Return a row's text with ``mark`` in its marker, and with the words of the ``note`` where they are given."""
     line, body = _parts(text)
-    shown = [f"- Note: {escaped(cut(note, end=_SIGNED))} {NOTE}"] if note else []
+    shown = [f"- Note: {prose(cut(note, end=_SIGNED))} {NOTE}"] if note else []
     return row_text(line, Marker("row", {**_keys(text), "note": mark}), [*shown, *body], short=short)
 
 

@@ -6,17 +6,20 @@ from datetime import datetime, timedelta
 from typing import Literal
 
 from sluiceway.dashboard.body.board import Board
-from sluiceway.dashboard.body.parsing import parse, same
+from sluiceway.dashboard.body.parsing import parse, plain_lines, same
 from sluiceway.dashboard.body.rows import DashboardRow, as_drawn, at_least
 from sluiceway.model.order import by_code_unit
 
 _BEHIND = "The issue's edit history does not hold the newest edit yet"
 _CUT_OFF = "The issue's edit history does not reach back to who ticked this"
 _REMOVED = "An edit of the issue that may have ticked this was removed from its history"
+_ANSWER_REMOVED = "An edit of the issue that may have used it up was removed from its history"
 _NOBODY = "No person's edit of the issue ticked this"
+_NOT_SHOWN = "The issue's edit history shows none"
 _TAKEN_BACK = "The tick was taken back"
 _DEALT_WITH = "This tick was dealt with before, and an edit of the issue brought it back. Tick again to try again"
 _NOT_ONLY = "The edit that ticked this changed more of the row than its box"
+_BROUGHT_BACK = "The edit that ticked this may have come from a page on which somebody else had ticked it. Tick again"
 _SCAN = "Scan all stacks, then tick it"
 _BY_HAND = f"Somebody edited this row by hand, so what it showed need not be what it deploys. {_SCAN}"
 _UNSEEN = f"An edit of the issue that may have changed this row was removed from its history. {_SCAN}"
@@ -93,7 +96,23 @@ def ticks(body: str, edits: Sequence[IssueEdit], *, complete: bool) -> Ticks:
 
 
 def _tick(row: DashboardRow, by: IssueEdit | None, why: str) -> Tick:
-    return Tick(row.stack, row.hash or "", row.drift > 0 or "repair" in row.marker.keys, by, why)
+    return Tick(row.stack, row.hash or "", repairs(row), by, why)
+
+
+def repairs(row: DashboardRow) -> bool:
+    """Tell whether a tick of the row asks for a repair of drift."""
+    return row.drift > 0 or "repair" in row.marker.keys
+
+
+def find_tick(edits: Sequence[IssueEdit], stack: str, diff_hash: str) -> tuple[IssueEdit | None, str]:
+    """Return the edit whose tick of this row is still unanswered after ``edits``, or None and why there is none.
+
+    Who drew the row is not looked at: the caller compares its text with a fresh preview.
+    """
+    index, why = _History(edits, complete=None).tick_index(stack, diff_hash)
+    if index is not None and any(edit.body is None for edit in edits[:index]):
+        return None, f"{_ANSWER_REMOVED}."
+    return (None if index is None else edits[index]), why
 
 
 def is_answered(row: DashboardRow, before: DashboardRow | None) -> bool:
@@ -102,19 +121,29 @@ def is_answered(row: DashboardRow, before: DashboardRow | None) -> bool:
 
 
 class _History:
-    """The edits of an issue, each body read once."""
+    """The edits of an issue, each body read once. ``complete`` is None if it is not known how far they reach."""
 
-    def __init__(self, edits: Sequence[IssueEdit], *, complete: bool) -> None:
+    def __init__(self, edits: Sequence[IssueEdit], *, complete: bool | None) -> None:
         self._edits = edits
         self._complete = complete
-        self._end = _NOBODY if complete else _CUT_OFF
+        self._end = {True: _NOBODY, False: _CUT_OFF, None: _NOT_SHOWN}[complete]
         self._boards: list[Board | None] = [None if edit.body is None else parse(edit.body) for edit in edits]
 
     def ticked_by(self, stack: str, diff_hash: str) -> tuple[IssueEdit | None, str]:
         """Return the edit that ticked the row with this hash, or None and why it can't be told.
 
-        It is the newest edit by anybody but our bot before which the row stood there unticked, and after which ticked.
         The ticked row has to be one that our bot drew: a row edited by hand may show one thing and approve another.
+        """
+        index, why = self.tick_index(stack, diff_hash)
+        if index is None:
+            return None, why
+        forged = self._forged(index, stack)
+        return (None, f"{forged}.") if forged else (self._edits[index], "")
+
+    def tick_index(self, stack: str, diff_hash: str) -> tuple[int | None, str]:
+        """Return the index of the edit that ticked the row with this hash, or None and why it can't be told.
+
+        It is the newest edit by anybody but our bot before which the row stood there unticked, and after which ticked.
         """
         for index, edit in enumerate(self._edits):
             if edit.ours:
@@ -122,21 +151,34 @@ class _History:
                     return None, f"{_DEALT_WITH}."
                 continue
             before, after = self._box(index + 1, stack, diff_hash), self._box(index, stack, diff_hash)
-            if after is None or (before is None and index + 1 < len(self._edits)):
-                return None, f"{_REMOVED}."
-            if before is None:
-                return None, f"{self._end}."
-            if before == after:
-                continue
-            if after == "ticked":
-                if before == "absent" or _marker_and_text(self._row(index + 1, stack)) != _marker_and_text(
-                    self._row(index, stack)
-                ):
-                    return None, f"{_NOT_ONLY}."
-                forged = self._forged(index, stack)
-                return (None, f"{forged}.") if forged else (edit, "")
-            return None, f"{_TAKEN_BACK}."
+            if after is None or before is None:
+                return None, f"{_REMOVED if after is None or index + 1 < len(self._edits) else self._end}."
+            if before != after:
+                why = self._why_no_tick(index, stack) if after == "ticked" else _TAKEN_BACK
+                return (None, f"{why}.") if why else (index, "")
         return None, f"{self._end}."
+
+    def _why_no_tick(self, index: int, stack: str) -> str | None:
+        """Return why an edit after which a box is ticked is not its editor's tick."""
+        if _marker_and_text(self._row(index + 1, stack)) != _marker_and_text(self._row(index, stack)):
+            return _NOT_ONLY
+        return _BROUGHT_BACK if self._may_be_from_old_page(index, stack) else None
+
+    def _may_be_from_old_page(self, index: int, stack: str) -> bool:
+        """Tell whether an edit that changed more than this box may have saved somebody else's tick along with it.
+
+        That one ticks, waits until the editor has loaded the page, and unticks.
+        """
+        edit, row = self._edits[index], self._row(index, stack)
+        after, before = (plain_lines((self._edits[at].body or "").rstrip()) for at in (index, index + 1))
+        if len(after) == len(before) and sum(map(str.__ne__, after, before)) == 1:
+            return False
+        recent = (at for at in range(index + 1, len(self._edits)) if edit.at - self._edits[at].at < _LONGEST_RUN)
+        return any(
+            self._boards[at] is None
+            or (self._edits[at].editor != edit.editor and self._row(at, stack) == row != self._row(at + 1, stack))
+            for at in recent
+        )
 
     def _dealt_with(self, index: int, stack: str, diff_hash: str) -> bool:
         """Tell whether our edit ``index`` dealt with an earlier tick of the row, so that it can't be set again by it.

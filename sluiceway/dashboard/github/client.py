@@ -43,6 +43,7 @@ REVISIONS_KEPT = 100
 """How many revisions of a body GitHub keeps. It doesn't say which are gone; the first one may not be."""
 REVISIONS_A_PAGE = 20
 """How many revisions, of up to 65,536 characters each, are asked for at once."""
+_LONGEST_BODY = 65_536
 LONGEST_DESCRIPTION = 140
 """GitHub refuses a longer description of a status."""
 NO_HISTORY = (
@@ -192,8 +193,8 @@ class GitHub:
         known, route = equals(), f"POST /issues/{number}/comments"
         self._write(route, {"body": body}, lambda data: int(data["id"]), lambda: max(equals() - known, default=None))
 
-    def history(self, number: int, *, most: int = 50, again: int = 0) -> History:
-        """Return an issue's body and up to ``most`` revisions; the body and the first 20 are read at one moment.
+    def history(self, number: int, *, most: int = 50, again: int = 0, page_size: int = REVISIONS_A_PAGE) -> History:
+        """Return an issue's body and up to ``most`` revisions; the body and the first page are read at one moment.
 
         ``again`` is how often it was asked for before and lacked the newest revision: it waits so much longer first.
         Raises :class:`NoHistory` where GitHub refuses them, by an error or by null.
@@ -206,7 +207,7 @@ class GitHub:
             return text(data["issue"]["body"]), *_connection(edits, Revision.parse)
 
         def page(wanted: int, after: str | None) -> tuple[str, list[Revision], str | None]:
-            first = min(wanted, REVISIONS_A_PAGE)
+            first = min(wanted, page_size)
             try:
                 return self._query(queries.HISTORY, parse, number=number, first=first, after=after)
             except (Denied, Invalid) as error:
@@ -384,6 +385,11 @@ def connect(environment: Mapping[str, str], *, pacing: float = PACING, clock: Cl
         raise DashboardError(advice) from None
     transport = PyGithubTransport(endpoint, f"sluiceway/{sluiceway.__version__}", pacing)
     return GitHub(Api(transport, clock or Clock(), endpoint.token.conceal), endpoint.repository)
+
+
+def revisions_a_page(body: str) -> int:
+    """Return how many revisions of about the size of ``body`` make an answer no larger than the usual page may be."""
+    return max(REVISIONS_A_PAGE, min(PAGE, REVISIONS_A_PAGE * _LONGEST_BODY // (len(body) + 1)))
 
 
 def _connection(data: Json, parse: Callable[[Json], T]) -> tuple[list[T], str | None]:

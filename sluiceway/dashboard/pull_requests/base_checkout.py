@@ -96,6 +96,11 @@ def _base_commit(git: _Git, pull: Pull) -> str:
     The event's own ``base.sha`` may be older than that, and the pull request be blamed for what was merged since.
     """
     _own, *parents = git.read("rev-list", "--parents", "--max-count=1", "HEAD", "--").split()
+    if parents == [pull.former_base_sha, pull.head] and pull.former_base_sha != pull.base_sha:
+        raise DashboardError(
+            "GitHub gave this run the merge into the branch that the pull request was aimed at before. "
+            "Push to it or update its branch for a preview."
+        )
     if parents[1:] == [pull.head]:
         return parents[0]
     if all(git.tried("merge-base", "--is-ancestor", sha, "HEAD") is not None for sha in (pull.base_sha, pull.head)):

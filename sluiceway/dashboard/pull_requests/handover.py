@@ -17,12 +17,16 @@ _SHA = re.compile("[0-9a-f]{40,64}")
 
 @dataclass(frozen=True, slots=True)
 class Pull:
-    """The pull request of a run: its branch is at ``head``, and would be merged into ``base``, last at ``base_sha``."""
+    """The pull request of a run: its branch is at ``head``, and would be merged into ``base``, last at ``base_sha``.
+
+    ``former_base_sha`` is where the branch was that it was aimed at before, if the event changed that.
+    """
 
     number: int
     head: str
     base: str
     base_sha: str
+    former_base_sha: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,4 +73,7 @@ def pull_of(run: WorkflowRun, actor: str) -> Pull | Skip:
             return Skip("The branch is in a fork: a preview would run what it holds with this repository's secrets.")
     if _DEPENDABOT in (actor, author.get("login") if isinstance(author, dict) else None):
         return Skip("Dependabot's runs get no secrets of Actions: its pull requests are not previewed.")
+    match run.payload.get("changes"):
+        case {"base": {"sha": {"from": str(former)}}}:
+            return Pull(number, head, base, base_sha, former)
     return Pull(number, head, base, base_sha)

@@ -95,8 +95,8 @@ keys of an entry:
       problem: 'inputs: expected a list, found text: put it behind `- ` on a line of its own'
     - values: ['inputs: [/etc]']
       problem: 'inputs[0]: is absolute: write it relative to the root of the repo'
-    - values: ["inputs: ['../x']"]
-      problem: 'inputs[0]: holds `..`: write it relative to the root of the repo'
+    - values: ["inputs: ['a/../x']", "inputs: ['../']", "inputs: ['../..']"]
+      problem: 'inputs[0]: takes `..` only at its start, and before a name: write it as `../../modules/**`'
     - values: ["inputs: ['a{b,c}']"]
       problem: 'inputs[0]: holds `{`, which no glob here knows: only `*`, `**` and `?` are special'
     - values: ["inputs: ['!a']"]

@@ -78,7 +78,7 @@ def test_a_pending_row_with_everything() -> None:
         "\n"
         "  - **gone** `Secret/shop/key`\n"
         "  - changed `Deployment.apps/shop/web`\n"
-        "    - by `kubectl (Update, subresource scale, 2026-11-30T12:30:56Z)`\n"
+        "    - by `kubectl scale (2026-11-30T12:30:56Z)`\n"
         "      - `spec.replicas`\n"
         "\n"
         "  </details>\n"
@@ -144,7 +144,7 @@ def test_all_of_the_deletes_are_listed_or_none(row: Row) -> None:
 def test_a_drifted_row_and_rows_of_other_states() -> None:
     drifted = draw(Row("web", "kubectl", "drift", HASH, drift=(DRIFT,)), SETTINGS)
     assert drifted.text().startswith("- [ ] **`web`**: 1 object changed outside the code <!-- ")
-    assert "by `kubectl (Update, subresource scale" in drifted.text()
+    assert "by `kubectl scale" in drifted.text()
     assert (drifted.deployable, drifted.drift) == (True, 1)
     failed = draw(Row("web", "kubectl", "preview-failed", reason=BROKEN), SETTINGS, preview_url=PREVIEW)
     assert failed.text().startswith(f"- **`web`**: [log of the run]({PREVIEW}) <!-- ")

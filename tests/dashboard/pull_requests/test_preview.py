@@ -216,3 +216,14 @@ def test_a_stack_that_nobody_asked_for_neither_fails_nor_causes_a_comment(repo, 
 
     assert (outcome.code, found.rows, found.unseen) == (0, (), ())
     assert ("infra:dev" in outcome.log) == ("pulumi" in tools)
+
+
+def test_a_new_base_is_previewed_unless_github_still_has_the_merge_into_the_old_one(repo):
+    event = pushed(repo.server, merge_of(repo.root, lambda: write(repo, web__ours="delete")))
+
+    def retargeted(former):
+        return previewed(repo, {**event, "action": "edited", "changes": {"base": {"sha": {"from": former}}}})
+
+    stale, forecast = retargeted(git(repo.root, "rev-parse", "HEAD^"))
+    assert (stale.code, forecast, "was aimed at before" in stale.log) == (1, None, True)
+    assert addresses(retargeted("1" * 40)[1].rows) == {"web": ["ours"]}

@@ -1,15 +1,17 @@
 # Sluiceway's dashboard for many stacks: the same work as in ../dashboard, spread over jobs. docs/dashboard.md explains it.
 # The four jobs that give the tools their cluster, from the secret KUBECONFIG, also need the steps that `sluiceway init`
-# wrote for your tools, such as the one that installs helm's diff plugin.
+# wrote for your tools, such as the one that installs helm's diff plugin. Keep that secret in the environments that the
+# jobs name, and let only the default branch use them: a workflow of any branch can read the repository's own secrets.
 name: Sluiceway
 
 on:
   push: # scans what the push touches; GitHub starts nothing for a push that a job made with its own token
     branches: [main]
-  pull_request: # checks sluiceway.yaml; no token, no cluster
-  merge_group: # the same, for a merge queue
   issues: # somebody ticked a box
     types: [edited]
+  pull_request: # checks sluiceway.yaml; no token, no cluster
+    types: [opened, synchronize, reopened, edited] # `edited`: it may now be aimed at the default branch
+  merge_group: # the same, for a merge queue
   schedule: # scans everything, and gives a result to what a run left behind
     - cron: "17 4 * * *"
   workflow_dispatch:
@@ -46,6 +48,7 @@ jobs:
   scan:
     name: Scan
     if: github.event_name == 'push' && !github.event.repository.fork
+    environment: sluiceway-dashboard
     runs-on: ubuntu-latest
     timeout-minutes: 60
     permissions:
@@ -193,6 +196,7 @@ jobs:
       fail-fast: false
       matrix:
         part: [1, 2, 3, 4] # as many as below, and in the job that puts them together
+    environment: sluiceway-dashboard
     runs-on: ubuntu-latest
     timeout-minutes: 60
     permissions:

@@ -186,11 +186,13 @@ def _slug(name: str) -> str:
 def reads(stack: Stack, root: Path) -> tuple[str, ...]:
     """Return globs of the release's chart, of the local charts that it depends on, and of its values files.
 
-    A chart above the root, which discovery doesn't follow, is helm's to build: it counts as well.
+    A chart above the root, which discovery doesn't follow, is helm's to build: it counts as well, with those it needs.
     """
     directory, local = root / stack.path, charts.tree_of(stack, root)
     needed = (it.place(root / path) for path in local for it in charts.listed(root / path, root))
     above = [need for need in needed if need and within(need, root) is None]
     values = [within(Path(os.path.normpath(directory / file)), root) for file in stack.options.get("valuesFiles", ())]
+    anywhere = Path(root.absolute().anchor)
+    above += [anywhere / path for need in tuple(above) for path in charts.tree(need, anywhere)]
     places = {*local, *(os.path.relpath(need.resolve(), root.resolve()) for need in above)}
     return tuple(sorted({*(f"{path}/**" for path in places), *(path for path in values if path is not None)}))

@@ -62,7 +62,7 @@ def _check_named(stack: Stack, root: Path) -> Iterator[FileProblem]:
     for option in _FILE_OPTIONS:
         for index, name in enumerate(stack.options.get(option, ())):
             key, file = f"options.{option}[{index}]", root / stack.path / name
-            if _inside(file, root) is None:
+            if not Path(os.path.realpath(file)).is_relative_to(os.path.realpath(root)):
                 yield FileProblem(key, f"{name} lies outside the repo: name a file inside it")
             elif not os.path.isfile(file):  # noqa: PTH113 - Path's own raises
                 yield FileProblem(key, f"{name} is no file: the path counts from {stack.path}")
@@ -70,10 +70,11 @@ def _check_named(stack: Stack, root: Path) -> Iterator[FileProblem]:
 
 def reads(stack: Stack, root: Path) -> tuple[str, ...]:
     """Return globs of what the stack reads outside its directory: too much is claimed rather than too little."""
-    globs = set()
+    root = root.absolute()
+    globs, own = set(), os.path.normpath(root / stack.path)
     for path in set(_read(stack, root)):
-        for place in {_inside(path, root), _inside(path, root, follow=False)}:
-            if place is not None and not Path(place).is_relative_to(stack.path):
+        for place in {_from_root(path, root), _from_root(path, root, follow=False)}:
+            if place is not None and not Path(os.path.normpath(root / place)).is_relative_to(own):
                 # What a push took away may have been a file or a directory.
                 globs.update([place] if os.path.isfile(path) else [f"{place}/**".removeprefix("./")])  # noqa: PTH113
                 globs.update([] if os.path.exists(path) else [place])  # noqa: PTH110 - Path's own raises
@@ -107,10 +108,10 @@ def _upwards(module: Module) -> Iterator[str]:
                     yield found[1] if whole else found[1].rpartition("/")[0]
 
 
-def _inside(path: Path, root: Path, *, follow: bool = True) -> str | None:
-    """Return a path from the root; None where it leads out of the repo."""
+def _from_root(path: Path, root: Path, *, follow: bool = True) -> str | None:
+    """Return a path from the root, which may be a directory of a larger checkout; None if it is no path."""
     resolve = os.path.realpath if follow else os.path.abspath
     try:
-        return Path(resolve(path)).relative_to(resolve(root)).as_posix()
+        return os.path.relpath(resolve(path), resolve(root))
     except ValueError:
         return None

@@ -10,6 +10,7 @@ from sluiceway.adapters.opentofu.code.modules import Module, code_files, is_loca
 from sluiceway.adapters.opentofu.code.variables import given
 from sluiceway.adapters.opentofu.tools import TOOLS
 from sluiceway.adapters.source_tree import directories
+from sluiceway.git_checkout import top_of
 from sluiceway.model.stacks import Stack
 
 
@@ -22,6 +23,7 @@ def possible_modules(stack: Stack, root: Path) -> tuple[list[Module], set[Path]]
     suffixes = TOOLS[stack.tool].suffixes
     root_module = Module(root / stack.path, suffixes)
     root = Path(os.path.realpath(root))
+    top = top_of(root)
     modules = {os.path.realpath(root_module.directory): root_module}
     searched: set[Path] = set()
     waiting = [root_module]
@@ -30,14 +32,14 @@ def possible_modules(stack: Stack, root: Path) -> tuple[list[Module], set[Path]]
         for source in _possible_sources(caller, stack if caller is root_module else None):
             start, unknown, _ = source.partition(UNKNOWN)
             called = [caller.directory / source] if is_local(source) else []
-            if unknown and (parent := _parent(caller, start, root)) and parent not in searched:
+            if unknown and (parent := _parent(caller, start, root, top)) and parent not in searched:
                 searched.add(parent)
                 called = [parent / path for path, names in directories(parent) if code_files(names, suffixes)]
             for directory in map(os.path.realpath, called):
                 if directory not in modules:
                     modules[directory] = Module(Path(directory), suffixes)
                     waiting.append(modules[directory])
-    return list(modules.values()), searched - {root}
+    return list(modules.values()), {parent for parent in searched if not root.is_relative_to(parent)}
 
 
 def module_sources(module: Module, variables: Mapping[str, Expression], root: str = ".") -> list[str]:
@@ -61,13 +63,13 @@ def _possible_sources(module: Module, stack: Stack | None) -> Iterator[str]:
     yield from open_sources
 
 
-def _parent(caller: Module, start: str, root: Path) -> Path | None:
-    """Return the directory of the repo that holds every source beginning with ``start``; None for a remote one."""
+def _parent(caller: Module, start: str, root: Path, top: Path | None) -> Path | None:
+    """Return the directory of the checkout that holds every source beginning with ``start``; None for a remote one."""
     if not start.strip("."):
-        return root
+        return top or root
     if not is_local(start):
         return None
     parent = Path(os.path.realpath(caller.directory / start.rpartition("/")[0]))
     if root.is_relative_to(parent):
-        return root
-    return parent if parent.is_relative_to(root) else None
+        return max(parent, top or root)  # of two directories above the root, the lower
+    return parent if top is None or parent.is_relative_to(top) else None

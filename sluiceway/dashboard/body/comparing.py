@@ -1,0 +1,148 @@
+"""Compares the text that a person ticked with a fresh preview. Any job of the repo can rewrite a row as our bot.
+
+Counts, objects and fields must be those of one of the row's forms. Times, links, notes and field managers may differ,
+but may hold no markup that could hide the rest.
+"""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from itertools import takewhile
+
+from sluiceway.dashboard.body.drawing import forms
+from sluiceway.dashboard.body.formatting import BodySettings, code_span
+from sluiceway.dashboard.body.markers import ending
+from sluiceway.dashboard.body.parsing import plain_lines
+from sluiceway.dashboard.body.rows import AIM, UNTICKED, DashboardRow, units
+from sluiceway.model.rows import BRACKET, Row
+
+DIFFERS = "The row that was ticked did not show what a deploy would do."
+HIDES_DELETES = "The row that was ticked did not name what a deploy would delete or replace."
+HIDDEN = "HTML or a code block in the issue may have hidden the row that was ticked."
+
+_SLACK = 2_000
+"""Characters by which a row's notes and the issue's head may have been longer when the row was shortened."""
+_TOKEN = re.compile(
+    r"\\[!-/:-@\[-`{-~]|&(?:lt|gt|amp);|(?P<fence>`+)|\[(?P<link>[\w ]+)\]\(https?://[^\s()<>`\\]+\)|[^\\&`\[]+|."
+)
+_MARKUP = re.compile(r"[<\[\]~$&!`]")
+_OUR_INVISIBLES = str.maketrans("", "", "\u200b\u200e")
+_COUNT = re.compile(r"(?:\*\*)?\d+ [a-z]+(?:\*\*)?")
+_NAMES_A_CHANGE = re.compile(
+    r"- \W*(?:\d+ \w+ )?(?:will be|create|update|delete|replace|take over|forget|move|gone|changed)\b", re.IGNORECASE
+)
+_MANAGER_REMARK = re.compile(r" \((?:held by|from) `[^`]*`\)$")
+_MANAGER_LINE = re.compile(r"(?<=- by )`[^`]*`$")
+_MASKED = "[***]"
+_FOLD = re.compile(r"<details><summary>[\w ,]*</summary>")
+_CODE_BLOCK = re.compile(r"[\s>*+\d.)-]*+(?:```+[^`]*$|~~~)")
+_HTML = re.compile(r"<[A-Za-z/?!]")
+
+
+@dataclass(frozen=True, slots=True)
+class _Shown:
+    """What a row's text tells a reader: the ``counts`` of its first line, and its lines about ``changes``."""
+
+    counts: tuple[str, ...]
+    changes: tuple[str, ...]
+
+    def matches(self, other: "_Shown") -> bool:
+        if (self.counts, len(self.changes)) != (other.counts, len(other.changes)):
+            return False
+        return all(map(_same_line, self.changes, other.changes))
+
+
+def misstatement(ticked: DashboardRow, fresh: Row, settings: BodySettings, body_size: int) -> str | None:
+    """Return why ``ticked`` does not show what ``fresh`` would deploy, or None if it does.
+
+    ``body_size`` is the size of the largest body that held the row: only a full one has rows of one line.
+    """
+    shown = _shown(ticked.texts[0], fresh.stack)
+    if shown is None:
+        return DIFFERS
+    destroys = any(change.op in ("delete", "replace") for change in fresh.changes)
+    # A row that was drawn before `redact` was turned on says more, and that is no harm.
+    for redact in {settings.redact, False}:
+        whole, summary, *single_lines = forms(fresh, replace(settings, redact=redact))
+        if _is_among(shown, (whole, summary), fresh.stack):
+            return None
+        if _is_among(shown, single_lines, fresh.stack):
+            had_no_room = body_size + units(summary) + _SLACK > AIM
+            return HIDES_DELETES if destroys and not had_no_room else None
+    return DIFFERS
+
+
+def is_hidden(body: str, ticked: DashboardRow) -> bool:
+    """Tell whether something above a row opens a comment, a fold, other HTML or a code block, as we never do."""
+    first_line = ticked.texts[0].split("\n")[0].removeprefix(UNTICKED)
+    open_folds = 0
+    for line in takewhile(lambda line: first_line not in line, plain_lines(body)):
+        text = _without_marker(line).strip()
+        if _FOLD.fullmatch(text):
+            open_folds += 1
+        elif text == "</details>":
+            open_folds = max(0, open_folds - 1)
+        elif "<!--" in text or _CODE_BLOCK.match(text) or _HTML.search("".join(_prose(text))):
+            return True
+    return open_folds > 0
+
+
+def _is_among(shown: _Shown, texts: Sequence[str], stack: str) -> bool:
+    candidates = (_shown(text, stack) for text in texts)
+    return any(candidate is not None and shown.matches(candidate) for candidate in candidates)
+
+
+def _shown(text: str, stack: str) -> _Shown | None:
+    """Return what a row's text shows; None if it names another stack, or has markup that we don't write."""
+    first, *below = text.split("\n")
+    title = f"{UNTICKED}**{code_span(stack)}"
+    facts = _without_marker(first).removeprefix(title)
+    if not first.startswith(title) or facts.startswith("`") or not _is_inert(facts):
+        return None
+    changes, in_folds = [], False
+    for line in (line.removeprefix("  ").rstrip() for line in below[:-1]):
+        in_folds = in_folds or not line
+        if in_folds or not line.startswith("- ") or _NAMES_A_CHANGE.match(line):
+            changes.append(_MANAGER_LINE.sub("", _MANAGER_REMARK.sub("", line)))
+        elif not _is_inert(_without_marker(line)):
+            return None
+    return _Shown(tuple(_COUNT.findall("".join(_prose(facts)))), tuple(changes))
+
+
+def _same_line(ticked: str, fresh: str) -> bool:
+    """Compare two lines. Jobs know different secrets, so either may have masked the name of a list item."""
+    if ticked == fresh or _MASKED not in ticked + fresh:
+        return ticked == fresh
+    ticked_parts, fresh_parts = (re.split(f"({BRACKET})", line) for line in (ticked, fresh))
+    return len(ticked_parts) == len(fresh_parts) and all(
+        left == right or _MASKED in (left, right) for left, right in zip(ticked_parts, fresh_parts, strict=True)
+    )
+
+
+def _without_marker(line: str) -> str:
+    parts = ending(line)
+    return parts[0] if parts else line
+
+
+def _is_inert(text: str) -> bool:
+    """Tell whether all of ``text`` is shown as it reads, and nothing in it reaches into later lines."""
+    is_printable = text.translate(_OUR_INVISIBLES).isprintable()
+    return is_printable and "<!--" not in text and not any(map(_MARKUP.search, _prose(text)))
+
+
+def _prose(text: str) -> Iterator[str]:
+    """Yield the parts of a line that Markdown interprets: not code spans, escaped characters or addresses of links."""
+    position = 0
+    while token := _TOKEN.match(text, position):
+        position = token.end()
+        if fence := token["fence"]:
+            closing = re.compile(f"(?<!`){fence}(?!`)").search(text, position)
+            if closing is None:
+                yield text[token.start() :]
+                return
+            position = closing.end()
+            yield "?"
+        elif token["link"]:
+            yield f" {token['link']} "
+        else:
+            yield "?" if token[0][0] in "\\&" and token[0][1:] else token[0]

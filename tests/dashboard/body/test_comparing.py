@@ -1,0 +1,80 @@
+"""A ticked text against the fresh row: all that we draw passes, and no other change does."""
+
+from dataclasses import replace
+
+from sluiceway.dashboard.body import AIM, FailedDeploy, cleared, draw, parse
+from sluiceway.dashboard.body.comparing import DIFFERS, is_hidden, misstatement
+from sluiceway.model.changes import Change, Edit, Holder, ShownValue
+from sluiceway.model.rows import Row
+from tests.dashboard.body.boards import (
+    AT,
+    HASH,
+    PREVIEW,
+    SETTINGS,
+    board,
+    boards_with_settings,
+    body,
+    failures,
+    pending,
+)
+from tests.dashboard.body.test_inert import MORE
+from tests.strategies import HOSTILE, flags, for_all, for_each, names, rows
+
+IMAGE = "spec.containers[web].image"
+
+
+def check_every_form(row: Row, failed: FailedDeploy | None, note: str, *, redact: bool = False) -> None:
+    settings = replace(SETTINGS, redact=redact)
+    drawn = draw(row, settings, preview_url=PREVIEW, failed=failed)
+    for form in (drawn, cleared(drawn, note or "A note.")):
+        for text in filter(None, (*form.texts, form.brief, form.least)):
+            assert misstatement(replace(form, texts=(text,)), row, settings, AIM) is None, text
+
+
+@for_all(rows, failures, names, flags, examples=100)
+def test_every_form_that_we_draw_is_true(row: Row, failed: FailedDeploy | None, note: str, redact: bool) -> None:
+    fresh = replace(row, state="pending", hash=HASH, reason=None, outcome=None)
+    check_every_form(fresh, failed, note, redact=redact)
+
+
+@for_each([*HOSTILE, *MORE])
+def test_no_name_makes_a_true_row_look_false(name: str) -> None:
+    changes = (Change(name, name, name, "delete"), Change(f"{name}2", name, name, "update", (name,)))
+    row = replace(pending(name, HASH, *changes), notes=(name, f"Run `{name}` on urn::{name}."))
+    check_every_form(row, FailedDeploy(AT, "1", name), name)
+    text = body(board(draw(row, SETTINGS), draw(pending("\U0010ffff"), SETTINGS)))
+    assert not is_hidden(text, parse(text).rows["\U0010ffff"])
+
+
+@for_all(boards_with_settings)
+def test_nothing_that_we_write_hides_a_row(drawn) -> None:
+    text = body(*drawn)
+    assert not any(is_hidden(text, row) for row in parse(text).rows.values() if row.deployable)
+
+
+def update(path: str = IMAGE, new: str = "web:2", manager: str = "kubectl-edit", time: str = "08:00") -> Row:
+    edit = Edit("change", path, keys=(path,), values=(ShownValue(path, "web:1", new),))
+    holder = Holder(manager, "Update", None, time, (path,))
+    change = Change("Deployment/web", "Deployment", "web", "update", (path,), edits=(edit,), holders=(holder,))
+    return replace(pending("web", HASH, change), drift=(replace(change, address="Deployment/db"),))
+
+
+@for_each(
+    [
+        (update(manager="hpa", time="09:00"), None),
+        (update(path="spec.containers[***].image"), None),
+        (update(path="spec.containers[log].image"), DIFFERS),
+        (update(path="spec.containers[***].name"), DIFFERS),
+        (update(new="web:3"), DIFFERS),
+        (replace(update(), drift=None), DIFFERS),
+        (replace(update(), stack="db"), DIFFERS),
+    ]
+)
+def test_fields_and_values_are_compared_and_their_managers_are_not(ticked: Row, why: str | None) -> None:
+    assert misstatement(draw(ticked, SETTINGS), update(), SETTINGS, 0) == why
+
+
+def test_a_row_may_say_more_than_redact_lets_it_and_not_less() -> None:
+    redacted = replace(SETTINGS, redact=True)
+    assert misstatement(draw(update(), SETTINGS), update(), redacted, 0) is None
+    assert misstatement(draw(update(), redacted), update(), SETTINGS, 0) == DIFFERS
