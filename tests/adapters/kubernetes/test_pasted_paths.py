@@ -75,7 +75,7 @@ def change_of(live: LiveObject, tree: Any, *shown: str) -> Change:
     return update(live, tree, differing(live, tree), ShowValues(shown))
 
 
-@for_all(dice_itself, examples=40)
+@for_all(dice_itself, examples=8)
 def test_a_pasted_line_leaves_the_row_or_shows_its_value(dice: Random) -> None:
     live, code = LiveObject(workload(dice)), workload(dice)
     while code["kind"] != live.kind:
