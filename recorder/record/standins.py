@@ -28,6 +28,8 @@ _CERTIFICATE = re.compile(r'(?P<before>"ca\.crt": ?")(?P<value>-----BEGIN CERTIF
 _PORT = re.compile(r"(?P<before>(?:127\.0\.0\.1|localhost|\[::1\]):)(?P<value>\d+)\b")
 _NODE_PORT = re.compile(r'(?P<before>\b(?:n|healthCheckN)odePort\\?"?: ?)(?P<value>\d{5})\b')
 _TIME = re.compile(r"\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[-+]\d\d:\d\d)")
+_FILE_TIME = re.compile(rf'(modtime":"){_TIME.pattern}')
+"""Of each file of the chart, in a release that Helm 4 prints as JSON."""
 _HELM_TIME = re.compile(r"\b(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun) [A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d \d{4}\b")
 _EPOCH = re.compile(r"(?P<before>\bmodifiedAt\\?[\"']?: ?\\?[\"'])(?P<value>\d+)(?=\\?[\"'])")
 _HEADER_TIME = re.compile(r"(?m)^((?:---|\+\+\+) [^\t\n]+)\t\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:\.\d+)? [-+]\d{4}$")
@@ -54,6 +56,7 @@ class StandIns:
     def replace(self, text: str) -> str:
         """Return ``text`` with stand-ins. Call it for the texts of a recording in their order."""
         text = _LOG_PREFIX.sub(r"\1 ", _PLUGIN_PREFIX.sub("", _HEADER_TIME.sub(r"\1", text)))
+        text = _FILE_TIME.sub(r"\1<file-time>", text)
         text = _TIME.sub(lambda found: self._time(found[0], datetime.fromisoformat(found[0])), text)
         # The zone of recorded processes is UTC.
         text = _HELM_TIME.sub(lambda found: self._time(found[0], _helm_time(found[0])), text)
