@@ -10,9 +10,9 @@ from sluiceway.model.changes import Change, Diff
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
-from sluiceway.model.rows import Destination, Footprint
+from sluiceway.model.rows import Footprint
 from sluiceway.model.sealing import Seals
-from sluiceway.model.stacks import Stack
+from sluiceway.model.stacks import Destination, Stack
 from sluiceway.processes import Runner
 
 __all__ = [

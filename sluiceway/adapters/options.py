@@ -17,6 +17,7 @@ __all__ = [
     "Line",
     "Matching",
     "Maybe",
+    "Minutes",
     "Misfits",
     "Namespace",
     "Options",

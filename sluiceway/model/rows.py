@@ -10,6 +10,7 @@ from sluiceway.model.changes import Change, Edit, ShownValue
 from sluiceway.model.order import by_code_unit, naturally, sorted_unique
 from sluiceway.model.reasons import Reason
 from sluiceway.model.show_values import masked
+from sluiceway.model.stacks import Destination
 
 State = Literal["pending", "drift", "in-sync", "preview-failed"]
 Outcome = Literal["deployed", "in-sync", "moved", "refused", "failed"]
@@ -27,16 +28,6 @@ class Footprint:
 
     where: str = ""
     addresses: tuple[str, ...] = ()
-
-
-@dataclass(frozen=True, slots=True)
-class Destination:
-    """Where a stack goes, by the name that its tool uses. The name is not hashed: another job may use another one."""
-
-    kind: Literal["context", "workspace"]
-    name: str
-    is_explicit: bool = False
-    """Whether the stack names this context, which therefore may not be a reader's current one."""
 
 
 @dataclass(frozen=True, slots=True)

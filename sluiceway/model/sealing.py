@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 
 from sluiceway.model.changes import Change
 
-__all__ = ["NOT_COVERED", "UNSEALED", "Seals"]
+__all__ = ["NOT_COVERED", "NOT_TIED", "UNSEALED", "Seals"]
 
 UNSEALED = "none"
 """The seal of a row whose values could not be covered: there was no key for them yet."""

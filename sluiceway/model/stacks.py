@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, Literal
 
-__all__ = ["Origin", "Problem", "Stack"]
+__all__ = ["Destination", "Origin", "Problem", "Stack"]
 
 Origin = Literal["entry", "found", "unasked"]
 """Why a stack is there: an entry or a person named it; it was found; or it was found in a repo whose ``sluiceway.yaml``
@@ -31,6 +31,16 @@ class Stack:
     drift_enabled: bool = False
     env_file: str | None = None
     origin: Origin = "entry"
+
+
+@dataclass(frozen=True, slots=True)
+class Destination:
+    """Where a stack goes, by the name that its tool uses. The name is not hashed: another job may use another one."""
+
+    kind: Literal["context", "workspace"]
+    name: str
+    is_explicit: bool = False
+    """Whether the stack names this context, which therefore may not be a reader's current one."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -19,8 +19,7 @@ from sluiceway.adapters.base import (
 )
 from sluiceway.model.reasons import Reason, internal_error
 from sluiceway.model.results import Failure
-from sluiceway.model.rows import Destination
-from sluiceway.model.stacks import Stack
+from sluiceway.model.stacks import Destination, Stack
 from sluiceway.processes import Runner
 
 

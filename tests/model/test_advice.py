@@ -1,6 +1,7 @@
 from sluiceway.model.advice import with_context_in_commands
 from sluiceway.model.reasons import Reason
-from sluiceway.model.rows import Destination, Row
+from sluiceway.model.rows import Row
+from sluiceway.model.stacks import Destination
 from tests.strategies import for_each
 
 

@@ -1,7 +1,8 @@
 from dataclasses import replace
 
 from sluiceway.dashboard.body import draw
-from sluiceway.model.rows import Destination, Row
+from sluiceway.model.rows import Row
+from sluiceway.model.stacks import Destination
 from sluiceway.reports.html import rows_html
 from sluiceway.reports.json import row_document
 from sluiceway.reports.markdown import rows_markdown

@@ -7,9 +7,8 @@ from typing import Any
 from sluiceway.adapters.base import FileProblem, JobSteps, Plan, Preview, Proposal, Workplace
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
-from sluiceway.model.rows import Destination
 from sluiceway.model.show_values import USUAL
-from sluiceway.model.stacks import Stack
+from sluiceway.model.stacks import Destination, Stack
 from sluiceway.processes import Runner
 
 # Each step loads what it needs when it is called: start-up is part of every preview.

@@ -4,8 +4,7 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 
 from sluiceway.adapters.kubernetes import kubeconfig
-from sluiceway.model.rows import Destination
-from sluiceway.model.stacks import Stack
+from sluiceway.model.stacks import Destination, Stack
 
 CONTEXT_VARIABLE = "HELM_KUBECONTEXT"
 SERVER_VARIABLE = "HELM_KUBEAPISERVER"

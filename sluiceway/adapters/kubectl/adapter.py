@@ -14,9 +14,8 @@ from sluiceway.adapters.kubernetes import kubeconfig, tool_versions
 from sluiceway.adapters.kubernetes.objects import mapping, text
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
-from sluiceway.model.rows import Destination
 from sluiceway.model.show_values import USUAL
-from sluiceway.model.stacks import Stack
+from sluiceway.model.stacks import Destination, Stack
 from sluiceway.processes import Outcome, Runner
 
 # Each step loads what it needs when it is called: start-up is part of every preview.

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.model.rows import Destination
+from sluiceway.model.stacks import Destination
 
 _KEY = "current-context"
 _LARGEST = 16 << 20

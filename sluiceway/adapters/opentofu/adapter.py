@@ -8,8 +8,7 @@ from sluiceway.adapters.base import FileProblem, JobSteps, Plan, Preview, Propos
 from sluiceway.adapters.opentofu.tools import TOOLS
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
-from sluiceway.model.rows import Destination
-from sluiceway.model.stacks import Stack
+from sluiceway.model.stacks import Destination, Stack
 from sluiceway.processes import Runner
 
 if TYPE_CHECKING:

@@ -6,7 +6,7 @@ from pathlib import Path
 import yaml
 
 from sluiceway.adapters.kubernetes.kubeconfig import current_context, destination
-from sluiceway.model.rows import Destination
+from sluiceway.model.stacks import Destination
 from tests.strategies import any_text, for_all, for_each, text_of
 
 
