@@ -4,7 +4,8 @@ description: Someone scales the Deployment, edits its image and patches the Conf
 repository: octo-org/shop
 cluster: local
 versions: {kubectl: v1.34.0, server: v1.34.4}
-digest: sha256:9bde71323d482885cf2ede07a098c4549d24ba0ee26eca0902ffdd25289f9e46
+digest: sha256:65c871409d2783f0c644107ffafe43fb37e84b592ce50b5533e038932071c0a5
+scenario_digest: sha256:1ec04e1880f387509a7be8d4547d8ef2
 steps:
 - drift: drift
   files:
@@ -1412,6 +1413,9 @@ steps:
       configmap/settings serverside-applied
       deployment.apps/web serverside-applied
       configmap/sluiceway-ce35b6d30de45ca1 serverside-applied
+  - run: kubectl get --namespace=shop '--output=jsonpath={.metadata.deletionTimestamp}{.items[*].metadata.deletionTimestamp}' -f <tmp>/alone.yaml
+    in: <root>/app
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
 - drift: repaired
   commands:
   - run: kubectl version --client --output=json

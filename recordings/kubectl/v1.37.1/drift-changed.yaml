@@ -4,7 +4,8 @@ description: Someone scales the Deployment, edits its image and patches the Conf
 repository: octo-org/shop
 cluster: local
 versions: {kubectl: v1.37.1, server: v1.37.2}
-digest: sha256:fdcce82abb56a1e21668929f1318c693b610b4edb9d7e261d1d5ca6fc803b65a
+digest: sha256:1edf43739f0aac8776d80a39867703075cf51912bdfd1f2570d6a03481be03d3
+scenario_digest: sha256:1ec04e1880f387509a7be8d4547d8ef2
 steps:
 - drift: drift
   files:
@@ -1418,6 +1419,9 @@ steps:
       configmap/settings serverside-applied
       deployment.apps/web serverside-applied
       configmap/sluiceway-ce35b6d30de45ca1 serverside-applied
+  - run: kubectl get --namespace=shop '--output=jsonpath={.metadata.deletionTimestamp}{.items[*].metadata.deletionTimestamp}' -f <tmp>/alone.yaml
+    in: <root>/app
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
 - drift: repaired
   commands:
   - run: kubectl version --client --output=json
