@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple, Self
 
 from sluiceway.job_log.escapes import without_escapes
+from sluiceway.job_log.folded import FoldedSecrets
 
 REST = " (the rest of the line is left out)"
 ALL = " (all that follows is left out)"
@@ -100,7 +101,7 @@ class Concealed:
 
     def __init__(self) -> None:
         self._secrets, self._maybes, self._names = _Texts(), _Texts(), _Texts()
-        self._within_base64 = _Texts()
+        self._within_base64, self._folded = _Texts(), FoldedSecrets()
 
     def add(self, values: Iterable[str]) -> None:
         """Conceal ``values`` from now on."""
@@ -112,6 +113,7 @@ class Concealed:
                 secrets.update(_forms(value))
                 within_base64.update(_within_base64(value.strip()))
         self._within_base64.add(within_base64)
+        self._folded.add(secrets)
         self._secrets.add(secrets)
         self._maybes.add(maybes)
 
@@ -137,10 +139,14 @@ class Concealed:
         return [Gap(*span) for span in self._spans(text)]
 
     def clean_coloured(self, text: str) -> str:
-        """Return ``text`` likewise, and without its colours where they stand within a value.
+        """Return a line of a diff likewise, and without its colours where they stand within a value.
 
-        Diff programs mark which part of a line has changed, and that may be a part of a password.
+        Diff programs mark which part of a line has changed, and that may be a part of a password. The line may also
+        hold only a part of one, since YAML folds long strings.
         """
+        plain = without_escapes(text)
+        if parts := [Gap(start, end) for start, end in self._folded.spans(plain) if end - start >= SHORTEST]:
+            return without(plain, (*parts, *self.gaps(plain)))
         shown = self.clean(text)
         if "\x1b" not in shown:
             return shown
