@@ -8,16 +8,15 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 
 _FLAG_BY_PROGRAM = {"kubectl": "--context", "helm": "--kube-context"}
-_CLUSTER_COMMAND = re.compile(
-    r"(?:kubectl (?:annotate|apply|delete|label|patch)|helm (?:get|history|mapkubeapis|rollback)) \S+ \S"
-)
-"""The start of a command that reaches a cluster. With fewer arguments it is only a mention."""
+_CLUSTER_COMMAND = re.compile(r"(?:kubectl (?!config )\S+|helm (?:get \S+|history|mapkubeapis|rollback|template)) \S")
+"""The start of a command that reaches a cluster. Without arguments it is only a mention."""
 _CODE_SPAN = re.compile(r"`([^`]+)`")
-_PIPE = " | "
+_SIMPLE_COMMAND = re.compile(r"""(?![ ])(?:'[^']*+'|"[^"]*+"|\$\([^)]*+\)|[^'"|&() ]|[ ](?![|&]))++""")
+"""One command of a pipeline, an ``&&`` list or a subshell."""
 
 
 def with_context_in_commands(row: Row) -> Row:
-    """Return ``row`` with the context in each advised command, if the stack names its context."""
+    """Return ``row`` with the context in each advised command, if the stack chooses its context."""
     if row.destination is None or not row.destination.is_explicit:
         return row
     context = row.destination.name
@@ -30,11 +29,10 @@ def with_context_in_commands(row: Row) -> Row:
 
 
 def _in_text(text: str, context: str) -> str:
-    def in_pipeline(span: re.Match[str]) -> str:
-        commands = [_in_command(command, context) for command in span[1].split(_PIPE)]
-        return f"`{_PIPE.join(commands)}`"
+    def in_span(span: re.Match[str]) -> str:
+        return f"`{_SIMPLE_COMMAND.sub(lambda command: _in_command(command[0], context), span[1])}`"
 
-    return _CODE_SPAN.sub(in_pipeline, text)
+    return _CODE_SPAN.sub(in_span, text)
 
 
 def _in_command(command: str, context: str) -> str:

@@ -40,7 +40,7 @@ class Destination:
     kind: Literal["context", "workspace"]
     name: str
     is_explicit: bool = False
-    """Whether the stack names this context, which therefore may not be a reader's current one."""
+    """Whether the stack or its env file may choose this context, which then need not be a reader's current one."""
 
 
 @dataclass(frozen=True, slots=True)

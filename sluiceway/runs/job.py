@@ -90,7 +90,10 @@ class Job:
         environment = self._environment_of(stack)
         if environment is None or not isinstance(adapter, NamesDestination):
             return None
-        return adapter.destination(stack, self.root, environment)
+        destination = adapter.destination(stack, self.root, environment)
+        if destination and destination.kind == "context" and stack.env_file:  # it may name a kubeconfig of its own
+            return replace(destination, is_explicit=True)
+        return destination
 
     def for_a_scan(self, at_once: int) -> "Job":
         """Return this job for previews alone, so many side by side: each has its share of the requests, at least 2."""

@@ -20,6 +20,24 @@ def test_each_command_of_a_pipeline_gets_its_own_flag() -> None:
     )
 
 
+def test_each_command_of_a_subshell_gets_the_flag() -> None:
+    steps = (
+        "d=$(mktemp -d)",
+        "trap 'rm -r \"$d\"' EXIT",
+        'helm dependency build "$d"/c',
+        'helm template web ./ --dry-run=server --output-dir="$d"{helm}',
+        "kubectl apply --server-side -f \"$d\"/'a && (b).yaml'{kubectl}",
+    )
+    script = f"`({' && '.join(steps)})`"
+    with_flags = script.format(helm=" --kube-context='my prod'", kubectl=" --context='my prod'")
+    assert advised(script.format(helm="", kubectl="")) == with_flags
+
+
+@for_each(["kubectl auth can-i --list", "kubectl get apiservices", "kubectl describe crd", "kubectl edit secret"])
+def test_commands_that_read_or_edit_get_the_flag_too(command: str) -> None:
+    assert advised(f"`{command}`") == f"`{command} --context='my prod'`"
+
+
 @for_each(["`helm repo add a b`", "`kubectl config get-contexts`", "`helm get values`", "kubectl delete pod a"])
 def test_other_text_stays(text: str) -> None:
     assert advised(text) == text

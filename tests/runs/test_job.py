@@ -1,5 +1,8 @@
+from dataclasses import replace
+
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
+from sluiceway.model.stacks import Destination
 from sluiceway.runs.preview import preview_stack, preview_stacks
 from tests.fakes import CANARY, FakeAdapter, World, stack, stacks
 
@@ -88,3 +91,15 @@ def test_stacks_side_by_side_share_the_requests_of_the_job(world: World) -> None
 
     assert [shares(1, 8, 32), shares(2, 8, 32), shares(9, 8, 32)] == [{32}, {16}, {4}]
     assert [shares(3, 3, 4), shares(3, 3, 1)] == [{2}, {1}]
+
+
+def test_advice_names_the_context_of_a_stack_with_an_env_file(world: World) -> None:
+    class WithContext(FakeAdapter):
+        def destination(self, *_arguments: object) -> Destination:
+            return Destination("context", "staging")
+
+    failure = Failure(Reason("preparation-failed", "it is stuck", "`kubectl delete pod a`"))
+    given = [stack("a"), replace(stack("b"), env_file="b.env")]
+    job = world.job(WithContext(previews={"a": failure, "b": failure}), given)
+    steps = [row.reason.next_step for row in preview_stacks(job, given)]
+    assert steps == ["`kubectl delete pod a`", "`kubectl delete pod a --context=staging`"]
