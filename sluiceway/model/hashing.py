@@ -2,6 +2,7 @@
 
 import hashlib
 import json
+from dataclasses import replace
 from typing import Any
 
 from sluiceway.model.changes import Change, Diff
@@ -14,6 +15,12 @@ def diff_hash(diff: Diff) -> str:
     The order of the input never changes the hash; edits, holders and notes are not part of it.
     """
     return hashlib.sha256(canonical_json(diff)).hexdigest()[:16]
+
+
+def without_shown_values(diff: Diff) -> Diff:
+    """Return ``diff`` for a hash that has no key and must not confirm a guess of what is masked in a value."""
+    changes, drift = (tuple(replace(change, values=()) for change in side) for side in (diff.changes, diff.drift))
+    return replace(diff, changes=changes, drift=drift)
 
 
 def canonical_json(diff: Diff) -> bytes:

@@ -8,10 +8,11 @@ from pathlib import Path
 from sluiceway.adapters.base import LooksAgain, Plan, Waits
 from sluiceway.model.advice import with_context_in_commands
 from sluiceway.model.changes import Diff
-from sluiceway.model.hashing import diff_hash
+from sluiceway.model.hashing import diff_hash, without_shown_values
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.model.rows import Outcome, Row, without_secrets
+from sluiceway.model.sealing import Seals
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import listed
 from sluiceway.runs.dependencies import dependencies, in_order
@@ -171,16 +172,12 @@ def _varying_notes(previewed: Previewed) -> tuple[str, ...]:
 
 def is_from_before_values(row: Row, approved: str | None) -> bool:
     """Tell whether ``approved`` is the hash that this row had when approvals did not cover values yet."""
-    return row.hash not in (None, approved) and approved == _hash(row, seal="")
+    return row.hash not in (None, approved) and approved == diff_hash(Diff(row.stack, row.changes, row.drift or ()))
 
 
 def tells_of_move(note: str, approved: str) -> bool:
     """Tell whether a note of a row is the one that says that the stack has moved."""
     return note.startswith(_NOT_AS_APPROVED.format(approved))
-
-
-def _hash(row: Row, *, seal: str) -> str:
-    return diff_hash(Diff(row.stack, row.changes, row.drift or (), seal))
 
 
 def _failed(job: Job, stack: Stack, error: Exception, note: str, *, drift: bool) -> Row:
@@ -245,16 +242,22 @@ def _other_hashes(job: Job, stack: Stack, private: Path, previewed: Previewed) -
 
     A stack that was deployed since may have brought the key, as one that makes the namespace does.
     """
-    row, preview = previewed.row, previewed.preview
-    if preview is None or preview.seals is None:
+    hashed, preview = previewed.hashed, previewed.preview
+    if hashed is None or preview is None or preview.seals is None:
         return
-    yield _hash(row, seal=replace(preview.seals, digests=None).over(()))
-    changes = (*row.changes, *(row.drift or ()))
+    changes = (*hashed.changes, *hashed.drift)
+
+    def under(seals: Seals) -> Iterator[str]:
+        for diff in (hashed, without_shown_values(hashed)) if seals.digests is None else (hashed,):
+            yield diff_hash(replace(diff, seal=seals.over(changes)))
+
+    yield from under(replace(preview.seals, digests=None))
     if preview.other_seals is None or not changes:
         return
     with job.workplace(stack, stack.preview_timeout, private) as place:
         other_seals = list(preview.other_seals(place, changes))
-    yield from (_hash(row, seal=seals.over(changes)) for seals in other_seals)
+    for seals in other_seals:
+        yield from under(seals)
 
 
 def _random_render(job: Job, stack: Stack, private: Path, previewed: Previewed) -> Reason | None:

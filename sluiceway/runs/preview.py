@@ -2,13 +2,14 @@
 
 from collections.abc import Iterator, Sequence
 from contextlib import nullcontext
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from sluiceway.adapters.base import Preview
 from sluiceway.model.advice import with_context_in_commands
 from sluiceway.model.changes import Change, Diff, repeated_address, sort_changes
 from sluiceway.model.globs import glob_of
+from sluiceway.model.hashing import diff_hash, without_shown_values
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import CannotCheck, DriftFound, Failure, ToolDiff
@@ -35,10 +36,14 @@ UNOBSERVED = Observer()
 
 @dataclass(frozen=True, slots=True)
 class Previewed:
-    """A fresh row, and the preview it is drawn from: None where that failed."""
+    """A fresh row, and the preview it is drawn from: None where that failed.
+
+    ``hashed`` has the row's changes and drift as its hash covers them, before secrets in shown values were masked.
+    """
 
     row: Row
     preview: Preview | None = None
+    hashed: Diff | None = field(default=None, repr=False)
 
 
 def preview_stack(job: Job, stack: Stack, *, drift: bool = False) -> Row:
@@ -136,8 +141,11 @@ def preview_row(  # noqa: PLR0913 - all but three are options
         row = _with_drift(row, stack, preview, found)
     elif preview.hindrance is not None:
         row = replace(row, hash=None, reason=preview.hindrance)
+    hashed = Diff(stack.id, row.changes, row.drift or ())
     row = without_secrets(replace(row, destination=destination), job.holds_secret, job.mask_secrets)
-    return Previewed(_with_notes_on_approval(row, preview), preview)
+    if row.hash and preview.seals and preview.seals.digests is None and _has_masked_value(row, hashed):
+        row = replace(row, hash=diff_hash(replace(without_shown_values(hashed), seal=preview.seals.over(()))))
+    return Previewed(_with_notes_on_approval(row, preview), preview, hashed)
 
 
 def diff_stack(job: Job, stack: Stack) -> ToolDiff | Failure:
@@ -207,6 +215,11 @@ def _in_its_place(stack: Stack, first: Row, replaced: Preview, found: DriftFound
 
 def _hash(stack: Stack, preview: Preview, changes: tuple[Change, ...], drift: tuple[Change, ...] = ()) -> str:
     return replace(preview, diff=Diff(stack.id, changes)).hash_with(drift)
+
+
+def _has_masked_value(row: Row, hashed: Diff) -> bool:
+    pairs = zip((*row.changes, *(row.drift or ())), (*hashed.changes, *hashed.drift), strict=True)
+    return any(shown.values != change.values for shown, change in pairs)
 
 
 def _with_notes_on_approval(row: Row, preview: Preview) -> Row:

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.base import Preview, Workplace
-from sluiceway.model.changes import Diff
+from sluiceway.model.changes import Diff, ShownValue
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure
 from sluiceway.model.rows import Row
@@ -323,6 +323,28 @@ def test_a_value_that_changed_since_the_approval_deploys_nothing(world: World) -
     assert VALUES_HINT in row.notes[-1]
     assert "deploy web" not in adapter.asked
     assert deploy(world, sealed("two"), approved(given)).outcome == "deployed"
+
+
+def with_password(world: World, password: str, seals: Seals, approve: Callable[[Row], Decision], **more: Any) -> Row:
+    """Deploy a row that shows a value with a password, which the job knows unless ``mask_secrets`` is given."""
+    change = replace(UPDATE, values=(ShownValue("data.url", "a", f"db://{password}"),))
+    preview = Preview(Diff("web", (change,)), seals=seals, other_seals=lambda *_: [Seals({UPDATE.address: "older"})])
+    job = world.job(FakeAdapter(previews={"web": preview}), [WEB])
+    job = replace(job, **{"mask_secrets": lambda text: text.replace(password, "***"), **more})
+    return deploy_stack(job, WEB, approve=approve)
+
+
+@pytest.mark.parametrize("earlier", [Seals(None, "no key"), Seals({UPDATE.address: "older"})])
+def test_an_approval_under_another_key_holds_if_a_shown_value_is_masked(world: World, earlier: Seals) -> None:
+    row, now = with_password(world, "hunter2", earlier, as_shown), Seals({UPDATE.address: "two"})
+    assert row.changes[0].values[0].new == "db://***"
+    assert with_password(world, "hunter2", now, approved(row.hash or "")).outcome == "deployed"
+    assert with_password(world, "hunter2", now, approved(row.hash or ""), mask_secrets=str).outcome == "deployed"
+
+
+def test_a_hash_without_a_key_confirms_no_guess_of_a_masked_value(world: World) -> None:
+    first, second = (with_password(world, password, Seals(None, "no key"), as_shown) for password in ("one", "two"))
+    assert first.hash == second.hash
 
 
 def test_an_approval_from_before_values_counted_moves_once_and_says_why(world: World) -> None:
