@@ -76,6 +76,7 @@ def encoded(text: str) -> str:
         (thing("ConfigMap", annotations={ALLOW: "true"}, data={"a": VALUE}), False),
         (thing("Widget", "a.example/v1", spec=VALUE, sops={"mac": VALUE}), False),
         (thing("SopsSecret", "a.example/v1", spec=FILES["values.yaml"]), False),
+        (thing("PostgresOpsRequest", "awsops.example/v1", spec=VALUE), True),
     ]
 )
 def test_which_rendered_objects_are_refused(tree: dict[str, Any], refused: bool) -> None:

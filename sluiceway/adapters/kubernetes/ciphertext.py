@@ -18,6 +18,8 @@ ALLOW = "sluiceway.dev/allow-ciphertext"
 _IN_BASE64 = tuple(b64encode(f"{sops.MARKER}data:".encode()[skip : skip + 18]).decode() for skip in range(3))
 """The start of an encrypted value within base64, at each of the three possible offsets."""
 _ENCODED_FIELDS = {"Secret": "data", "ConfigMap": "binaryData"}
+_SOPS_AS_A_WORD = re.compile(r"\bsops|Sops|SOPS")
+"""As in ``SopsSecret`` or ``sops.example.com``, and not as in ``PostgresOpsRequest``."""
 _SEPARATOR = re.compile(r"^---(?=\s|\Z)", re.MULTILINE)
 
 
@@ -81,7 +83,7 @@ def _is_meant(tree: Tree) -> bool:
 
 
 def _is_sops_kind(tree: Tree) -> bool:
-    return "sops" in f"{tree.get('apiVersion')}/{tree.get('kind')}".lower()
+    return _SOPS_AS_A_WORD.search(f"{tree.get('apiVersion')}/{tree.get('kind')}") is not None
 
 
 def _is_encrypted(value: str) -> bool:
