@@ -41,7 +41,7 @@ def words(client: HelmClient) -> frozenset[str] | None:
 def names_revision(client: HelmClient) -> bool | None:
     """Tell whether the inputs name the revision. None if those that can be read don't, and others can't be read."""
     files = [*_of_the_chart(client), *_of_the_stack(client)]
-    texts = (data for _, data in files if data and b"Revision" in data)
+    texts = (data for path, data in files if data and b"Revision" in data and path.name not in _NEVER_READ)
     if any(_REVISION.search(action) for data in texts for action in _ACTION.findall(data)):
         return True
     return False if _are_readable(files) and not _is_remote(client) else None

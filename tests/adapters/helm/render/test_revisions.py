@@ -1,6 +1,7 @@
 """A chart from a repository can't be searched for ``.Release.Revision``, so a dry run of the upgrade has to tell."""
 
 import json
+import tarfile
 from pathlib import Path
 
 import pytest
@@ -73,6 +74,15 @@ def test_a_local_chart_is_searched(tmp_path: Path, template: str, names: bool) -
     (place.directory / "web" / "templates").mkdir()
     (place.directory / "web" / "templates" / "a.yaml").write_text(template)
     assert inputs.names_revision(HelmClient.at(place)) is names
+
+
+def test_the_notes_of_a_packaged_subchart_cost_no_dry_run(tmp_path: Path) -> None:
+    place, notes = world(tmp_path, {}).place, tmp_path / "NOTES.txt"
+    notes.write_text("Revision {{ .Release.Revision }}")
+    (place.directory / "web" / "charts").mkdir()
+    with tarfile.open(place.directory / "web" / "charts" / "db-1.0.0.tgz", "w:gz") as package:
+        package.add(notes, "db/templates/NOTES.txt")
+    assert inputs.names_revision(HelmClient.at(place)) is False
 
 
 @pytest.mark.parametrize(
