@@ -67,6 +67,7 @@ def shown_values(secrets: Mapping[str, str]) -> Any:
         data[f"shown_{shape}"] = f"a:{text}"
         data[f"shown_{shape}_url"] = f"db://a:{quote(text, safe='')}@b"
         data[f"shown_{shape}_cut"] = f"{'.' * 6}{text}{'.' * 25}"
+        data[f"shown_{shape}_folded"] = f"{'.' * 80}{text}"
         data[f"shown_{shape}_login"] = b64encode(f"a:{text}".encode()).decode()
     return config_map("shown", data=data)
 
