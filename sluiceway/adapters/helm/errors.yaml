@@ -274,6 +274,11 @@ errors:
     what: "{kind} {object} failed"
     next: "Look at it in the cluster: its events and logs say why."
 
+  - id: job-gone
+    pattern: 'resource (?P<kind>Job)/(?:<name>)?/(?P<object><name>) not ready\. status: NotFound,'
+    what: "the Job {object} was removed while helm waited, and helm waited for it to come back"
+    next: If it has a ttlSecondsAfterFinished, make that longer than the deploy takes, or take it out.
+
   - id: object-not-ready
     pattern: 'resource (?P<kind><name>)/(?:<name>)?/(?P<object><name>) not ready\. status: '
     what: "{kind} {object} was not ready in time"

@@ -919,6 +919,10 @@ uninstalled-invalid.upgrade:
     the cluster refuses Service bad as invalid: spec.ports[0].name, spec.ports[0].port, spec.ports[0].targetPort; the
     release was uninstalled
   names: {kind: Service, object: bad, field: "spec.ports[0].name, spec.ports[0].port, spec.ports[0].targetPort"}
+uninstalled-job-gone.upgrade-4.3.0:
+  entry: job-gone
+  what: the Job ttl was removed while helm waited, and helm waited for it to come back; the release was uninstalled
+  names: {kind: Job, object: ttl}
 uninstalled-timeout.upgrade-3.18.0:
   entry: deadline
   detail: not-ready
