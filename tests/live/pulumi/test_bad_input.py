@@ -5,6 +5,7 @@ import os
 import shutil
 import signal
 import threading
+import time
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
@@ -13,7 +14,7 @@ from typing import Any
 import pytest
 
 from tests.live.pulumi.repo import STACK, PulumiRepo, item, shown, urn
-from tests.live.repo import Answer, running
+from tests.live.repo import SECONDS, Answer, running
 from tests.live.test_ending import until
 
 pytestmark = pytest.mark.live
@@ -158,6 +159,26 @@ def test_a_deploy_that_is_interrupted_ends_its_write_and_leaves_no_lock(repo: Pu
         repo.ended(process)
 
     until(lambda: not running(sessions))
+    assert (repo.state()["db"]["id"], list(repo.items()), repo.locks()) == ("db-1", ["db-1"], [])
+
+
+def test_a_cancelled_job_lets_the_write_end_although_the_runner_kills_its_step(
+    repo: PulumiRepo, tmp_path: Path
+) -> None:
+    repo.project(db=item(text="slow"))
+    (tmp_path / "step").mkdir()
+    step = {"GITHUB_ACTIONS": "true", "SLUICEWAY_STEP_DIRECTORY": str(tmp_path / "step")}
+    detached, approval = ("-m", "sluiceway.processes.detached"), f"--hash={repo.preview().row['hash']}"
+    with repo.start("deploy", STACK, approval, "--format=json", python=detached, **step) as first:
+        until(repo.busy)
+        for number, seconds in ((signal.SIGINT, 1.5), (signal.SIGTERM, 0.5), (signal.SIGKILL, 0)):
+            first.send_signal(number)
+            time.sleep(seconds)
+    with repo.start(python=detached, **step) as second:
+        repo.busy()[0].unlink()
+        report, _ = second.communicate(timeout=SECONDS)
+
+    assert [row["stack"] for row in json.loads(report)["stacks"]] == [STACK]
     assert (repo.state()["db"]["id"], list(repo.items()), repo.locks()) == ("db-1", ["db-1"], [])
 
 
