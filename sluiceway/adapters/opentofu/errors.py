@@ -28,7 +28,7 @@ def failure(command: Command, outcome: Outcome, said: Sequence[Diagnostic] = ())
     program, does = command.argv[:2]
     doing, notes = f"{program} {does}", () if "-lock=false" in command.argv else _lock_left(program, does, outcome)
     told = (*said, *plain_diagnostics(outcome.stderr))
-    errors = [it for it in told if it.severity == "error" and _PREAMBLE not in it.summary]
+    errors = _in_code_order([it for it in told if it.severity == "error" and _PREAMBLE not in it.summary])
     if reason := not_exited(outcome, doing, program):
         if does == "apply" and outcome.ended == "interrupted":
             reason = replace(reason, next_step="Preview again: that shows what is left.")
@@ -39,6 +39,13 @@ def failure(command: Command, outcome: Outcome, said: Sequence[Diagnostic] = ())
         )
         found = replace(found, reason=replace(found.reason, exit_code=outcome.exit_code))
     return replace(found, notes=(*notes, *(it for it in left_behind(command, errors) if it != found.reason.text)))
+
+
+def _in_code_order(errors: list[Diagnostic]) -> list[Diagnostic]:
+    """Sort the errors that point into the code: the tools evaluate concurrently, and print them in any order."""
+    located = (error for error in errors if error.file)
+    ordered = iter(sorted(located, key=lambda error: (error.file, error.line.zfill(9), error.address)))
+    return [next(ordered) if error.file else error for error in errors]
 
 
 def left_behind(command: Command, said: Sequence[Diagnostic]) -> tuple[str, ...]:

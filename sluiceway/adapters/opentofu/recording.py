@@ -20,6 +20,7 @@ def rules(tool: Tool) -> RecordingRules:
         ],
         order=[
             AnyOrder(stream="stdout", lines=r'"type":"(?:planned_change|resource_drift)"'),
+            AnyOrder(stream="stdout", lines=r'"type":"diagnostic"'),
             AnyOrder(stream="stdout", lines=r'"hook":', group=r'"addr":"((?:[^"\\]|\\.)*)"'),
             AnyOrder(command=r"^\w+ show", items=r'"relevant_attributes":'),
         ],

@@ -1,8 +1,10 @@
+from itertools import permutations
 from pathlib import Path
 
 import pytest
 import yaml
 
+from sluiceway.adapters.opentofu.diagnostics import Diagnostic
 from sluiceway.adapters.opentofu.errors import failure
 from sluiceway.adapters.opentofu.log import Log
 from sluiceway.processes import Command, Outcome
@@ -58,3 +60,14 @@ def test_a_state_that_was_not_saved_is_told_of_an_interrupted_apply_too():
     found = failure(APPLY, Outcome("interrupted", 1), said)
     assert "asked to end" in found.reason.what
     assert ["errored.tfstate" in note for note in found.notes] == [True]
+
+
+def test_the_reason_names_the_first_error_in_the_code_in_whatever_order_they_are_printed():
+    places = [("a.tf", "9", "x.y[0]"), ("a.tf", "9", "x.y[1]"), ("a.tf", "10", "x.a"), ("b.tf", "1", "x.b")]
+    errors = [Diagnostic("error", "No such item", "", address, file, line) for file, line, address in places]
+    for printed in permutations(errors):
+        assert failure(APPLY, Outcome("exited", 1), printed).reason.names == {
+            "object": "x.y[0]",
+            "file": "a.tf",
+            "line": "9",
+        }
