@@ -37,6 +37,8 @@ def step_timeout(option_minutes: int | None, limit_minutes: float | None, undo: 
     allowed = _allowed_seconds(limit_minutes, undo)
     if wanted and wanted <= allowed:
         return StepTimeout(wanted)
+    if not wanted:  # a release that is ready within helm's default and the limit is not undone for the sake of room
+        allowed = max(allowed, min(_HELM_DEFAULT_SECONDS, _allowed_seconds(limit_minutes, None)))
     instead = f" instead of the {_duration(wanted)} of options.timeout" if wanted else ""
     note = (
         f"helm had {_duration(allowed)} for each step{instead}, so that the deploy{f' and its {undo}' if undo else ''} "
