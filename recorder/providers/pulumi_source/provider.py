@@ -1,5 +1,7 @@
 """The provider ``shelf`` for Pulumi. A ``shelf:index:Item`` is the file ``$SHELF_DIR/<id>.json``.
 
+A ``shelf:index:Crate`` is an item that takes any property, and reports its changes in the ``style`` of other providers.
+
 It runs in the Python of the tool ``pulumi-sdk``, and imports nothing of the recorder.
 """
 
@@ -34,8 +36,11 @@ OUTPUTS = INPUTS | {"length": {"type": "number"}, "revision": {"type": "number"}
 SCHEMA = {
     "name": "shelf",
     "version": VERSION,
+    "provider": {"inputProperties": {"credentials": TEXT}},
     "resources": {"shelf:index:Item": {"inputProperties": INPUTS, "properties": OUTPUTS}},
+    "functions": {"shelf:index:getOwner": {"outputs": {"properties": {"name": TEXT}}}},
 }
+CRATE = "shelf:index:Crate"
 REPLACING = ("shelf", "slot")
 
 UNKNOWN = PropertyValue("04da6b54-80e4-46f7-96ec-b56ff0331ba9")
@@ -58,6 +63,8 @@ def content(asset: Any) -> Any:
         return asset.text
     if isinstance(asset, pulumi.AssetArchive):
         return plain(asset.assets)
+    if isinstance(asset, pulumi.RemoteAsset):
+        return asset.uri
     path = Path(asset.path)
     return {file.name: file.read_text("utf-8") for file in path.iterdir()} if path.is_dir() else path.read_text("utf-8")
 
@@ -89,6 +96,21 @@ def differences(path: str, old: Any, new: Any) -> Iterator[tuple[str, str]]:
             yield from differences(f"{path}[{index}]", *sides)
     elif old != new:
         yield path, "ADD" if old is None else "DELETE" if new is None else "UPDATE"
+
+
+def in_style(style: str | None, response: Any) -> Any:
+    """Return a diff as another kind of provider would report it."""
+    if style in ("unquoted", "dotted"):
+        opening, closing = (".", "") if style == "unquoted" else ('.["', '"]')
+        paths = response.detailed_diff.items()
+        response.detailed_diff = {path.replace('["', opening).replace('"]', closing): kind for path, kind in paths}
+    if style in ("names", "replaces", "nothing"):
+        response.detailed_diff = {}
+    if style in ("replaces", "nothing"):
+        response.diffs = []
+    if style == "nothing":
+        response.replaces = []
+    return response
 
 
 def file_of(name: str) -> Path:
@@ -124,9 +146,14 @@ class Shelf(sdk.Provider):
         """Describe the item, for programs in YAML."""
         return sdk.GetSchemaResponse(json.dumps(SCHEMA))
 
+    async def invoke(self, _request: Any) -> Any:
+        """Answer the only function, ``getOwner``."""
+        return sdk.InvokeResponse(properties({"name": "librarian"}))
+
     async def check(self, request: Any) -> Any:
         """Refuse properties that an item does not have, and make up a name if asked to."""
-        wrong = [sdk.CheckFailure(key, "is no property of an Item") for key in request.new_inputs if key not in INPUTS]
+        unknown = [key for key in request.new_inputs if key not in INPUTS and request.type != CRATE]
+        wrong = [sdk.CheckFailure(key, "is no property of an Item") for key in unknown]
         inputs = dict(request.new_inputs)
         if plain(inputs.get("name")) == "auto":
             random_name = PropertyValue(f"{request.name}-{request.random_seed.hex()[:7]}")
@@ -136,20 +163,22 @@ class Shelf(sdk.Provider):
     async def diff(self, request: Any) -> Any:
         """Compare the new inputs with the item as it was last seen."""
         old, new = plain(request.old_state), plain(request.new_inputs)
-        found = {key: dict(differences(key, old.get(key), new.get(key))) for key in sorted(INPUTS)}
+        keys = (old.keys() | new.keys()) - {"length", "revision"} if request.type == CRATE else INPUTS
+        found = {key: dict(differences(key, old.get(key), new.get(key))) for key in sorted(keys)}
         changed = [key for key, paths in found.items() if paths and key not in request.ignore_changes]
         detailed = {
             path: sdk.PropertyDiff(sdk.PropertyDiffKind[kind + "_REPLACE" * (key in REPLACING)], input_diff=False)
             for key in changed
             for path, kind in found[key].items()
         }
-        return sdk.DiffResponse(
+        response = sdk.DiffResponse(
             changes=bool(changed),
             replaces=[key for key in changed if key in REPLACING],
             diffs=changed,
             detailed_diff=detailed,
             delete_before_replace="slot" in changed,
         )
+        return in_style(new.get("style"), response)
 
     async def create(self, request: Any) -> Any:
         """Make an item. Its id is its name and the first free number."""
@@ -175,7 +204,8 @@ class Shelf(sdk.Provider):
         if not file.exists():
             return sdk.ReadResponse("")
         item = json.loads(file.read_bytes())
-        inputs = {key: value for key, value in item.items() if key in INPUTS and key in (request.inputs or INPUTS)}
+        known = item if request.type == CRATE else INPUTS
+        inputs = {key: value for key, value in item.items() if key in known and key in (request.inputs or INPUTS)}
         return sdk.ReadResponse(request.resource_id, properties(item), properties(inputs))
 
 
