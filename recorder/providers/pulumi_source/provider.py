@@ -66,7 +66,9 @@ def content(asset: Any) -> Any:
     if isinstance(asset, pulumi.RemoteAsset):
         return asset.uri
     path = Path(asset.path)
-    return {file.name: file.read_text("utf-8") for file in path.iterdir()} if path.is_dir() else path.read_text("utf-8")
+    if not path.is_dir():
+        return path.read_text("utf-8")
+    return {file.relative_to(path).as_posix(): file.read_text("utf-8") for file in path.rglob("*") if file.is_file()}
 
 
 def wrapped(value: Any, *, secret: bool = False) -> Any:
