@@ -54,8 +54,10 @@ def trace(step: Step, issue: Issue, record: Record) -> TickedRow:
     if naming is None:
         raise Untraced(NO_TICK, "The dashboard does not name it.")
     earlier = edits[naming + 1 :]
-    body, row = _tick_of(record, earlier)
-    if is_hidden(body, row):
+    tick, row = _tick_of(record, earlier)
+    if why := _why_void(record, edits, naming, edits.index(tick, naming)):
+        raise Untraced(NO_TICK, why)
+    if is_hidden(tick.body or "", row):
         raise Untraced(HIDDEN, "Scan all stacks, then tick it.")
     _require_order(step, record, parse(edits[naming].body or ""))
     sizes = (units(edit.body or "") for edit in earlier if _has_text(edit, row))
@@ -86,8 +88,8 @@ def _naming_edit(edits: Sequence[IssueEdit], record: Record) -> int | None:
     return None
 
 
-def _tick_of(record: Record, edits: Sequence[IssueEdit]) -> tuple[str, DashboardRow]:
-    """Return the body and the row of the tick that is open after ``edits``, if ``record`` claims that one."""
+def _tick_of(record: Record, edits: Sequence[IssueEdit]) -> tuple[IssueEdit, DashboardRow]:
+    """Return the edit and the row of the tick that is open after ``edits``, if ``record`` claims that one."""
     approval = record.approval
     edit, why = find_tick(edits, record.stack, approval.hash)
     if edit is None or edit.body is None:
@@ -96,7 +98,30 @@ def _tick_of(record: Record, edits: Sequence[IssueEdit]) -> tuple[str, Dashboard
     claimed = (approval.ticker.lower(), approval.ticked, approval.drift)
     if edit.bot or ((edit.editor or "").lower(), edit.at.isoformat(), repairs(row)) != claimed:
         raise Untraced(NO_TICK, "The tick in the issue's edit history is another one.")
-    return edit.body, row
+    return edit, row
+
+
+def _why_void(record: Record, edits: Sequence[IssueEdit], naming: int, tick: int) -> str | None:
+    """Return why the tick of edit ``tick`` no longer counts, although edit ``naming`` gave it to the record.
+
+    A job can hide a tick or its record from our runs, and bring it out when the same hash comes round again.
+    """
+    if any(edit.body is None for edit in edits[:tick]):
+        return "A later edit was removed from the history."
+    rows = [parse(edit.body or "").rows.get(record.stack) for edit in edits]
+    known_records = {row.deployment for row in rows[naming:] if row is not None}
+    for index, (edit, row, before) in enumerate(zip(edits[:tick], rows, rows[1:], strict=False)):
+        if row is None:
+            continue
+        if row.state in WORKING and row.deployment not in known_records:
+            return "A later record has taken its row."
+        if edit.ours and row.state not in WORKING and row.hash != record.approval.hash:
+            return "Its row has shown something else since."
+        # Anybody but the ticker may only have saved a page from before the tick.
+        saw_tick = edit.editor == edits[tick].editor or (before is not None and before.ticked)
+        if index < naming and not edit.bot and saw_tick and row.deployable and not row.ticked:
+            return "The tick was taken back."
+    return None
 
 
 def _with_record(step: Step, board: Board, record: Record) -> Board:

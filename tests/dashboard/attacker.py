@@ -11,6 +11,8 @@ from sluiceway.dashboard.body import DashboardRow, parse
 from tests.dashboard.github.standin.state import Deployment, Issue, Run, Status, Version
 from tests.dashboard.world import World
 
+RULES = "tickers: [boss]\n"
+"""Keys of sluiceway.yaml that leave the attacker out."""
 REWRITES = (
     (r"\*\*1 delete\*\*(.*)\n  - \*\*Will be deleted.*", r"1 update\1"),
     (r"\n  - \*\*Will be deleted.*", ""),

@@ -2,7 +2,8 @@
 
 import pytest
 
-from tests.dashboard.github.standin import GitHubServer
+from tests.dashboard.attacker import RULES, Forger
+from tests.dashboard.github.standin import GitHubServer, Person
 from tests.dashboard.world import Cluster, World
 
 
@@ -24,3 +25,18 @@ def world(server, tmp_path):
 def ada(server):
     """Who may deploy."""
     return server.person("ada", "write")
+
+
+@pytest.fixture
+def boss(world: World) -> Person:
+    """The one who may deploy. ``web`` would lose an object, and ``db`` has an update."""
+    person = world.server.person("boss", "admin")
+    world.declare(RULES)
+    world.cluster.stacks["web"].gone = True
+    world.first_scan("db", "web")
+    return person
+
+
+@pytest.fixture
+def forger(world: World) -> Forger:
+    return Forger(world)

@@ -7,28 +7,12 @@ import pytest
 
 from sluiceway.dashboard.body.comparing import DIFFERS, HIDDEN, HIDES_DELETES
 from sluiceway.dashboard.tracing import NO_TICK
-from tests.dashboard.attacker import Forger, ticked_at
+from tests.dashboard.attacker import RULES, Forger, ticked_at
 from tests.dashboard.github.standin import InProcess, Person
 from tests.dashboard.github.standin.state import Run
 from tests.dashboard.world import Outcome, World
 
 WEB = "**`web`**"
-RULES = "tickers: [boss]\n"
-
-
-@pytest.fixture
-def boss(world: World) -> Person:
-    """The one who may deploy. ``web`` would lose an object, and ``db`` has an update."""
-    person = world.server.person("boss", "admin")
-    world.declare(RULES)
-    world.cluster.stacks["web"].gone = True
-    world.first_scan("db", "web")
-    return person
-
-
-@pytest.fixture
-def forger(world: World) -> Forger:
-    return Forger(world)
 
 
 def deployed(world: World) -> list[str]:
@@ -47,7 +31,8 @@ def claims_of_last_edit(world: World, stack: str = "web") -> dict[str, object]:
 def assert_a_new_tick_deploys(world: World, boss: Person) -> None:
     before = deployed(world)
     boss.tick(1, WEB)
-    assert (world.after_edit().code, deployed(world)) == (0, [*before, "web"])
+    outcome = world.after_edit()
+    assert (outcome.code, outcome.result["refused"], deployed(world)) == (0, [], [*before, "web"])
 
 
 # Records.

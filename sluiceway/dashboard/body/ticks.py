@@ -3,11 +3,12 @@
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from itertools import takewhile
 from typing import Literal
 
 from sluiceway.dashboard.body.board import Board
 from sluiceway.dashboard.body.parsing import parse, plain_lines, same
-from sluiceway.dashboard.body.rows import DashboardRow, as_drawn, at_least
+from sluiceway.dashboard.body.rows import TICKED, DashboardRow, as_drawn, at_least
 from sluiceway.model.order import by_code_unit
 
 _BEHIND = "The issue's edit history does not hold the newest edit yet"
@@ -165,20 +166,27 @@ class _History:
         return _BROUGHT_BACK if self._may_be_from_old_page(index, stack) else None
 
     def _may_be_from_old_page(self, index: int, stack: str) -> bool:
-        """Tell whether an edit that changed more than this box may have saved somebody else's tick along with it.
+        """Tell whether an edit may have saved somebody else's tick along with a change of something else.
 
-        That one ticks, waits until the editor has loaded the page, and unticks.
+        That one ticks, waits until the editor has loaded the page, and unticks. By also setting the box that the editor
+        is about to click, they can make the edit look like a click on theirs.
         """
         edit, row = self._edits[index], self._row(index, stack)
-        after, before = (plain_lines((self._edits[at].body or "").rstrip()) for at in (index, index + 1))
-        if len(after) == len(before) and sum(map(str.__ne__, after, before)) == 1:
-            return False
-        recent = (at for at in range(index + 1, len(self._edits)) if edit.at - self._edits[at].at < _LONGEST_RUN)
+        recent = [at for at in range(index + 1, len(self._edits)) if edit.at - self._edits[at].at < _LONGEST_RUN]
+        if self._differ_in_one_line(index, index + 1):
+            pages = list(takewhile(lambda at: self._edits[at].editor != edit.editor, recent))
+            if any(self._boards[at] is None for at in pages) and (edit.body or "").lower().count(TICKED) > 1:
+                return True
+            return any(self._row(at, stack) == row and self._differ_in_one_line(index, at) for at in pages)
         return any(
             self._boards[at] is None
             or (self._edits[at].editor != edit.editor and self._row(at, stack) == row != self._row(at + 1, stack))
             for at in recent
         )
+
+    def _differ_in_one_line(self, index: int, other: int) -> bool:
+        lines, other_lines = (plain_lines((self._edits[at].body or "").rstrip()) for at in (index, other))
+        return len(lines) == len(other_lines) and sum(map(str.__ne__, lines, other_lines)) == 1
 
     def _dealt_with(self, index: int, stack: str, diff_hash: str) -> bool:
         """Tell whether our edit ``index`` dealt with an earlier tick of the row, so that it can't be set again by it.
