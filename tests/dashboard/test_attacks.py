@@ -215,6 +215,22 @@ def test_links_notes_and_other_words_are_not_compared(world: World, boss: Person
     assert_a_new_tick_deploys(world, boss)
 
 
+@pytest.mark.parametrize(
+    "note",
+    [
+        "<b>Ask <i>me</i> first</b><br>or see <https://example.invalid/a?b=c>",
+        '<img width="400" alt="graph" src="https://example.invalid/a.png" />',
+        "<!-- not before Monday -->",
+        "<!--\nnot before\n\nMonday\n-->",
+        "Run this first:\n```sh\nmake backup\n```",
+        "<details>\n<summary>Why <b>not</b> yet?</summary>\n\n~~~\nlater\n~~~\n\n</details>",
+    ],
+)
+def test_a_note_whose_markup_is_closed_hides_no_row(world: World, boss: Person, ada: Person, note: str) -> None:
+    ada.edit(1, world.dashboard.body.replace("## Pending", f"{note}\n\n## Pending").replace("\n", "\r\n"))
+    assert_a_new_tick_deploys(world, boss)
+
+
 def test_a_full_issue_may_hide_a_delete_also_after_it_has_shrunk(world: World, boss: Person, forger: Forger) -> None:
     shortened = one_line(world.dashboard.body)
     forger.write(world.issue(), shortened + "\n" + "x" * 57_000)

@@ -4,9 +4,11 @@ Counts, objects and fields must be those of one of the row's forms. Times, links
 but may hold no markup that could hide the rest.
 """
 
+import glob
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
+from fnmatch import fnmatchcase
 from itertools import takewhile
 
 from sluiceway.dashboard.body.drawing import forms
@@ -14,7 +16,7 @@ from sluiceway.dashboard.body.formatting import BodySettings, code_span
 from sluiceway.dashboard.body.markers import ending
 from sluiceway.dashboard.body.parsing import plain_lines
 from sluiceway.dashboard.body.rows import AIM, UNTICKED, DashboardRow, units
-from sluiceway.model.rows import BRACKET, Row
+from sluiceway.model.rows import Row
 
 DIFFERS = "The row that was ticked did not show what a deploy would do."
 HIDES_DELETES = "The row that was ticked did not name what a deploy would delete or replace."
@@ -33,10 +35,21 @@ _NAMES_A_CHANGE = re.compile(
 )
 _MANAGER_REMARK = re.compile(r" \((?:held by|from) `[^`]*`\)$")
 _MANAGER_LINE = re.compile(r"(?<=- by )`[^`]*`$")
-_MASKED = "[***]"
-_FOLD = re.compile(r"<details><summary>[\w ,]*</summary>")
-_CODE_BLOCK = re.compile(r"[\s>*+\d.)-]*+(?:```+[^`]*$|~~~)")
+_MASK = "***"
+_FOLD = re.compile(r"<details(?: open)?>\??")
+_FENCE = re.compile(r"(```++(?=[^`]*$)|~~~+)")
+_BULLETS = r"[\s>*+\d.)-]*+"
+_CODE_BLOCK = re.compile(_BULLETS + _FENCE.pattern)
+_HTML_BLOCK = re.compile(f"{_BULLETS}<")
+_BOX = re.compile(r"\[[ xX]\]")
 _HTML = re.compile(r"<[A-Za-z/?!]")
+_CLOSED_COMMENT = re.compile(r"^<!--[^<>`~\[]*-->|<!--[^<>`~\[\n]*-->", re.MULTILINE)
+_ATTRIBUTES = r"""(?: [a-z-]+="[^"<>`\\\[\]]*")*+"""
+_CLOSED_HTML = re.compile(
+    rf"<(?:br|hr|img){_ATTRIBUTES} ?/?>|<https?://[^\s<>`]*>"
+    rf"|<(?P<tag>[abip]|code|del|em|kbd|strong|sub|summary|sup){_ATTRIBUTES}>[^<>`\\\[\]]*</(?P=tag)>"
+)
+_MOST_NESTED = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,18 +86,42 @@ def misstatement(ticked: DashboardRow, fresh: Row, settings: BodySettings, body_
 
 
 def is_hidden(body: str, ticked: DashboardRow) -> bool:
-    """Tell whether something above a row opens a comment, a fold, other HTML or a code block, as we never do."""
-    first_line = ticked.texts[0].split("\n")[0].removeprefix(UNTICKED)
-    open_folds = 0
-    for line in takewhile(lambda line: first_line not in line, plain_lines(body)):
-        text = _without_marker(line).strip()
-        if _FOLD.fullmatch(text):
+    """Tell whether a comment, a fold, other HTML or a code block above a row may still be open there.
+
+    A person's note may have simple markup that is plainly closed. Any other counts as open.
+    """
+    above = takewhile(lambda line: not _is_row_of(line, ticked.stack), plain_lines(body))
+    open_folds, fence, is_raw = 0, "", False
+    for line in _CLOSED_COMMENT.sub("<br>", "\n".join(map(_without_marker, above))).split("\n"):
+        text = _without_closed_html(line.rstrip())
+        prose = "".join(_prose(text))
+        has_decoy = fence and _BOX.search(text)  # GitHub may count it when it looks for the box that was clicked
+        # From a line of HTML to the next blank one, backticks make no code.
+        is_raw = bool(text) and (is_raw or _HTML_BLOCK.match(line) is not None)
+        if fence and text.startswith(fence) and not text.strip(fence[0]):
+            fence = ""
+        elif not (fence or is_raw) and (opening := _FENCE.match(text)):
+            fence = opening[1]
+        elif not fence and _FOLD.fullmatch(text.lstrip()):
             open_folds += 1
-        elif text == "</details>":
+        elif not fence and text in ("</details>", "  </details>"):
             open_folds = max(0, open_folds - 1)
-        elif "<!--" in text or _CODE_BLOCK.match(text) or _HTML.search("".join(_prose(text))):
+        elif "<!--" in text or _CODE_BLOCK.match(text) or _HTML.search(text if is_raw else prose) or has_decoy:
             return True
-    return open_folds > 0
+        else:  # a code span that is left open may end at any backtick of the next lines
+            is_raw = is_raw or "`" in prose
+    return open_folds > 0 or bool(fence)
+
+
+def _is_row_of(line: str, stack: str) -> bool:
+    parts = ending(line)
+    return parts is not None and parts[1].kind == "row" and parts[1].keys.get("stack") == stack
+
+
+def _without_closed_html(line: str) -> str:
+    for _ in range(_MOST_NESTED):
+        line = _CLOSED_HTML.sub("?", line)
+    return line
 
 
 def _is_among(shown: _Shown, texts: Sequence[str], stack: str) -> bool:
@@ -110,13 +147,19 @@ def _shown(text: str, stack: str) -> _Shown | None:
 
 
 def _same_line(ticked: str, fresh: str) -> bool:
-    """Compare two lines. Jobs know different secrets, so either may have masked the name of a list item."""
-    if ticked == fresh or _MASKED not in ticked + fresh:
-        return ticked == fresh
-    ticked_parts, fresh_parts = (re.split(f"({BRACKET})", line) for line in (ticked, fresh))
-    return len(ticked_parts) == len(fresh_parts) and all(
-        left == right or _MASKED in (left, right) for left, right in zip(ticked_parts, fresh_parts, strict=True)
-    )
+    """Compare two lines. Jobs know different secrets, so either may have masked a value or the name of a list item.
+
+    That is only so in the indented lines of fields: an object's address is never masked.
+    """
+    if ticked == fresh:
+        return True
+    is_field = ticked.startswith(" ") and fresh.startswith(" ")
+    return is_field and _is_inert(ticked) and (_masks(ticked, fresh) or _masks(fresh, ticked))
+
+
+def _masks(masked: str, line: str) -> bool:
+    """Tell whether ``masked`` is ``line`` with parts of it masked."""
+    return _MASK in masked and fnmatchcase(line, "*".join(map(glob.escape, masked.split(_MASK))))
 
 
 def _without_marker(line: str) -> str:

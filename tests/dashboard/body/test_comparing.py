@@ -1,5 +1,6 @@
 """A ticked text against the fresh row: all that we draw passes, and no other change does."""
 
+import random
 from dataclasses import replace
 
 from sluiceway.dashboard.body import AIM, FailedDeploy, cleared, draw, parse
@@ -17,9 +18,11 @@ from tests.dashboard.body.boards import (
     failures,
     pending,
 )
+from tests.dashboard.body.rendering import rendered
 from tests.dashboard.body.test_inert import MORE
 from tests.strategies import HOSTILE, flags, for_all, for_each, names, rows
 
+NOTES = 1_000
 IMAGE = "spec.containers[web].image"
 
 
@@ -66,12 +69,45 @@ def update(path: str = IMAGE, new: str = "web:2", manager: str = "kubectl-edit",
         (update(path="spec.containers[log].image"), DIFFERS),
         (update(path="spec.containers[***].name"), DIFFERS),
         (update(new="web:3"), DIFFERS),
+        (update(new="web:***"), None),
+        (update(new="other:***"), DIFFERS),
         (replace(update(), drift=None), DIFFERS),
         (replace(update(), stack="db"), DIFFERS),
     ]
 )
 def test_fields_and_values_are_compared_and_their_managers_are_not(ticked: Row, why: str | None) -> None:
     assert misstatement(draw(ticked, SETTINGS), update(), SETTINGS, 0) == why
+
+
+def test_a_mask_hides_no_address_and_lets_in_no_markup() -> None:
+    def losing(address: str) -> Row:
+        return pending("web", HASH, Change(address, "db", "db", "delete"))
+
+    assert misstatement(draw(losing("db.main[***]"), SETTINGS), losing('db.main["prod"]'), SETTINGS, 0) == DIFFERS
+
+    masked = update(path="spec.containers[***].image")
+    drawn = draw(masked, SETTINGS)
+    for name, why in (("web", None), ("`<details>`", DIFFERS)):
+        assert misstatement(replace(drawn, texts=(drawn.texts[0].replace("***", name),)), masked, SETTINGS, 0) == why
+
+
+PIECES = (
+    *("```", "````", "~~~", "- ```", " ```", "<!--", "-->", "<!-- a -->", "<details>", "</details>", "<summary>"),
+    *("<summary>a</summary>", "<del>", "</del>", "<del>a</del>", '<img alt="', '<img alt="a">', "<br>", "<pre>", "a"),
+    *("`", "\\", "    ", "  ", "> ", "- ", "\n", "\n", "\n", "\n", "\n", "\n\n", "\n\n", "\n\n"),
+)
+
+
+def test_a_row_that_counts_as_shown_is_shown_by_githubs_markdown() -> None:
+    plain, dice, accepted = body(board(draw(pending("web"), SETTINGS))), random.Random(1), 0  # noqa: S311 - seeded
+    row = parse(plain).rows["web"]
+    for _ in range(NOTES):
+        note = "".join(dice.choices(PIECES, k=dice.randint(1, 9)))
+        text = plain.replace("## Pending", f"{note}\n\n## Pending")
+        if not is_hidden(text, row):
+            accepted += 1
+            assert len(rendered(text).tree.css("body > ul > li > input")) == 2, note
+    assert accepted > NOTES / 20
 
 
 def test_a_row_may_say_more_than_redact_lets_it_and_not_less() -> None:
