@@ -7,7 +7,7 @@ from functools import cache
 from sluiceway.dashboard.body import Tick
 from sluiceway.dashboard.github import Kind, Role
 from sluiceway.dashboard.records import Approval, Record
-from sluiceway.dashboard.rules import Rules, current_rules
+from sluiceway.dashboard.rules import Rules
 from sluiceway.dashboard.step import Step
 from sluiceway.model.text import visible
 from sluiceway.runs.dependencies import in_order
@@ -49,12 +49,9 @@ class Tickers:
 
 
 def review_ticks(
-    step: Step, ticks: Sequence[Tick], records: Collection[Record]
+    step: Step, rules: Rules, ticks: Sequence[Tick], records: Collection[Record]
 ) -> tuple[list[Approval], list[Refusal]]:
     """Return the ticks that count, in the order of ``dependsOn``, and those that don't. Nothing is written."""
-    if not ticks:
-        return [], []
-    rules = current_rules(step)
     tickers = Tickers(step, rules)
     reviewed = [_review(step, rules, tickers, tick, records) for tick in ticks]
     approvals = {one.stack: one for one in reviewed if isinstance(one, Approval)}

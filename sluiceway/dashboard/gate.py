@@ -9,6 +9,7 @@ from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.github import State
 from sluiceway.dashboard.records import Record, own_statuses, set_status
 from sluiceway.dashboard.rules import current_rules
+from sluiceway.dashboard.scope import OUTDATED
 from sluiceway.dashboard.step import Step
 from sluiceway.dashboard.tracing import TickedRow
 from sluiceway.model.rows import Row
@@ -65,4 +66,7 @@ class Gate:
 
     def _forbidden(self) -> str | None:
         rules, stack = current_rules(self.step), self.record.stack
-        return rules.why_closed(stack) or Tickers(self.step, rules).why_not(self.record.approval.ticker, stack)
+        why = rules.why_closed(stack) or Tickers(self.step, rules).why_not(self.record.approval.ticker, stack)
+        if why is None and stack in rules.outdated:
+            raise DashboardError(OUTDATED)
+        return why

@@ -25,6 +25,7 @@ from sluiceway.dashboard.records import (
     set_status,
     working_row,
 )
+from sluiceway.dashboard.rules import Rules, checkout_rules, current_rules
 from sluiceway.dashboard.scope import OUTDATED, is_superseded, outdated_stacks, unscanned_stacks, unseen_stacks
 from sluiceway.dashboard.step import Step
 from sluiceway.dashboard.writing import comment_on_stacks, with_notes, write
@@ -64,7 +65,8 @@ def resolve(step: Step, most: int, why_no_more: str = "", *, deploys_here: bool 
         _ask_for_scan(step, board)
         records = read_records(step).values() if found.ticks or found.stray or attempt.number > 1 else ()
         ticks = {tick.stack: tick for tick in found.ticks if not _is_left_to_a_later_run(step, board, tick)}
-        approvals, refusals = review_ticks(step, list(ticks.values()), records)
+        rules = current_rules(step) if ticks else checkout_rules(step)
+        approvals, refusals = review_ticks(step, rules, list(ticks.values()), records)
     except NoHistory as error:
         tell_stuck(step.github, step.run, str(error))
         step.lacks_history(error)
@@ -82,7 +84,7 @@ def resolve(step: Step, most: int, why_no_more: str = "", *, deploys_here: bool 
     batch = _Batch(step, board, open_by_stack(records), ended, refusals, deploys_here)
     batch.rivals += _opened_by_others(ticks, batch.under_way)
     try:
-        batch.take_all(approvals, most, why_no_more)
+        batch.take_all(approvals, rules, most, why_no_more)
     finally:
         batch.report()
         try:
@@ -153,7 +155,7 @@ class _Batch:
     left: TicksLeft = field(default_factory=TicksLeft)
     waiting: dict[str, str] = field(default_factory=dict)
 
-    def take_all(self, approvals: Sequence[Approval], most: int, why_no_more: str) -> None:
+    def take_all(self, approvals: Sequence[Approval], rules: Rules, most: int, why_no_more: str) -> None:
         """Open records for up to ``most`` ticks, and for no more than the hour's requests can see to the end."""
         step = self.step
         unscanned = unscanned_stacks(step, self.board) if approvals else set()
@@ -164,7 +166,7 @@ class _Batch:
         for approval in approvals:
             stack = approval.stack
             before = sorted(dependencies(step.stacks[stack], list(step.stacks.values())))
-            if stack in outdated:
+            if stack in outdated or stack in rules.outdated:
                 self._leave(stack, OUTDATED)
             elif unscanned.intersection((stack, *before)):
                 step.result.rescan = True

@@ -1,6 +1,7 @@
 """Who may deploy, and whether at all, as the default branch says now. A job's checkout can be any age."""
 
 import posixpath
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 from pydantic import ValidationError
@@ -8,10 +9,11 @@ from pydantic import ValidationError
 from sluiceway.config.document import parse
 from sluiceway.config.file import NAMES, decode
 from sluiceway.config.keys import FileKeys
-from sluiceway.config.model import Tickers, config_from, entry_from
+from sluiceway.config.model import Entry, Tickers, config_from, entry_from
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.step import Step
 from sluiceway.model.text import visible
+from sluiceway.runs.dependencies import dependencies
 
 DEPLOYS_OFF = "Deploys are turned off (`deploys: false`)."
 READ_ONLY = "The dashboard is read-only (`dashboard.readOnly`)."
@@ -19,11 +21,15 @@ READ_ONLY = "The dashboard is read-only (`dashboard.readOnly`)."
 
 @dataclass(frozen=True, slots=True)
 class Rules:
-    """The rules for the stacks of a checkout: ``tickers`` by id, without the stacks that are gone or ignored now."""
+    """The rules for the stacks of a checkout: ``tickers`` by id, without the stacks that are gone or ignored now.
+
+    ``outdated`` are the stacks whose ``environment`` or ``dependsOn`` has changed. Only a newer run can honour those.
+    """
 
     deploys: bool
     read_only: bool
     tickers: dict[str, Tickers]
+    outdated: frozenset[str] = frozenset()
 
     def why_closed(self, stack: str) -> str | None:
         """Return why nobody may deploy ``stack``, or None."""
@@ -77,7 +83,17 @@ def _rules_in(step: Step, name: str, content: bytes) -> Rules:
     }
     # A checkout with deploys turned off draws rows without boxes, and can't compare them with what was ticked.
     read_only = config.dashboard.read_only or step.config.dashboard.read_only
-    return Rules(config.deploys and step.config.deploys, read_only, tickers)
+    old, new = _gates(step.config.entries), _gates(entries)
+    changed = {stack for stack in old.keys() | new.keys() if old.get(stack) != new.get(stack)}
+    known = list(step.stacks.values())
+    outdated = (stack.id for stack in known if changed and changed & {stack.id, *dependencies(stack, known)})
+    return Rules(config.deploys and step.config.deploys, read_only, tickers, frozenset(outdated))
+
+
+def _gates(entries: Iterable[Entry]) -> dict[str, tuple[str | None, set[str]]]:
+    """Return the ``environment`` and ``dependsOn`` of each entry that has one."""
+    gates = {entry.stack.id: (entry.environment, set(entry.stack.depends_on)) for entry in entries}
+    return {stack: gate for stack, gate in gates.items() if any(gate)}
 
 
 def _keys(content: bytes) -> FileKeys | None:

@@ -302,6 +302,29 @@ def test_a_queued_record_is_stopped_too(world: World, boss: Person, rules: str) 
     assert (deployed(world), world.records("web")) == (["db"], ["error"])
 
 
+@pytest.mark.parametrize(("key", "later"), [("environment: production", ["web"]), ("dependsOn: [db]", [])])
+def test_a_tick_stays_if_its_stack_gets_another_gate(world: World, boss: Person, key: str, later: list[str]) -> None:
+    boss.tick(1, WEB)
+    run = world.server.state.start_run("issues")
+    world.merge(RULES, web=key)
+
+    resumed(world, run, "issues")
+    assert (deployed(world), world.records("web"), world.row("web").ticked) == ([], [], True)
+
+    world.job("push")
+    assert deployed(world) == later
+
+
+@pytest.mark.parametrize("key", ["environment: production", "dependsOn: [db]"])
+def test_a_record_waits_if_its_stack_gets_another_gate(world: World, boss: Person, key: str) -> None:
+    boss.tick(1, WEB)
+    with world.workflow("issues"):
+        (job,) = world.command("resolve").result["matrix"]
+        world.merge(RULES, web=key)
+        assert world.apply(job["deployment"]).code == 1
+    assert (deployed(world), world.records("web")) == ([], ["queued"])
+
+
 def test_a_tick_stays_while_the_default_branch_has_no_rules_to_read(world: World, boss: Person) -> None:
     boss.tick(1, WEB)
     run = world.server.state.start_run("issues")
