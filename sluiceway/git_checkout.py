@@ -1,5 +1,6 @@
 """Reads facts about a git checkout from its files, without starting git."""
 
+import os
 import re
 from collections.abc import Iterator
 from contextlib import suppress
@@ -23,6 +24,16 @@ def top_of(root: Path) -> Path | None:
         here = root.resolve()
         return next((place for place in (here, *here.parents) if (place / ".git").exists()), None)
     return None
+
+
+def top_in_workspace(root: Path, workspace: Path) -> Path:
+    """Return the top of a job's checkout: its ``workspace``, or the directory that ``path`` of actions/checkout names.
+
+    Of nested checkouts that hold ``root`` it is the outer one: the others are submodules.
+    """
+    here, workspace = Path(os.path.realpath(root)), Path(os.path.realpath(workspace))
+    places = (place for place in reversed((here, *here.parents)) if place.is_relative_to(workspace))
+    return next((place for place in places if os.path.lexists(place / ".git")), workspace)
 
 
 def default_branch(top: Path) -> str | None:

@@ -154,7 +154,9 @@ class Invocation:
                 repository = github.repository()
                 run = replace(run, fork=repository.fork, default_branch=repository.default_branch)
             events.require_default_branch(run)
-            yield Step(context, github, run, self.now, result, TimeLimit.of(args.environ, self.now))
+            yield Step(
+                context, github, run, self.now, result, TimeLimit.of(args.environ, self.now, context.project.root)
+            )
 
 
 def _check(args: Arguments, output: Output, result: Result) -> int:

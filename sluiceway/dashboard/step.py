@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property
+from pathlib import Path
 from zoneinfo import ZoneInfo
 
 from sluiceway.commands.context import CommandContext
@@ -17,6 +18,7 @@ from sluiceway.dashboard.errors import DashboardError, NoHistory
 from sluiceway.dashboard.github import Actor, GitHub, Kind, Revision
 from sluiceway.dashboard.result import Result
 from sluiceway.dashboard.time_limit import TimeLimit
+from sluiceway.git_checkout import top_in_workspace
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import visible
 from sluiceway.runs.job import Job
@@ -50,9 +52,8 @@ class Step:
     @cached_property
     def directory(self) -> str:
         """The directory of ``sluiceway.yaml``, from the top of the repo; empty where it is there."""
-        top = self.context.args.environ.get("GITHUB_WORKSPACE")
-        own = os.path.realpath(self.context.project.root)
-        place = os.path.relpath(own, os.path.realpath(top)) if top else "."
+        workspace, root = self.context.args.environ.get("GITHUB_WORKSPACE"), self.context.project.root
+        place = os.path.relpath(os.path.realpath(root), top_in_workspace(root, Path(workspace))) if workspace else "."
         return "" if place == "." else place
 
     @cached_property

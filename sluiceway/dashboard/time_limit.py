@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from pathlib import Path
 from threading import Timer
 from typing import Self
 
@@ -38,12 +39,12 @@ class TimeLimit:
     _has_deployed: bool = False
 
     @classmethod
-    def of(cls, environ: Mapping[str, str], now: Callable[[], datetime]) -> Self:
+    def of(cls, environ: Mapping[str, str], now: Callable[[], datetime], root: Path = Path()) -> Self:
         """Return the limit that ends this step first. Raises :class:`UsageProblem` for a wrong variable."""
-        limits = limits_of_job(environ)
+        limits = limits_of_job(environ, root)
         job_minutes = _given_minutes(environ) or limits.job
         ends = [(limits.step, limits.step)] if limits.step else []
-        ends += [(job_minutes - _minutes_since_start(environ), job_minutes)] if job_minutes else []
+        ends += [(job_minutes - _minutes_since_start(environ, job_minutes), job_minutes)] if job_minutes else []
         left, minutes = min(ends, default=(math.inf, math.inf))
         return cls(now, minutes, now() + timedelta(minutes=left)) if left < _LONGEST else cls(now)
 
@@ -101,11 +102,14 @@ def _given_minutes(environ: Mapping[str, str]) -> float | None:
     raise UsageProblem(f"{VARIABLE} takes the job's `timeout-minutes`, a number above 0")
 
 
-def _minutes_since_start(environ: Mapping[str, str]) -> float:
-    """Return how long the job has run: the runner empties its temporary directory first, and each step adds to it."""
+def _minutes_since_start(environ: Mapping[str, str], limit: float) -> float:
+    """Return how long the job has run: the runner empties its temporary directory first, and each step adds to it.
+
+    It leaves what it may not delete, such as a container's files. So what is older than the ``limit`` does not count.
+    """
     try:
         with os.scandir(environ["RUNNER_TEMP"]) as entries:
-            began = min((entry.stat(follow_symlinks=False).st_ctime for entry in entries), default=time.time())
+            ages = [(time.time() - entry.stat(follow_symlinks=False).st_ctime) / 60 for entry in entries]
     except (KeyError, OSError):
         return 0.0
-    return max(0.0, time.time() - began) / 60
+    return max((age for age in ages if 0 < age < limit), default=0.0)

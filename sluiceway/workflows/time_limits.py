@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from sluiceway.config.document import parse
 from sluiceway.config.file import decode
+from sluiceway.git_checkout import top_in_workspace
 from sluiceway.workflows.steps import Workflow, mapping, workflow_files
 
 DEFAULT_MINUTES = 360
@@ -19,9 +20,9 @@ class Limits(NamedTuple):
     step: float | None = None
 
 
-def limits_of_job(environ: Mapping[str, str]) -> Limits:
+def limits_of_job(environ: Mapping[str, str], project: Path = Path()) -> Limits:
     """Return the limits of the job that this is part of. Those of a called workflow or an expression are unknown."""
-    top, name = Path(environ.get("GITHUB_WORKSPACE", ".")), environ.get("GITHUB_JOB", "")
+    top, name = top_in_workspace(project, Path(environ.get("GITHUB_WORKSPACE", "."))), environ.get("GITHUB_JOB", "")
     reference = environ.get("GITHUB_WORKFLOW_REF", "")
     content = next((content for file, content in workflow_files(top) if f"/{file}@" in reference), None)
     text = None if content is None else decode(content)

@@ -325,6 +325,25 @@ def test_a_record_waits_if_its_stack_gets_another_gate(world: World, boss: Perso
     assert (deployed(world), world.records("web")) == ([], ["queued"])
 
 
+def test_the_rules_are_found_for_a_checkout_below_the_workspace(
+    world: World, boss: Person, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """As with `path: repo` of actions/checkout."""
+    monkeypatch.setattr(world, "_publish_config", lambda _top: None)
+    (world.root / ".git").mkdir()
+    world.extra["GITHUB_WORKSPACE"] = str(world.root.parent)
+    world.server.state.files["sluiceway.yaml"] = (world.root / "sluiceway.yaml").read_bytes()
+    world.job("schedule")
+    assert world.previewed_for("db/all.yaml") == {"db"}
+    boss.tick(1, WEB)
+    run = world.server.state.start_run("issues")
+    world.merge("deploys: false\n")
+
+    resumed(world, run, "issues")
+
+    assert deployed(world) == []
+
+
 def test_a_tick_stays_while_the_default_branch_has_no_rules_to_read(world: World, boss: Person) -> None:
     boss.tick(1, WEB)
     run = world.server.state.start_run("issues")

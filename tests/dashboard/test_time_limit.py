@@ -41,6 +41,14 @@ def test_the_limit_is_read_from_the_workflow(tmp_path: Path, workflow: str, limi
     assert limits_of_job(job_of(tmp_path, workflow)) == limits
 
 
+def test_the_workflow_is_found_in_a_checkout_below_the_workspace(tmp_path: Path) -> None:
+    environ = job_of(tmp_path / "repo", workflow_text()) | {"GITHUB_WORKSPACE": str(tmp_path)}
+    for checkout in ("repo", "repo/submodule"):
+        (tmp_path / checkout / ".git").mkdir(parents=True)
+
+    assert limits_of_job(environ, tmp_path / "repo/submodule/deploy") == Limits(60)
+
+
 def test_the_time_of_earlier_steps_counts(world: World, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     later = time.time() + 600
     monkeypatch.setattr(time, "time", lambda: later)
@@ -48,6 +56,15 @@ def test_the_time_of_earlier_steps_counts(world: World, tmp_path: Path, monkeypa
 
     assert end is not None
     assert timedelta(minutes=49) < end - world.now() <= timedelta(minutes=50)
+
+
+def test_files_that_an_earlier_job_left_do_not(world: World, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    tomorrow = time.time() + 86_400
+    monkeypatch.setattr(time, "time", lambda: tomorrow)
+    (tmp_path / "of a container").touch()
+    end = TimeLimit.of({VARIABLE: "60", "RUNNER_TEMP": str(tmp_path)}, world.now).end
+
+    assert end == world.now() + timedelta(hours=1)
 
 
 @pytest.mark.parametrize(("takes", "entries"), [(50, {}), (30, {"web": "deployTimeout: 30"})])

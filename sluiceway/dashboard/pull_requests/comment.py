@@ -25,6 +25,7 @@ from sluiceway.dashboard.pull_requests.handover import Forecast, Pull
 from sluiceway.dashboard.pull_requests.text import comment_text, no_result_text, overtaken_text
 from sluiceway.dashboard.sharding import read_part
 from sluiceway.dashboard.step import bot_of
+from sluiceway.git_checkout import top_in_workspace
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.changes import Change, Edit, ShownValue
 from sluiceway.model.rows import Row
@@ -63,8 +64,8 @@ def comment(args: Arguments, github: GitHub, pull: Pull, file: Path, log: JobLog
 
 def _default_branch_config(args: Arguments, github: GitHub, log: JobLog) -> Config:
     """Return what may be shown. It is asked of GitHub: a checkout of this job would be the pull request's."""
-    top = args.environ.get("GITHUB_WORKSPACE") or "."
-    directory = os.path.relpath(os.path.realpath(args.root or "."), os.path.realpath(top))
+    root, workspace = args.root or Path(), Path(args.environ.get("GITHUB_WORKSPACE") or ".")
+    directory = os.path.relpath(os.path.realpath(root), top_in_workspace(root, workspace))
     with private_directory() as private:
         for name in NAMES:
             if (held := github.file(os.path.normpath(Path(directory, name)))) is not None:
