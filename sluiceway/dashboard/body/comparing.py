@@ -35,6 +35,7 @@ _NAMES_A_CHANGE = re.compile(
 )
 _MANAGER_REMARK = re.compile(r" \((?:held by|from) `[^`]*`\)$")
 _MANAGER_LINE = re.compile(r"(?<=- by )`[^`]*`$")
+_FORMER_MANAGER_LINE = re.compile(r"  - by `[^`]+`: (?P<fields>`[^`]+`(?:, `[^`]+`)*+)")
 _MASK = "***"
 _FOLD = re.compile(r"<details(?: open)?>\??")
 _FENCE = re.compile(r"(```++(?=[^`]*$)|~~~+)")
@@ -140,10 +141,17 @@ def _shown(text: str, stack: str) -> _Shown | None:
     for line in (line.removeprefix("  ").rstrip() for line in below[:-1]):
         in_folds = in_folds or not line
         if in_folds or not line.startswith("- ") or _NAMES_A_CHANGE.match(line):
-            changes.append(_MANAGER_LINE.sub("", _MANAGER_REMARK.sub("", line)))
+            changes += _without_managers(line)
         elif not _is_inert(_without_marker(line)):
             return None
     return _Shown(tuple(_COUNT.findall("".join(_prose(facts)))), tuple(changes))
+
+
+def _without_managers(line: str) -> list[str]:
+    """Return a line without its field managers; of the first release's line of one, the lines that it is now."""
+    if former := _FORMER_MANAGER_LINE.fullmatch(line):
+        return ["  - by ", *(f"    - {field}" for field in re.findall("`[^`]+`", former["fields"]))]
+    return [_MANAGER_LINE.sub("", _MANAGER_REMARK.sub("", line))]
 
 
 def _same_line(ticked: str, fresh: str) -> bool:

@@ -2,11 +2,13 @@
 
 import random
 from dataclasses import replace
+from pathlib import Path
 
 from sluiceway.dashboard.body import AIM, FailedDeploy, cleared, draw, parse
 from sluiceway.dashboard.body.comparing import DIFFERS, is_hidden, misstatement
 from sluiceway.model.changes import Change, Edit, Holder, ShownValue
 from sluiceway.model.rows import Row
+from tests import released
 from tests.dashboard.body.boards import (
     AT,
     HASH,
@@ -77,6 +79,15 @@ def update(path: str = IMAGE, new: str = "web:2", manager: str = "kubectl-edit",
 )
 def test_fields_and_values_are_compared_and_their_managers_are_not(ticked: Row, why: str | None) -> None:
     assert misstatement(draw(ticked, SETTINGS), update(), SETTINGS, 0) == why
+
+
+def test_a_drifted_row_of_the_first_release_is_true() -> None:
+    ticked = parse((Path(released.__file__).parent / "dashboard.md").read_text(encoding="utf-8")).rows["stock"]
+    keys = ("spec.replicas", "spec.template.spec.containers[0].image")
+    change = Change("Deployment.apps/shop/web", "Deployment.apps", "shop/web", "update", keys)
+    for key, why in zip(keys, (None, DIFFERS), strict=True):
+        drift = replace(change, changed_keys=(key,), holders=(Holder("kubectl", "Update", "scale", None, (key,)),))
+        assert misstatement(ticked, replace(pending("stock", HASH, change), drift=(drift,)), SETTINGS, 0) == why
 
 
 def test_a_mask_hides_no_address_and_lets_in_no_markup() -> None:
