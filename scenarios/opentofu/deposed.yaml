@@ -1,4 +1,4 @@
-description: A replace creates the new item and fails to delete the old one. The next plan holds the address twice.
+description: A replace fails after it created the new item, so the old one stays. The next plan holds the address twice.
 example: opentofu-shelf
 repository: octo-org/shop
 stacks: [{path: shop, tool: <tool>, options: {localState: true}}]
@@ -6,14 +6,15 @@ steps:
   - write: shop/more.tf
     text: |
       resource "shelf_item" "cache" {
-        name = "cache-1"
-        size = 1
+        name = "cache"
+        zone = "north"
         lifecycle { create_before_destroy = true }
+        provisioner "local-exec" { command = "true" }
       }
   - deploy: arranged
-  - outside: [shelf, jam, cache-1]
-  - {edit: shop/more.tf, old: cache-1, new: cache-2}
+  - {edit: shop/more.tf, old: north, new: south}
+  - {edit: shop/more.tf, old: '"true"', new: '"false"'}
   - {deploy: arranged, may_fail: true}
-  - outside: [shelf, set, cache-1, '{"size": 1}']
-  - {edit: shop/more.tf, old: size = 1, new: size = 2}
-  - preview: recorded
+  - {edit: shop/more.tf, old: '"false"', new: '"true"'}
+  # The messages about the two items can't be told apart, and would interleave in any order.
+  - {preview: recorded, environment: {TF_CLI_ARGS_plan: -parallelism=1}}
