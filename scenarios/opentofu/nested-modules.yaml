@@ -58,7 +58,7 @@ steps:
         name = "unknown-blocks"
         size = terraform_data.for_unknown_blocks.output
         dynamic "step" {
-          for_each = toset([terraform_data.new.id])
+          for_each = split(",", terraform_data.new.id)
           content { port = 1 }
         }
       }
