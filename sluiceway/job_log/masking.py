@@ -282,8 +282,11 @@ def _spellings(piece: str) -> Iterator[str]:
     yield json.dumps(piece)[1:-1]
     yield _go_quoted(piece)
     # An annotation that holds an applied object is JSON in JSON, or JSON in %q.
-    yield json.dumps(plain_json, ensure_ascii=False)[1:-1]
+    json_in_json = json.dumps(plain_json, ensure_ascii=False)[1:-1]
+    yield json_in_json
     yield _go_quoted(go_json)
+    if plain_json != piece:  # a file that escapes it, which YAML prints in double quotes
+        yield from map(_yaml_quoted, (piece.replace("'", "''"), json_in_json, _go_quoted(piece)))
     if go_json != plain_json:  # an error that quotes the value with %q, in JSON
         yield json.dumps(_go_quoted(piece), ensure_ascii=False)[1:-1].translate(_GO_JSON_ESCAPES)
     if _UNUSUAL.search(piece):  # all others are written alike by JSON, %q and YAML

@@ -1,5 +1,6 @@
 """Where known values are masked: secrets however they are embedded, and a values file's words only as whole words."""
 
+import json
 from base64 import b64encode, urlsafe_b64encode
 from dataclasses import asdict
 from urllib.parse import quote, quote_plus
@@ -76,3 +77,11 @@ def test_no_shown_value_holds_a_secret_even_where_it_is_cut(path: str, value: ob
     assert masked.values == masked.edits[0].values == (ShownValue(path, expected, expected),)
     assert {type(side) for side in asdict(masked.values[0]).values()} == {str}
     assert "cr3t" not in repr(without_secrets(row, concealed.holds_secret))
+
+
+def test_a_secret_that_a_file_escapes_is_masked_when_yaml_quotes_that_file() -> None:
+    secret = 'it\'s a "back\\slash"'  # noqa: S105 - made up
+    concealed = Concealed()
+    concealed.add([secret])
+    for escaped in (secret.replace("'", "''"), json.dumps(json.dumps(secret)[1:-1])[1:-1]):
+        assert concealed.clean(json.dumps(f"password: {escaped};")) == '"password: ***;"'

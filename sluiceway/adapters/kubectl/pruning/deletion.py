@@ -84,9 +84,8 @@ def delete(kubectl: Kubectl, pruning: Pruning, before: _ByAddress, done: tuple[s
     if error:
         names = ", ".join(left) or "none"
         note = f"the set was applied; not deleted, and still listed: {names}. The next deploy tries again"
-        return Failure(
-            error, notes=(note, *_waits(live for at, live in before.items() if at in left), *also), done=done
-        )
+        terminating = (live for live in left.values() if live.deletion_time)
+        return Failure(error, notes=(note, *_waits(terminating), *also), done=done)
     notes = [_made_anew(address) for address in after if address not in left]
     notes += (
         f"{address} is being deleted and waits for its finalizers ({', '.join(live.finalizers)})"
