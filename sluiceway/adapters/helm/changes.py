@@ -34,7 +34,7 @@ def without_edits_of(changes: Iterable[Change], known: Sequence[Change]) -> Iter
     for change in changes:
         known_edits = lines.get(change.address, ())
         explained = set(_touching(change.edits, known_edits)) - _missing_items(change.edits, known_edits)
-        edits = tuple(it for it in change.edits if it not in explained)
+        edits = tuple(edit for edit in change.edits if edit not in explained)
         keys = _without_lines(change).union(*(it.keys for it in edits))
         if keys or change.op != "update":
             yield replace(change, changed_keys=sorted_unique(keys), edits=edits)

@@ -83,7 +83,10 @@ def with_blocked_rollout(client: HelmClient, plan: HelmPlan, failure: Failure) -
     awaited = [Awaited(item.object, new=True) for item in workloads]
     findings = Watch(awaited, _Reader(client, patience_of(client)), client.place.holds_secret, acts=True).look()
     blocked = [] if isinstance(findings, Reason) else [finding for finding in findings if finding.blocking_pods]
-    notes = (f"{each.live.address}: {each.cause}. {unblocking_step([each]).removesuffix('.')}" for each in blocked)
+    notes = (
+        f"{finding.live.address}: {finding.cause}. {unblocking_step([finding]).removesuffix('.')}"
+        for finding in blocked
+    )
     return replace(failure, notes=(*failure.notes, *notes))
 
 

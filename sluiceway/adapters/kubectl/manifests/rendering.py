@@ -48,7 +48,7 @@ def render(place: Workplace, commands: Commands) -> Rendered | Failure:
         place.conceal(secret_values(result.manifests))
         if refusal := next(encrypted.in_manifests(result.manifests, result.content.decode()), None):
             refusal = _encrypted_source(place) or refusal
-            if not all(each.readable and sops.MARKER not in repr(each.identity) for each in result.manifests):
+            if any(not manifest.readable or sops.MARKER in repr(manifest.identity) for manifest in result.manifests):
                 return Failure(refusal)
             result = replace(result, refusal=refusal)
         _refuse_repeats(result.manifests, commands.target.namespace)

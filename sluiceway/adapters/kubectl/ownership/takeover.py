@@ -44,7 +44,7 @@ def notes(
         yield "a takeover without an update changes only kubectl's own last-applied-configuration annotation"
     yield from _of_unchanged(unchanged, deploy)
     taken = {change.address for change in changes if change.tracking == "import"}
-    yield from _of_releases(place, [*unchanged, *(it for it in live if it.address in taken)])
+    yield from _of_releases(place, [*unchanged, *(obj for obj in live if obj.address in taken)])
 
 
 def _of_unchanged(objects: Iterable[LiveObject], deploy: str) -> Iterator[str]:

@@ -120,7 +120,7 @@ def still_read(
 def still_needed(deletes: Sequence[Candidate], pairing: Pairing, *, waits: bool) -> Iterator[str]:
     """Yield a warning for each delete that the manifests refer to, or old pods that the deploy doesn't wait out."""
     safe = _rolled_out(pairing) if waits else set()
-    stated = _users(_as_stated(each.manifest, each.live or each.created) for each in pairing.pairs)
+    stated = _users(_as_stated(pair.manifest, pair.live or pair.created) for pair in pairing.pairs)
     users = _users(live for live in pairing.live if live.address not in safe)
     for address in (candidate.live.address for candidate in deletes):
         if address in stated:

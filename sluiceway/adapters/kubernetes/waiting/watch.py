@@ -206,9 +206,9 @@ class Watch:
 
     def _read_definitions(self) -> dict[tuple[str, str], LiveObject]:
         """Read what the cluster says of its custom kinds, where an object's conditions may not tell enough."""
-        custom = (each for each in self._awaited if not is_built_in(each.seen.group))
-        unclear = (each for each in custom if each.new or not has_deciding_condition(each.seen))
-        if not any(each.changed or not each.is_optional for each in unclear):
+        custom = (awaited for awaited in self._awaited if not is_built_in(awaited.seen.group))
+        unclear = (awaited for awaited in custom if awaited.new or not has_deciding_condition(awaited.seen))
+        if not any(awaited.changed or not awaited.is_optional for awaited in unclear):
             return {}
         found = self._cluster.listed("apiextensions.k8s.io/v1", "CustomResourceDefinition", [None])
         return {} if isinstance(found, Reason) else {crd.defined(live): live for live in found}
