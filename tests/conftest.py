@@ -14,6 +14,8 @@ import pytest
 from sluiceway.adapters.registry import BUILT_IN, find_adapter
 from tests.fakes import World
 
+pytest.register_assert_rewrite("tests.live.reader")  # so that a page that differs is shown as a diff
+
 # A script's `pytest &` ignores the one, `nohup pytest` the other, and so would each program that a test sends them to.
 if signal.getsignal(signal.SIGINT) == signal.SIG_IGN:
     signal.signal(signal.SIGINT, signal.default_int_handler)

@@ -19,9 +19,6 @@ from tests.live.repo import Repo
 from tests.live.server import Server
 from tests.recorded import CLIENTS, VERSIONS, minor_of
 
-pytest.register_assert_rewrite("tests.live.reader")  # so that a page that differs is shown as a diff
-
-
 _TOOL_BY_FIXTURE = {"kubectl_version": "kubectl", "helm_version": "helm"}
 
 
