@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from pathlib import Path
 
-from sluiceway.dashboard.body import parse
+from sluiceway.dashboard.body import is_dashboard, parse
 from tests.dashboard.attacker import Attacker
 from tests.dashboard.github.standin import Died, GitHubServer, InProcess, Person
 from tests.dashboard.github.standin.state import Issue, Run, Status
@@ -539,8 +539,10 @@ class RandomRun:
         yield from self.server.violations
 
     def _untrue(self) -> Iterator[str]:
-        """Yield rows that don't show what is."""
-        board = parse(self._issue().body)  # type: ignore[union-attr]  # three scans have made one
+        """Yield rows that don't show what is. The attacker may have opened an issue that never was a dashboard."""
+        state = self.server.state
+        bodies = (issue.body for issue in state.issues if issue.author is state.bot and issue.closed is None)
+        board = parse(next(filter(is_dashboard, bodies), ""))
         if set(board.rows) != set(STACKS) or board.damaged:
             yield f"rows of {sorted(board.rows)}, damaged {board.damaged}"
         for stack, row in board.rows.items():
