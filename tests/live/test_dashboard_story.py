@@ -250,7 +250,7 @@ def test_a_release_and_manifests_side_by_side(shop: HelmRepo) -> None:
     shop.chart(config_map("released"), path="site")
     shop.write("net/all.yaml", documents(config_map("net")))
     kubectl = {"path": "net", "tool": "kubectl", "options": {"namespace": shop.namespace}}
-    shop.configure(kubectl, shop.stack("site", {"drift": {"enabled": True}}))
+    shop.configure(kubectl, shop.stack("site", {"drift": {"enabled": bool(shop.plugins)}}))
     shop.program("kubectl", f'exec {shop.kubectl} "$@"')
     with github(shop) as runner:
         bob = runner.server.person("bob", "admin")
