@@ -4,7 +4,8 @@ description: A chart from an OCI registry. A newer version changes nothing until
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:f1ab0fad7b4fad17e917a1de3fdb255b1782a0509d02bb5d1c2de9d57399a093
+digest: sha256:7c2c7fba497b5eb3d7e6bed32e8af8533130262ba5aa0e90a2bdd1a588fb177b
+scenario_digest: sha256:c9cc8c4307c96a3946cc3bc583bff86d
 steps:
 - preview: pinned
   files:
@@ -232,9 +233,6 @@ steps:
   - run: helm version '--template={{.Version}}'
     stdout: &version |-
       v3.18.0
-  - run: helm diff version
-    stdout: &diff |
-      3.15.11
   - run: helm version --short
     env: {TMPDIR: <tmp>}
     stdout: &version-2 |
@@ -290,8 +288,6 @@ steps:
   commands:
   - run: helm version '--template={{.Version}}'
     stdout: *version
-  - run: helm diff version
-    stdout: *diff
   - run: helm version --short
     env: {TMPDIR: <tmp>}
     stdout: *version-2

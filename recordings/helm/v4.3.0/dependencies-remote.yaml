@@ -4,7 +4,8 @@ description: A local chart depends on one from a chart repository, which was pac
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:cf9bedcd600fcba82fa5db781b21acafe8daabce69279c193d4438b797154b74
+digest: sha256:c10b760b0d5965ac8139dd7875f7aa5ee7793c868035dc28fbff9f40a88c4185
+scenario_digest: sha256:3bc9f67daea08f8273c70afa7153bdf8
 steps:
 - preview: preview
   files:
@@ -231,9 +232,6 @@ steps:
   - run: helm version '--template={{.Version}}'
     stdout: |-
       v4.3.0
-  - run: helm diff version
-    stdout: |
-      3.15.11
   - run: helm dependency build .
     in: <root>/charts/worker
     stdout: |
@@ -341,6 +339,7 @@ steps:
           {"name":["v1","ConfigMap","shop","worker-queue"],"object":{}}
           {"name":["apps/v1","Deployment","shop","worker"],"object":{}}
           {"name":["v1","ConfigMap","shop","kube-root-ca.crt"],"object":{"apiVersion":"v1","data":{"ca.crt":"<certificate-1>"},"kind":"ConfigMap","metadata":{"annotations":{"kubernetes.io/description":"Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."},"creationTimestamp":"<time-step-0>","managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:data":{".":{},"f:ca.crt":{}},"f:metadata":{"f:annotations":{".":{},"f:kubernetes.io/description":{}}}},"manager":"kube-controller-manager","operation":"Update","time":"<time-step-0>"}],"name":"kube-root-ca.crt","namespace":"shop","uid":"<uid-1>"}}}
+          {"name":["v1","ConfigMap","default","kube-root-ca.crt"],"object":{"apiVersion":"v1","data":{"ca.crt":"<certificate-1>"},"kind":"ConfigMap","metadata":{"annotations":{"kubernetes.io/description":"Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."},"creationTimestamp":"<time-step-0>","managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:data":{".":{},"f:ca.crt":{}},"f:metadata":{"f:annotations":{".":{},"f:kubernetes.io/description":{}}}},"manager":"kube-controller-manager","operation":"Update","time":"<time-step-0>"}],"name":"kube-root-ca.crt","namespace":"default","uid":"<uid-2>"}}}
 
       MANIFEST:
 

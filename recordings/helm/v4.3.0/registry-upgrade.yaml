@@ -4,7 +4,8 @@ description: A chart from an OCI registry. A newer version changes nothing until
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:164d988974da91849b224fd43fbc39931230245f2bcd3a2d57b3f9cae153854c
+digest: sha256:b68258de045d5525dced6dae80e463352847cf700a78eb2c6e95c5fe977e12e8
+scenario_digest: sha256:c9cc8c4307c96a3946cc3bc583bff86d
 steps:
 - preview: pinned
   files:
@@ -232,9 +233,6 @@ steps:
   - run: helm version '--template={{.Version}}'
     stdout: &version |-
       v4.3.0
-  - run: helm diff version
-    stdout: &diff |
-      3.15.11
   - run: helm version --short
     env: {TMPDIR: <tmp>}
     stdout: &version-2 |
@@ -291,8 +289,6 @@ steps:
   commands:
   - run: helm version '--template={{.Version}}'
     stdout: *version
-  - run: helm diff version
-    stdout: *diff
   - run: helm version --short
     env: {TMPDIR: <tmp>}
     stdout: *version-2
