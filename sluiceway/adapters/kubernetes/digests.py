@@ -13,6 +13,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.kubernetes import kubeconfig
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.sealing import Seals
 from sluiceway.model.trees import with_numbers
@@ -101,6 +102,5 @@ def cluster_of(place: Workplace, context: str | None, server: str | None = None)
 
     No kubeconfig is read. No ``context`` means the current one.
     """
-    files = place.environment.get("KUBECONFIG") or f"{place.environment.get('HOME', '')}/.kube/config"
-    parts = [context or "", server or "", *(str(place.directory / file) for file in files.split(":") if file)]
+    parts = [context or "", server or "", *map(str, kubeconfig.files(place.environment, place.directory))]
     return hashlib.sha256(ascii(parts).encode()).hexdigest()  # a shard's result file must not hold the paths
