@@ -138,8 +138,8 @@ def without_secrets(row: Row, holds_secret: Callable[[str], bool], mask_secrets:
 
     return replace(
         row,
-        changes=tuple(_change_without_secrets(it, holds_secret, mask) for it in row.changes),
-        drift=row.drift and tuple(_change_without_secrets(it, holds_secret, mask) for it in row.drift),
+        changes=tuple(_change_without_secrets(change, holds_secret, mask) for change in row.changes),
+        drift=row.drift and tuple(_change_without_secrets(change, holds_secret, mask) for change in row.drift),
         reason=row.reason and replace(row.reason, what=_hidden(row.reason.what, "", holds_secret)),
         notes=tuple(_hidden(note, note.partition(": ")[0].partition("[")[0], holds_secret) for note in row.notes),
     )

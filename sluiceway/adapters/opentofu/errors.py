@@ -28,7 +28,9 @@ def failure(command: Command, outcome: Outcome, said: Sequence[Diagnostic] = ())
     program, does = command.argv[:2]
     doing, notes = f"{program} {does}", () if "-lock=false" in command.argv else _lock_left(program, does, outcome)
     told = (*said, *plain_diagnostics(outcome.stderr))
-    errors = _in_code_order([it for it in told if it.severity == "error" and _PREAMBLE not in it.summary])
+    errors = _in_code_order(
+        [diagnostic for diagnostic in told if diagnostic.severity == "error" and _PREAMBLE not in diagnostic.summary]
+    )
     if reason := not_exited(outcome, doing, program):
         if does == "apply" and outcome.ended == "interrupted":
             reason = replace(reason, next_step="Preview again: that shows what is left.")

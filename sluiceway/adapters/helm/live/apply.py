@@ -269,9 +269,9 @@ class ObjectApply:
             stated = {**({"data": stated["data"]} if "data" in stated else {}), **decoded_secret(stated)}
             live = LiveObject(decoded_secret(dict(live.tree)))
         return [
-            it
-            for it in stated_fields(stated, live)
-            if it.path not in _HELMS_OWN and not self.ignored.cover(it.path, stated)
+            stated_field
+            for stated_field in stated_fields(stated, live)
+            if stated_field.path not in _HELMS_OWN and not self.ignored.cover(stated_field.path, stated)
         ]
 
     def _as_string_data(self, item: Manifest | None, one: Field) -> bool:

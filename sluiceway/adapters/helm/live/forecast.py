@@ -230,7 +230,7 @@ def ownership_refusal(
             continue
         owner = _other_release(there, target)
         if owner and one.after is not None:
-            reason = _of_another(there, owner, installed=any(it.before for it in compared))
+            reason = _of_another(there, owner, installed=any(diff.before for diff in compared))
             move = move_between_releases(there, target.release, target.namespace)
             return reason if one.before else replace(reason, next_step=f"{reason.next_step} {move}")
         if owner and not _is_kept(one, there):

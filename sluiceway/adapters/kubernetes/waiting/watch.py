@@ -151,11 +151,11 @@ class Watch:
         if trouble := self._find_ends([each for each in gone if each.seen.address not in self._ended]):
             return trouble
         judged = []
-        for each in self._awaited:
-            live = there.get(each.seen.address)
-            standing = _excused(each, live, self._judge(each, live))
+        for awaited in self._awaited:
+            live = there.get(awaited.seen.address)
+            standing = _excused(awaited, live, self._judge(awaited, live))
             if standing.state != "ready":
-                judged.append((live or each.seen, standing))
+                judged.append((live or awaited.seen, standing))
         return self._with_pods(judged)
 
     def _judge(self, each: Awaited, live: LiveObject | None) -> Standing:
